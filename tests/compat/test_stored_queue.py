@@ -1,0 +1,96 @@
+"""Queues and snapshots written by earlier releases open complete and remain usable."""
+
+import json
+import shutil
+
+import pytest
+
+from telha_queue import Exact, JobState, Queue, Unique, restore
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
+from telha_queue.testing import ManualClock
+from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
+
+
+@pytest.fixture(params=["format_1"])
+def recording(request, tmp_path):
+    return shutil.copytree(STORED / request.param, tmp_path / "recording")
+
+
+@pytest.fixture
+def expected(recording):
+    return json.loads((recording / "contents.json").read_text())
+
+
+@pytest.fixture
+def clock(expected):
+    return ManualClock(expected["clock"])
+
+
+@pytest.fixture
+def queue(recording, clock):
+    with Queue.open(recording / "queue", CONFIG, clock, create=False) as queue:
+        yield queue
+        assert not queue.fsck().findings
+
+
+def job_of(queue, kind, archived=False):
+    [job] = queue.list(kinds=Exact(kind), archived=archived)
+    return job
+
+
+def test_contents_are_unchanged(queue, expected):
+    assert contents(queue, fields=expected["job running"]) == expected
+
+
+def test_stored_lease_completes_and_releases_dependents(queue, clock):
+    clock.advance(secs=5)
+    assert lease(queue, "dependent") is None
+    queue.complete(job_of(queue, "running"))
+    assert lease(queue, "dependent") is not None
+
+
+def test_stored_keys_deduplicate(queue):
+    assert not queue.enqueue(ACME, "idempotent", LARGE, idempotency_key="order 7").is_new
+    for key in ("done", "leased", "3600"):
+        assert queue.enqueue(ACME, "duplicate", unique=Unique(key)).kind == f"unique {key}"
+
+
+def test_stored_delay_and_expiry_apply(queue, clock):
+    assert lease(queue, "delayed") is None
+    clock.advance(secs=3600)
+    queue.reap_expired()
+    assert lease(queue, "delayed") is not None
+    assert job_of(queue, "expiring").dead_reason == "expired"
+
+
+def test_stored_pause_applies(queue):
+    assert queue.lease_next(PAUSED, worker_id="worker") is None
+    assert queue.resume(PAUSED)
+    assert queue.lease_next(PAUSED, worker_id="worker").kind == "paused"
+
+
+def test_stored_generation_floor_applies(queue):
+    assert lease(queue, "restored").lease_generation == job_of(queue, "running").lease_generation > 2**20
+
+
+def test_archived_job_can_be_retried(queue):
+    queue.retry(ACME, job_of(queue, "archived", archived=True).job_id)
+    assert lease(queue, "archived").payload == LARGE
+
+
+def test_token_file_is_readable(recording):
+    [token] = Tokens(recording / "queue").listed()
+    assert (token.name, set(token.scopes), set(token.permissions)) == ("reader", {"acme"}, {Permission.READ})
+
+
+def test_snapshot_restores(recording, expected, clock):
+    restore(recording / "snapshot", recording / "restored", clock=clock)
+    with Queue.open(recording / "restored", CONFIG, clock) as queue:
+        queue.keep_changes()
+        restored = contents(queue, fields=expected["job running"])
+        assert job_of(queue, "restored").state == JobState.PENDING
+        assert not queue.fsck().findings
+    changed_later = {"job restored", "job running", "job dependent", "job proceeding dependent", "job in backoff"}
+    for key in expected.keys() - changed_later - {"counts", "changes", "clock"}:
+        assert restored[key] == expected[key], key
