@@ -58,9 +58,9 @@ test: build .venv/.browser ## Run every test: make test [ARGS="tests/unit -k key
 
 # Each harness is kept and written down as it ends. Without clang one of them is skipped.
 .PHONY: torture
-torture: build ## Every harness at length, over three hours, docs/torture.md: make torture [ARGS="--seed 3 --only kill"]
+torture: build ## Every harness at length, over three hours, docs/internals/torture.md: make torture [ARGS="--seed 3 --only kill"]
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
-	@$(PY) -m tests.torture --jobs 2 --report docs/torture.md $(ARGS)
+	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
 
 .venv/.peers: .venv/.installed
 	@$(INSTALL) ".[peers]"
@@ -79,14 +79,14 @@ bench-peers: rocksdb build .venv/.peers ## Measure it beside other queues, 5 min
 # Figures and counts are for the bundled RocksDB: these link it, and a later `make build` links the system's again.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
-bench: rocksdb build ## Measure against RocksDB alone, write docs/performance.md: make bench [ARGS="--only flat --quick"]
+bench: rocksdb build ## Measure against RocksDB alone, write docs/reference/performance.md: make bench [ARGS="--only flat --quick"]
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
 	@PYTHON=$(PYTHON) $(SYSTEM) bundled valgrind
 	@$(PY) -m bench.counts $(ARGS)
 
-bench-options: rocksdb build ## Measure RocksDB's options, 5 minutes: writes docs/performance-options.md
+bench-options: rocksdb build ## Measure RocksDB's options, 5 minutes: writes docs/internals/rocksdb-options.md
 	@$(PY) -m bench.options $(ARGS)
 
 bench-pytest: rocksdb build .venv/.bench ## The verbs one by one, with pytest-benchmark
@@ -110,7 +110,7 @@ check-headers:
 check-types:
 	@python -m mypy
 check-stubs: compile
-	@python -m mypy.stubtest telha_queue._codec telha_queue._keeper telha_queue._rocks telha_queue._seam telha_queue._wire
+	@python -m mypy.stubtest telha_queue._codec telha_queue._keeper telha_queue._rocks telha_queue._facade telha_queue._wire
 check-nogil:
 	@python scripts/annotate_gate.py
 check-layers:

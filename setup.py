@@ -26,7 +26,7 @@ ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # The longest first.
-MODULES = ("_rocks", "_codec", "_seam", "_keeper", "_wire") if os.environ.get("TELHA_COMPILE") != "0" else ()
+MODULES = ("_rocks", "_codec", "_facade", "_keeper", "_wire") if os.environ.get("TELHA_COMPILE") != "0" else ()
 ROCKSDB_SCRIPT = "scripts/build-rocksdb.sh"
 
 DIRECTIVES = {

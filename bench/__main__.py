@@ -1,6 +1,6 @@
 """Runs the rows of the table: python -m bench [--only lifecycle,flat] [--quick].
 
-A full run writes docs/performance.md and its plot; rows that are not run keep the figures of an earlier run. A quick
+A full run writes docs/reference/performance.md and its plot; rows that are not run keep the figures of an earlier run. A quick
 run is smaller by ten and writes nothing but what it prints.
 """
 

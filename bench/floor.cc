@@ -1,6 +1,6 @@
 // floor.cc: what RocksDB itself can do on the writes of a job's life cycle, with no queue around them.
 //
-// It writes what docs/format.md says that enqueue, lease and complete write, and does nothing else: keys, values and
+// It writes what docs/internals/format.md says that enqueue, lease and complete write, and does nothing else: keys, values and
 // their order are made before the clock starts, nothing is read, scanned or decoded, and one write batch is reused. The
 // options are those of ext/database.hpp, which is compiled in. tests/bench/test_floor.py holds its rows to the queue's.
 //

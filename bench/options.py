@@ -1,4 +1,4 @@
-"""RocksDB's options, each beside what was chosen instead: python -m bench.options writes docs/performance-options.md.
+"""RocksDB's options, each beside what was chosen instead: python -m bench.options writes docs/internals/rocksdb-options.md.
 
 Every trial is the floor with one option changed, in turns with the floor as it is: the figures are ratios of the two.
 """
@@ -15,7 +15,7 @@ from bench import floor, report
 from bench.load import Options, payload_for_records
 from telha_queue.engines.rocks import build_info
 
-PAGE = report.ROOT / "docs" / "performance-options.md"
+PAGE = report.ROOT / "docs" / "internals" / "rocksdb-options.md"
 ROUNDS = 3
 JOBS = {1: 40_000, 50: 200_000}
 HEAD = """# RocksDB's options, and the figures that chose them

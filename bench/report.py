@@ -1,4 +1,4 @@
-"""From figures to docs/performance.md: the table, how it was measured, and a plot. Text outside the marks stays."""
+"""From figures to docs/reference/performance.md: the table, how it was measured, and a plot. Text outside the marks stays."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from xml.sax.saxutils import escape
 from bench.load import Figure
 
 ROOT = Path(__file__).resolve().parent.parent
-PAGE = ROOT / "docs" / "performance.md"
-PLOT = ROOT / "docs" / "performance.svg"
+PAGE = ROOT / "docs" / "reference" / "performance.md"
+PLOT = ROOT / "docs" / "images" / "performance.svg"
 KEPT = ROOT / "build" / "bench" / "figures.json"
 """Every row's newest figures, so that a run of some rows leaves the others in the table."""
 BEGIN, END = "<!-- written by make bench: begin -->", "<!-- written by make bench: end -->"

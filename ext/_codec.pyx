@@ -96,7 +96,7 @@ def decode_record(bytes value not None):
     """Read and check a record. Raises CorruptRecord, or UnsupportedVersion for a newer release's format."""
     cdef View view
     _load(bytes_of("value", value), &view)
-    from telha_queue.record import RecordFields
+    from telha_queue.model.record import RecordFields
 
     return RecordFields(
         job_id=bytes_or_none(view.job_id),
@@ -211,7 +211,7 @@ cdef _Types _types():
         from uuid import UUID
 
         from telha_queue.job import JobEvent, JobState
-        from telha_queue.record import WiderEvent
+        from telha_queue.model.record import WiderEvent
         from telha_queue.scope import Scope
 
         types = _Types()

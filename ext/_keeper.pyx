@@ -9,12 +9,12 @@ from keeper cimport KEEPER_CLOSED, Renewal, make_hold
 from keeper cimport Held as CoreHeld
 from keeper cimport Keeper as CoreKeeper
 from telha_queue._codec cimport JobRecord
-from telha_queue._seam cimport Token
+from telha_queue._facade cimport Token
 
 import threading
 from os import strerror
 
-from telha_queue._seam import tokens
+from telha_queue._facade import tokens
 from telha_queue.errors import StorageError, StoreClosed, StoreForked
 
 # Ctrl-C is noticed by the main thread between two slices of a wait.

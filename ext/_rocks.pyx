@@ -1,6 +1,6 @@
 """The Python boundary of the store: convert, release the GIL, call one verb, map its fault.
 
-`Store` has the verbs of telha_queue/engine.py, which says what they mean. Arguments have been checked by the face;
+`Store` has the verbs of telha_queue/engines/interface.py, which says what they mean. Arguments have been checked by the face;
 inputs are borrowed from Python objects that the caller holds, so nothing is copied before the GIL is released.
 """
 
@@ -45,7 +45,7 @@ from store cimport PAYLOADS, RESULTS, Family, Visit, close_all_stores, is_child,
 from store cimport Store as CoreStore
 from telha_queue._codec cimport JobRecord
 from telha_queue._keeper cimport Renewer
-from telha_queue._seam cimport NewJob, Token
+from telha_queue._facade cimport NewJob, Token
 from upkeep cimport call_checkpoint, call_crc32c, call_drop_name, call_fence, call_fsck, call_list_notes
 from upkeep cimport call_mark_copy
 

@@ -20,7 +20,7 @@ from keys cimport JOB_ID_BYTES, KEY_BYTES, LEASED, SCOPE_BYTES, key_state
 from record cimport Bytes, kind_of
 from row cimport archived_row_of, row_of
 from telha_queue._codec cimport JobRecord
-from telha_queue._seam cimport NewJob, Token
+from telha_queue._facade cimport NewJob, Token
 
 cdef enum:
     IS_ARCHIVED = 1

@@ -55,7 +55,7 @@ cdef inline int64_t time_of(str name, value) except -1:
 
 
 cdef inline int read_command(command, Command* out) except -1:
-    """Read a telha_queue.command.Command, whose texts the caller holds."""
+    """Read a telha_queue.model.transitions.Command, whose texts the caller holds."""
     out.verb = <Verb><int>uint_of("verb", command.verb, LINK)
     out.worker_id = utf8_of("worker_id", command.worker_id)
     out.lease_generation = uint_of("lease_generation", command.lease_generation, UINT64_MAX)
@@ -79,7 +79,7 @@ cdef inline int read_command(command, Command* out) except -1:
 
 
 cdef inline Policy read_policy(policy) except *:
-    """Read a telha_queue.backoff.Policy."""
+    """Read a telha_queue.model.transitions.Policy."""
     cdef Policy out
     out.max_attempts = uint_of("max_attempts", policy.max_attempts, UINT64_MAX)
     out.lease_grace_us = time_of("lease_grace_us", policy.lease_grace_us)

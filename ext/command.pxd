@@ -1,4 +1,4 @@
-"""What may be asked of a job, and what comes of it: telha_queue/command.py without Python objects."""
+"""What may be asked of a job, and what comes of it: telha_queue/model/transitions.py without Python objects."""
 
 from libc.stdint cimport int16_t, int64_t, uint64_t
 

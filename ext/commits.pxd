@@ -20,7 +20,7 @@ from transact cimport Group, Put, Work, get_data, scan_data, transact
 
 
 cdef inline tuple call_transact(Store* store, changes, groups, puts, int64_t now_us, source):
-    """The records of the changed jobs and of those of each group, as telha_queue.engine.Engine.transact says."""
+    """The records of the changed jobs and of those of each group, as telha_queue.engines.interface.Engine.transact says."""
     cdef Work work
     cdef List[Move] c_moves
     cdef List[CoreJob] c_jobs

@@ -1,4 +1,4 @@
-"""From the parameter types of telha_queue/engine.py to what the core takes. Needs the GIL.
+"""From the parameter types of telha_queue/engines/interface.py to what the core takes. Needs the GIL.
 
 Everything is borrowed: the caller holds the Python objects for as long as the verb runs, and nothing is copied.
 """
@@ -17,7 +17,7 @@ from record cimport Bytes
 from scan cimport Wanted
 from store cimport Durability, Settings
 from telha_queue._codec cimport JobRecord
-from telha_queue._seam cimport NewJob, Token
+from telha_queue._facade cimport NewJob, Token
 
 cdef extern from *:
     const char* PyUnicode_AsUTF8AndSize(object text, Py_ssize_t* size) except NULL
@@ -88,7 +88,7 @@ cdef inline int read_named(job, Named* named) except -1:
 
 cdef inline int read_token(Token token, Move* move) except -1:
     if token is None or token.id_bytes == NULL:
-        raise TypeError("a token is a telha_queue.engine.Token")
+        raise TypeError("a token is a telha_queue.engines.interface.Token")
     move.scope = token.scope_key
     move.job_id = token.id_bytes
     move.known_key = NULL
@@ -113,7 +113,7 @@ cdef inline int read_result(bytes result, Command* command) except -1:
 
 
 cdef inline int read_loss(loss, Command* command) except -1:
-    """Read a telha_queue.engine.Loss."""
+    """Read a telha_queue.engines.interface.Loss."""
     detail, retryable, delay_us, cause = loss
     command.detail = text_bytes(detail)
     command.retryable = retryable
@@ -124,7 +124,7 @@ cdef inline int read_loss(loss, Command* command) except -1:
 
 cdef inline int read_new_job(NewJob job, CoreJob* out) except -1:
     if job is None or job.kind is None:
-        raise TypeError("a job is a telha_queue.engine.NewJob")
+        raise TypeError("a job is a telha_queue.engines.interface.NewJob")
     out.kind = text_bytes(job.kind)
     out.payload = bytes_of(job.payload)
     out.priority = job.priority
@@ -156,7 +156,7 @@ cdef inline int read_new_job(NewJob job, CoreJob* out) except -1:
 
 
 cdef inline int read_kinds(tuple kinds, Kinds* out) except -1:
-    """Read a telha_queue.engine.Kinds."""
+    """Read a telha_queue.engines.interface.Kinds."""
     out.count = 0
     if kinds is None:
         return 0

@@ -35,7 +35,7 @@ cdef inline object error_of(
     if fault.code == CODE_LEASE_CONFLICT:
         return errors.LeaseConflict(job, held=fault.held, presented=presented, state=fault.state)
     if fault.code == CODE_INVALID_TRANSITION:
-        from telha_queue.command import Verb
+        from telha_queue.model.transitions import Verb
 
         return errors.InvalidTransition(job, verb=asked or Verb(verb).name.lower(), state=fault.state)
     if fault.code == CODE_IDEMPOTENCY_CONFLICT:

@@ -13,7 +13,7 @@
 
 namespace telha {
 
-// In the order of docs/format.md and of telha_queue.upkeep.FindingKind.
+// In the order of docs/internals/format.md and of telha_queue.reports.FindingKind.
 enum class Found : int {
   kJobKey = 0,
   kJobRecord,

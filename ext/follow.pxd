@@ -24,8 +24,8 @@ cdef inline uint64_t call_keep_changes(Store* store, uint64_t kept) except? 0:
 
 
 cdef inline object call_changes(Store* store, bytes scope, uint64_t after, size_t limit, source):
-    """A telha_queue.changes.Changes. What is told is on disk first: else a power cut could free its number."""
-    from telha_queue.changes import Changes
+    """A telha_queue.reports.Changes. What is told is on disk first: else a power cut could free its number."""
+    from telha_queue.reports import Changes
     from telha_queue.errors import ChangesLost, ChangesNotKept
 
     cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
@@ -53,10 +53,10 @@ cdef inline object call_changes(Store* store, bytes scope, uint64_t after, size_
 
 
 cdef inline object _change_of(const char* row, size_t row_bytes, source):
-    """A telha_queue.changes.JobChange; feed.hpp says what stands where."""
+    """A telha_queue.reports.JobChange; feed.hpp says what stands where."""
     from uuid import UUID
 
-    from telha_queue.changes import JobChange
+    from telha_queue.reports import JobChange
     from telha_queue.job import JobState
 
     cdef const char* value = row + CHANGE_NUMBER_BYTES

@@ -1,7 +1,7 @@
 """The check of a store: every job against its side rows, then every side row against its job.
 
 Bounded in memory: rows are walked in key order as of one moment, the rows of one scope merged over its states, archived
-ones too, and looked up one by one from there. docs/format.md states what is checked, in the order of findings.hpp.
+ones too, and looked up one by one from there. docs/internals/format.md states what is checked, in the order of findings.hpp.
 """
 
 from libc.string cimport memcmp, memcpy

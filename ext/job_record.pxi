@@ -1,7 +1,7 @@
 # The job itself, a part of _codec.pyx: one compiled module has one file of Cython, and two things to say here.
 
 
-cdef tuple _POLICIES = ("hold", "cancel", "proceed")  # as telha_queue/dependencies.py numbers them
+cdef tuple _POLICIES = ("hold", "cancel", "proceed")  # as telha_queue/job.py numbers them
 
 
 @cython.final
@@ -61,7 +61,7 @@ cdef class JobRecord:
 
     @property
     def key(self):
-        """The 58 bytes the row is stored under. Internal: docs/format.md may change them."""
+        """The 58 bytes the row is stored under. Internal: docs/internals/format.md may change them."""
         self.view()
         return PyBytes_FromStringAndSize(self._row.key(), keys.KEY_BYTES)
 

@@ -7,7 +7,7 @@ from effects cimport bury, give_up, is_expired, log_event, unlease, wait_for
 from keys cimport DEAD, LEASED, PENDING
 from record cimport Bytes, View, is_nil, nil, text
 
-# What becomes of a job when one that it waits for dies. As in telha_queue/dependencies.py.
+# What becomes of a job when one that it waits for dies. As in telha_queue/job.py.
 cdef enum Policies:
     HOLD = 0
     CANCEL_TOO = 1

@@ -2,7 +2,7 @@
 //
 // Two slots of 4 KiB, written in turn and in place. A write that is cut short leaves the other slot, which holds what
 // was true before; and neither a full disk nor a process without descriptors can keep the mark from being written.
-// docs/format.md has the bytes.
+// docs/internals/format.md has the bytes.
 #pragma once
 
 #include <fcntl.h>

@@ -1,4 +1,4 @@
-"""The names of scopes: one row per scope that jobs were enqueued to by name. See docs/format.md."""
+"""The names of scopes: one row per scope that jobs were enqueued to by name. See docs/internals/format.md."""
 
 from libc.string cimport memcpy
 from libcpp.string cimport string

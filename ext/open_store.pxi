@@ -38,7 +38,7 @@ cdef class OpenStore:
         return self._c.last_seen_us()
 
     def check_rows(self, bint is_repairing):
-        """Check all rows but the names of scopes, as telha_queue.engine.Engine.fsck says."""
+        """Check all rows but the names of scopes, as telha_queue.engines.interface.Engine.fsck says."""
         return call_fsck(self._c, is_repairing)
 
     def list_notes(self, bytes prefix not None, bytes after not None, size_t limit):

@@ -1,4 +1,4 @@
-"""Pauses: scopes, kinds, and kinds of one scope, of which no job is leased. A row each; see docs/format.md.
+"""Pauses: scopes, kinds, and kinds of one scope, of which no job is leased. A row each; see docs/internals/format.md.
 
 The rows are the truth, and memory follows them: a pause that was written is told before the call returns.
 """

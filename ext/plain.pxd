@@ -1,6 +1,6 @@
 """Whether a Python value is plainly of a type and within bounds: exactly the type, no subclass. Needs the GIL.
 
-A value that is not may still be right: who asks then asks telha_queue/arguments.py.
+A value that is not may still be right: who asks then asks telha_queue/_arguments.py.
 """
 
 from cpython.bytes cimport PyBytes_GET_SIZE

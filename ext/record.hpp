@@ -1,5 +1,5 @@
-// record.hpp: a job record taken apart into spans of its bytes, and put together again. docs/format.md is the law;
-// telha_queue/record.py says the same in Python. Knows bytes; knows nothing of time, of RocksDB or of Python objects.
+// record.hpp: a job record taken apart into spans of its bytes, and put together again. docs/internals/format.md is the law;
+// telha_queue/model/record.py says the same in Python. Knows bytes; knows nothing of time, of RocksDB or of Python objects.
 //
 // The version rule. A newer writer may append fields to the record array or to an event: they are read over, and
 // copied through every rewrite. Any other change raises kVersion and keeps a reader for the version before it.
@@ -77,7 +77,7 @@ inline bool read_headers(Reader& in, Bytes* out) noexcept {
   return true;
 }
 
-// Returns null, or which field is not as docs/format.md has it.
+// Returns null, or which field is not as docs/internals/format.md has it.
 inline const char* read_fields(Reader& in, View* out) noexcept {
   uint32_t count = 0;
   if (!in.array(&count)) return "not an array";

@@ -1,4 +1,4 @@
-"""From what the core found to the result types of telha_queue/engine.py. Needs the GIL."""
+"""From what the core found to the result types of telha_queue/engines/interface.py. Needs the GIL."""
 
 from cpython.bytes cimport PyBytes_FromStringAndSize
 from cpython.unicode cimport PyUnicode_DecodeUTF8
@@ -13,7 +13,7 @@ from reap cimport Reaped
 from retain cimport Retained
 from row cimport Row
 from telha_queue._codec cimport JobRecord
-from telha_queue._seam cimport Token
+from telha_queue._facade cimport Token
 
 
 cdef inline JobRecord record_of(const Row& row, source):

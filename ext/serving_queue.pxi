@@ -1,12 +1,12 @@
-# What every job goes through, a part of _seam.pyx: the verbs of a `Queue` that are called once for each job.
+# What every job goes through, a part of _facade.pyx: the verbs of a `Queue` that are called once for each job.
 #
 # Interpreted, they cost more than the checks that they make. Arguments are not typed here: what is wrong with one is
-# said by telha_queue/arguments.py. Editors read signatures and docstrings in telha_queue/_seam.pyi, `help` reads them
+# said by telha_queue/_arguments.py. Editors read signatures and docstrings in telha_queue/_facade.pyi, `help` reads them
 # here; stubtest and a test hold the two together.
 
 
 @cython.annotation_typing(False)
-cdef class ServingQueue:
+cdef class QueueBase:
     """The verbs of a `Queue` that every job goes through, and what they read at every call."""
 
     cdef public object _engine

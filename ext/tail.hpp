@@ -37,7 +37,7 @@ inline bool optional_ids(Reader& in, Bytes* out) noexcept {
   return in.optional_binary(out) && out->size % kTailIdBytes == 0;
 }
 
-// Reads up to `count` of the fields. Returns null, or which field is not as docs/format.md has it. Apart from the code
+// Reads up to `count` of the fields. Returns null, or which field is not as docs/internals/format.md has it. Apart from the code
 // that every record takes, as write_tail is, so that the compiler spends nothing on it there.
 [[gnu::cold, gnu::noinline]] inline const char* read_tail(Reader& in, uint32_t count, Tail* out) noexcept {
   if (count > 0 && !in.optional_uint(&out->expires_at, kMaxTailNumber)) return "expires_at";

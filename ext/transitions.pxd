@@ -1,4 +1,4 @@
-"""The state machine, compiled: telha_queue/transitions.py without Python objects, held equal to it by a test.
+"""The state machine, compiled: telha_queue/model/transitions.py without Python objects, held equal to it by a test.
 
     step(record, command, now_us, policy) -> the record after the move and its event, or a Refusal
 

@@ -31,7 +31,7 @@ from row cimport Row
 from store cimport PAYLOADS, UNIQUE, Store, slice_of, slice_of_bytes, view_row
 from transit cimport transit, transit_viewed
 
-# Until when a job holds its key; any greater number is a moment. As in telha_queue/unique.py.
+# Until when a job holds its key; any greater number is a moment. As in telha_queue/job.py.
 cdef enum:
     UNTIL_LEASED = 1
     UNTIL_DONE = 2

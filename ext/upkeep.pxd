@@ -19,8 +19,8 @@ cdef extern from "crc32c.hpp" namespace "telha" nogil:
 
 
 cdef inline object call_fsck(Store* store, bint is_repairing):
-    """A telha_queue.upkeep.FsckReport."""
-    from telha_queue.upkeep import FindingKind, FsckReport
+    """A telha_queue.reports.FsckReport."""
+    from telha_queue.reports import FindingKind, FsckReport
 
     cdef Audit audit
     cdef Fault fault
@@ -42,7 +42,7 @@ cdef inline dict _some(dict counts):
 cdef inline object _finding(const Finding* found, list kinds):
     from uuid import UUID
 
-    from telha_queue.upkeep import Finding as PythonFinding
+    from telha_queue.reports import Finding as PythonFinding
 
     scope = job_id = None
     if found.scope.size() > 0:

@@ -114,7 +114,7 @@ cdef inline object _read(Reader* reader):
 
 
 cdef inline int append_record(string* out, tuple row) except -1:
-    """Append the fields of a telha_queue.record.RecordFields as one array."""
+    """Append the fields of a telha_queue.model.record.RecordFields as one array."""
     cdef Py_ssize_t known = kKnownFields
     if len(row) != kKnownFields + 1:
         raise error("InvalidType", "a record is encoded from RecordFields")

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
+from telha_queue import _aliases  # noqa: F401
 from telha_queue.config import QueueConfig
-from telha_queue.engine import Outcomes
-from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, ReapReport
+from telha_queue.engines.interface import Outcomes
+from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, ReapReport, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.unique import Unique
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
     import os
 
+    from telha_queue._clock import Clock
     from telha_queue.client.async_queue import Connecting
-    from telha_queue.clock import Clock
-    from telha_queue.upkeep import RestoreReport
+    from telha_queue.reports import RestoreReport
 
 __all__ = [
     "Exact",
@@ -43,7 +44,7 @@ __version__ = "0.1.0"
 def build_info() -> dict[str, str | bool]:
     """How the compiled core was built: versions, RocksDB "system" or "bundled", and whether its asserts are on.
 
-    A RocksDB with asserts ends the process where another returns an error; see docs/operating.md.
+    A RocksDB with asserts ends the process where another returns an error; see docs/guides/operating.md.
     """
     from telha_queue.engines.rocks import build_info as rocks_build_info
 
@@ -51,7 +52,7 @@ def build_info() -> dict[str, str | bool]:
 
 
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
-    """The queue that a server owns, for use in this process: see docs/server.md. Needs the extra `client`.
+    """The queue that a server owns, for use in this process: see docs/guides/server.md. Needs the extra `client`.
 
     `address` is "unix:PATH", or "HOST:PORT", with `tls=True` when the server has a certificate that this system trusts,
     or else `tls="ca.pem"`. All verbs mean what they mean on a queue in a directory, and raise the same errors. A call
@@ -88,7 +89,7 @@ def restore(
     and not at all when it raises: InvalidPath for a path at which something is, or for what is no snapshot;
     StorageError, CorruptionError.
     """
-    from telha_queue.clock import GuardedClock
-    from telha_queue.engines.snapshots import restore_snapshot
+    from telha_queue._clock import GuardedClock
+    from telha_queue.engines.rocks.snapshots import restore_snapshot
 
     return restore_snapshot(snapshot, directory, GuardedClock(clock)())

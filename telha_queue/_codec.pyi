@@ -4,10 +4,9 @@ from collections.abc import Mapping
 from typing import Never, Protocol, final, type_check_only
 from uuid import UUID
 
-from telha_queue.backoff import Policy
-from telha_queue.command import Command
 from telha_queue.job import JobEvent, JobState
-from telha_queue.record import RecordFields
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Policy
 from telha_queue.scope import Scope
 
 @type_check_only

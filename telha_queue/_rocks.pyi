@@ -1,13 +1,12 @@
-"""The compiled store. Verbs mean what telha_queue/engine.py says; arguments were checked by telha_queue/queue.py."""
+"""The compiled store. Verbs mean what telha_queue/engines/interface.py says; arguments were checked by telha_queue/queue.py."""
 
 from collections.abc import Sequence
 
 from typing_extensions import disjoint_base
 
 from telha_queue._keeper import Renewer
-from telha_queue.changes import Changes
 from telha_queue.config import QueueConfig
-from telha_queue.engine import (
+from telha_queue.engines.interface import (
     Change,
     Committed,
     Group,
@@ -21,7 +20,7 @@ from telha_queue.engine import (
     Token,
 )
 from telha_queue.job import JobRecord, JobState, ReapReport, Recovered
-from telha_queue.upkeep import FsckReport
+from telha_queue.reports import Changes, FsckReport
 
 _Rows = list[tuple[bytes, bytes]]
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from telha_queue._codec import RecordSource
-from telha_queue._seam import NewJob, Token
+from telha_queue._facade import NewJob, Token
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobSpec
 

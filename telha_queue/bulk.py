@@ -8,18 +8,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from typing import NamedTuple
 
-from telha_queue import arguments as check
-from telha_queue._seam import scope_key
-from telha_queue.blocking import sleep_until
-from telha_queue.clock import MAX_TIME_US, Clock
-from telha_queue.command import Verb
+from telha_queue import _arguments as check
+from telha_queue._clock import MAX_TIME_US, Clock
+from telha_queue._facade import scope_key
+from telha_queue._waiting import sleep_until
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.engine import Engine, JobRecords, Outcomes
+from telha_queue.engines.interface import Engine, JobRecords, Outcomes
 from telha_queue.errors import InvalidArgument, InvalidType, shown
-from telha_queue.job import JobRecord, JobState
-from telha_queue.named import NamedTuple
-from telha_queue.reading import KindArgument
+from telha_queue.job import JobRecord, JobState, KindArgument
+from telha_queue.model.transitions import Verb
 from telha_queue.reasons import error_part, has_error
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
 

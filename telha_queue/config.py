@@ -5,12 +5,11 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
+from typing import TYPE_CHECKING, NamedTuple
 
 from telha_queue.errors import ConfigError, shown
-from telha_queue.named import NamedTuple
 from telha_queue.scope import exact_text
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any
 

@@ -5,9 +5,9 @@ Knows how a row's key is made of family and key; knows nothing of jobs.
 
 from __future__ import annotations
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.config import MAX_BATCH_BYTES
-from telha_queue.engine import Engine
+from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument
 
 MAX_FAMILY_BYTES = 64

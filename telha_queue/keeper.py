@@ -8,17 +8,17 @@ the same but needs the interpreter. It does not know what a job is about or who 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING
 
-from telha_queue import arguments as check
-from telha_queue.clock import Clock
+from telha_queue import _arguments as check
+from telha_queue._arguments import listed
+from telha_queue._clock import Clock
 from telha_queue.errors import InvalidType, StoreForked
-from telha_queue.many import listed
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Protocol
 
-    from telha_queue.engine import Engine, Outcomes
+    from telha_queue.engines.interface import Engine, Outcomes
     from telha_queue.job import JobRecord, Lease
 else:
     Protocol = object  # see named.py for why typing is not imported

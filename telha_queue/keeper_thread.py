@@ -9,16 +9,16 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 from heapq import nsmallest
+from typing import TYPE_CHECKING
 
-from telha_queue.clock import Clock
+from telha_queue._arguments import tokens
+from telha_queue._clock import Clock
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict, StoreClosed
 from telha_queue.job import JobRecord, JobState, Lease
-from telha_queue.many import tokens
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
-    from telha_queue.engine import Outcomes
+    from telha_queue.engines.interface import Outcomes
     from telha_queue.keeper import Held
 
 SHORTEST_PAUSE_US = 1000

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord, JobState
 

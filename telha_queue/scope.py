@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 from telha_queue.errors import InvalidScope
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Any, Self
 

@@ -14,8 +14,9 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
 
-from telha_queue.clock import MAX_TIME_US, Clock
+from telha_queue._clock import MAX_TIME_US, Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import InvalidType
@@ -23,10 +24,9 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import Scope
 from telha_queue.worker.inline import WorkerLost, run_due
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
+    from telha_queue.job import KindArgument
     from telha_queue.queue import Queue
-    from telha_queue.reading import KindArgument
 
 __all__ = [
     "ManualClock",

@@ -3,18 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
-from telha_queue import arguments as check
-from telha_queue._seam import new_job, new_jobs, scope_key, token
-from telha_queue.command import Command, Verb
+from telha_queue import _arguments as check
+from telha_queue._facade import new_job, new_jobs, scope_key, token
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import row_key
-from telha_queue.engine import Change, Committed, Group, JobRecords, NewJob, Put
+from telha_queue.engines.interface import Change, Committed, Group, JobRecords, NewJob, Put
 from telha_queue.errors import InvalidArgument, PayloadTooLarge
 from telha_queue.job import JobRecord, JobSpec, Lease
-from telha_queue.named import NamedTuple
+from telha_queue.model.transitions import Command, Verb
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ from typing import Any, TypeVar
 import pytest
 
 from telha_queue.config import QueueConfig
-from telha_queue.engine import Engine
+from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock

@@ -16,7 +16,7 @@ from telha_queue.client.loop import run
 from telha_queue.client.loop_engine import LoopEngine
 from telha_queue.client.loop_link import LoopLink
 from telha_queue.config import QueueConfig
-from telha_queue.engine import Engine
+from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
 from tests.served import ServedEngine, serve
 

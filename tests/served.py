@@ -24,7 +24,7 @@ from telha_queue.client.link import Link
 from telha_queue.client.local import LocalLink
 from telha_queue.client.where import Where
 from telha_queue.config import QueueConfig
-from telha_queue.engine import Engine
+from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
 from telha_queue.server.access import OWNER
 from telha_queue.server.address import Address, Reach

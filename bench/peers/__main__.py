@@ -17,7 +17,7 @@ from bench.peers.rounds import Failures, run_rounds, scratch
 from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
 
-PAGE = Path(__file__).resolve().parents[2] / "docs" / "performance-peers.md"
+PAGE = Path(__file__).resolve().parents[2] / "docs" / "reference" / "performance-peers.md"
 IN_MEMORY = ("tmpfs", "ramfs")  # an fsync is free there
 
 
@@ -102,7 +102,7 @@ def arguments() -> argparse.Namespace:
         "--directory", type=Path, default=Path(tempfile.gettempdir()), help="where data goes, on a disk"
     )
     parser.add_argument(
-        "--output", type=Path, default=PAGE, help="the page to write; default docs/performance-peers.md"
+        "--output", type=Path, default=PAGE, help="the page to write; default docs/reference/performance-peers.md"
     )
     options = parser.parse_args()
     unknown = [word for word in options.peers if not any(word in peer.name.lower() for peer in PEERS)]

@@ -1,4 +1,4 @@
-"""Write docs/performance-peers.md: ratios, a plot, and how they were come by. No seconds: they are the machine's."""
+"""Write docs/reference/performance-peers.md: ratios, a plot, and how they were come by. No seconds: they are the machine's."""
 
 from __future__ import annotations
 

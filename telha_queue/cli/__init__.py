@@ -16,7 +16,7 @@ _STDERR = 2
 
 
 def main() -> None:
-    """Run the command line and exit with its code; docs/cli.md lists the codes."""
+    """Run the command line and exit with its code; docs/reference/cli.md lists the codes."""
     _occupy_standard_streams()
     if sys.stdout is None:
         if sys.stderr is not None:

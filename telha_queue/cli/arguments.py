@@ -13,11 +13,11 @@ import click
 
 from telha_queue.cli.exits import OneLine
 from telha_queue.errors import InvalidArgument
+from telha_queue.job import UNTIL, Unique
+from telha_queue.render import typed
+from telha_queue.render.scopes import key_form
+from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
-from telha_queue.unique import UNTIL, Unique
-from telha_queue.words import typed
-from telha_queue.words.scopes import key_form
-from telha_queue.words.text import microseconds
 
 _Read = TypeVar("_Read")
 _NAMED = "telha_queue.cli.named_scopes"

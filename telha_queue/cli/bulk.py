@@ -18,7 +18,7 @@ from telha_queue.cli.named import change_each
 from telha_queue.cli.onward import next_page
 from telha_queue.cli.operator import actor_option
 from telha_queue.job import JobRecord, JobState
-from telha_queue.words import describe, scopes, typed
+from telha_queue.render import describe, scopes, typed
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

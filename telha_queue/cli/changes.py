@@ -10,14 +10,13 @@ import click
 from telha_queue.cli import arguments, render
 from telha_queue.cli.app import open_queue, queue_options
 from telha_queue.cli.onward import on_this_queue
-from telha_queue.operating import MAX_KEPT_CHANGES
-from telha_queue.reading import MAX_LIST
+from telha_queue.queue import MAX_KEPT_CHANGES, MAX_LIST
+from telha_queue.render import scopes
+from telha_queue.render.text import instant
 from telha_queue.scope import Scope
-from telha_queue.words import scopes
-from telha_queue.words.text import instant
 
 if TYPE_CHECKING:
-    from telha_queue.changes import JobChange
+    from telha_queue.reports import JobChange
 
 
 @click.command()

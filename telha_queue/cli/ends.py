@@ -17,8 +17,8 @@ from telha_queue.cli.app import open_queue, queue_options, served_queue, server_
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
 from telha_queue.job import JobState
-from telha_queue.words import describe, scopes
-from telha_queue.words.text import printable
+from telha_queue.render import describe, scopes
+from telha_queue.render.text import printable
 
 if TYPE_CHECKING:
     from telha_queue.job import JobRecord

@@ -1,4 +1,4 @@
-"""Exit codes: which error ends the command with which code and line. docs/cli.md is the promise to scripts."""
+"""Exit codes: which error ends the command with which code and line. docs/reference/cli.md is the promise to scripts."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ from telha_queue.errors import (
     StorageError,
     StoreLocked,
 )
+from telha_queue.render.scopes import label
+from telha_queue.render.text import printable
 from telha_queue.scope import Scope
-from telha_queue.words.scopes import label
-from telha_queue.words.text import printable
 
 REFUSED = 1
 """The queue refused: no such job, or its state does not allow it."""

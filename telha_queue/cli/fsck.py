@@ -8,9 +8,9 @@ import click
 
 from telha_queue.cli import exits, render
 from telha_queue.cli.app import open_queue, queue_options
+from telha_queue.render import scopes
+from telha_queue.reports import Finding, FsckReport
 from telha_queue.scope import SCOPE_BYTES, scope_as_stored
-from telha_queue.upkeep import Finding, FsckReport
-from telha_queue.words import scopes
 
 
 @click.command()

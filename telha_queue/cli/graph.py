@@ -15,7 +15,7 @@ from telha_queue.cli import arguments, render
 from telha_queue.cli.app import now_us, open_queue, queue_options
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord, JobState
-from telha_queue.words import describe, scopes
+from telha_queue.render import describe, scopes
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

@@ -11,7 +11,7 @@ import click
 from telha_queue.cli import render
 from telha_queue.cli.app import directory_options, open_directory
 from telha_queue.config import ENV_PREFIX
-from telha_queue.words.text import size
+from telha_queue.render.text import size
 
 
 @click.command()

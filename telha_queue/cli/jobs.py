@@ -12,20 +12,18 @@ from uuid import UUID
 
 import click
 
-from telha_queue.arguments import MAX_ATTEMPTS
+from telha_queue._arguments import MAX_ATTEMPTS
 from telha_queue.cli import arguments, exits, render
 from telha_queue.cli.app import now_us, open_queue, queue_options
 from telha_queue.cli.graph import dead_ones
 from telha_queue.cli.named import change_each
 from telha_queue.cli.onward import next_page, on_this_queue
 from telha_queue.config import HARD_PAYLOAD_BYTES
-from telha_queue.dependencies import POLICIES
 from telha_queue.errors import JobNotFound
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import CONFLICTS, POLICIES, JobRecord, JobState
 from telha_queue.reasons import error_part, has_error
+from telha_queue.render import describe, scopes, typed
 from telha_queue.scope import Scope
-from telha_queue.unique import CONFLICTS
-from telha_queue.words import describe, scopes, typed
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

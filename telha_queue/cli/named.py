@@ -15,8 +15,8 @@ from telha_queue.cli.app import open_queue, server_of
 from telha_queue.cli.onward import on_this_queue
 from telha_queue.errors import InvalidTransition, JobError, PermissionDenied
 from telha_queue.job import JobRecord, JobState
+from telha_queue.render import describe, scopes
 from telha_queue.scope import Scope
-from telha_queue.words import describe, scopes
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

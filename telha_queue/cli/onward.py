@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 import click
 
 from telha_queue.cli.app import SERVER
+from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
-from telha_queue.words.scopes import label
 
 _WHICH_QUEUE = ("path", "server")
 

@@ -13,9 +13,9 @@ from telha_queue.cli.app import now_us, open_queue, queue_options
 from telha_queue.cli.operator import actor_option
 from telha_queue.errors import PermissionDenied
 from telha_queue.job import Exact
-from telha_queue.pause import Pause
-from telha_queue.words.pauses import as_json_of, label
-from telha_queue.words.text import instant, span
+from telha_queue.render.pauses import as_json_of, label
+from telha_queue.render.text import instant, span
+from telha_queue.reports import Pause
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable

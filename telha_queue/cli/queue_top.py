@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue.cli.screen import row, table
 from telha_queue.job import JobState
-from telha_queue.words import counts, pauses
-from telha_queue.words.text import span
-from telha_queue.words.workers import Holder, holders_of
+from telha_queue.render import counts, pauses
+from telha_queue.render.text import span
+from telha_queue.render.workers import Holder, holders_of
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
 
-    from telha_queue.pause import Pause
     from telha_queue.queue import Queue
+    from telha_queue.reports import Pause
 
 _READ_JOBS = 500
 """Leased ones, which tell who works."""

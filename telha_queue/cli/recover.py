@@ -7,7 +7,7 @@ import json
 import click
 
 from telha_queue.cli.app import directory_options, open_directory
-from telha_queue.words.text import printable
+from telha_queue.render.text import printable
 
 
 @click.command()

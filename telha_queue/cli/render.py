@@ -9,13 +9,12 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Callable, Sequence
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import click
 
-from telha_queue.words.text import printable
+from telha_queue.render.text import printable
 
-TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import Literal
 

@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable
 from typing import TYPE_CHECKING, TypeVar
 
-from telha_queue.words.text import printable
+from telha_queue.render.text import printable
 
 if TYPE_CHECKING:
     from rich.console import RenderableType

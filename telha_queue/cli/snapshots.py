@@ -12,7 +12,7 @@ import click
 from telha_queue.cli.app import json_option, open_directory, queue_options, served_queue
 from telha_queue.cli.exits import LOCKED, OneLine
 from telha_queue.cli.served import server_at
-from telha_queue.words.text import instant, size
+from telha_queue.render.text import instant, size
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

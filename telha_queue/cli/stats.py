@@ -11,11 +11,11 @@ from telha_queue.cli import arguments, exits, pauses, render
 from telha_queue.cli.app import now_us, open_queue, queue_options
 from telha_queue.errors import PermissionDenied
 from telha_queue.job import JobState
+from telha_queue.render import counts, scopes
+from telha_queue.render.counts import STATES, ScopeCounts
+from telha_queue.render.pauses import as_json_of
+from telha_queue.render.text import age
 from telha_queue.scope import Scope
-from telha_queue.words import counts, scopes
-from telha_queue.words.counts import STATES, ScopeCounts
-from telha_queue.words.pauses import as_json_of
-from telha_queue.words.text import age
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue

@@ -10,9 +10,9 @@ import click
 from telha_queue.cli import arguments, render
 from telha_queue.cli.app import directory_option, directory_options, queue_path
 from telha_queue.cli.exits import REFUSED, OneLine
+from telha_queue.render.text import instant
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
-from telha_queue.words.text import instant
 
 if TYPE_CHECKING:
     from telha_queue.scope import Scope

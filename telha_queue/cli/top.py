@@ -12,7 +12,7 @@ from telha_queue.cli import queue_top
 from telha_queue.cli.app import queue_options, served_queue
 from telha_queue.cli.exits import NO_QUEUE, complain
 from telha_queue.cli.screen import row, table, watch
-from telha_queue.worker.asking import WorkerSilent, status_at
+from telha_queue.worker.status_client import WorkerSilent, status_at
 
 if TYPE_CHECKING:
     from rich.console import RenderableType

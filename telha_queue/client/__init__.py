@@ -1,6 +1,6 @@
 """A queue that a server owns, from another process: `telha_queue.connect`, and `connect_async` for event loops.
 
-The client is an engine behind the seam of telha_queue/engine.py, so all that a `Queue` does is the same on it.
+The client is an engine behind the seam of telha_queue/engines/interface.py, so all that a `Queue` does is the same on it.
 `LeaseStream` is what it can do beyond. `AsyncQueue` is the same queue once more, whose verbs are awaited.
 """
 

@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable, Coroutine, Generator
 from functools import wraps
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, Self, TypeVar
 
+from telha_queue._process import unwatch
 from telha_queue.client.loop import run
 from telha_queue.client.loop_keeper import LoopKeeper
 from telha_queue.config import QueueConfig
@@ -18,7 +19,6 @@ from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.job import JobRecord
 from telha_queue.keeper import LeaseKeeper
-from telha_queue.process import unwatch
 from telha_queue.queue import Queue
 from telha_queue.transaction import Transaction
 

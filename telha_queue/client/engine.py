@@ -1,4 +1,4 @@
-"""The engine that a client is: the verbs that change jobs, each a call. telha_queue/engine.py says what they mean.
+"""The engine that a client is: the verbs that change jobs, each a call. telha_queue/engines/interface.py says what they mean.
 
 What the server hands out is the row as it is stored, so neither side spends time on its fields.
 """
@@ -10,9 +10,8 @@ from typing import Any
 
 from telha_queue._wire import pack_jobs, pack_new_jobs, pack_tokens
 from telha_queue.client.reading import ReadingEngine, scope_key
-from telha_queue.command import Command, Verb
 from telha_queue.data import split_key
-from telha_queue.engine import (
+from telha_queue.engines.interface import (
     Capabilities,
     Change,
     Committed,
@@ -26,6 +25,7 @@ from telha_queue.engine import (
     Token,
 )
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Command, Verb
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import new_job_message, outcomes_of
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message

@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, TypeVar
 
-from telha_queue._seam import token
+from telha_queue._facade import token
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.link import Link
 from telha_queue.client.loop import is_beside, run, wait
-from telha_queue.engine import JobRecords, Outcomes
+from telha_queue.engines.interface import JobRecords, Outcomes
 from telha_queue.errors import JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope

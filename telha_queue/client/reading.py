@@ -9,15 +9,13 @@ from pathlib import Path
 from typing import Any, Never
 from uuid import UUID
 
-from telha_queue.changes import Changes, JobChange
 from telha_queue.client.link import Link
 from telha_queue.data import split_key
-from telha_queue.engine import JobRecords, Kinds, ScopeNames
+from telha_queue.engines.interface import JobRecords, Kinds, ScopeNames
 from telha_queue.errors import JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport
-from telha_queue.pause import Pause
+from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored
-from telha_queue.upkeep import Finding, FindingKind, FsckReport, SnapshotReport
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import record_of, records_of
 from telha_queue.wire.values import kinds_message, scope_of

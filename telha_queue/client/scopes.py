@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 from uuid import UUID
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.client.reading import ReadingEngine
 from telha_queue.errors import InvalidType
 

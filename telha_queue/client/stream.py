@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING, Any
 
 import grpc
 
-from telha_queue import arguments as check
-from telha_queue._seam import scope_key
+from telha_queue import _arguments as check
+from telha_queue._facade import scope_key
 from telha_queue.client.async_queue import AsyncQueue
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.loop import run
 from telha_queue.client.loop_engine import LoopEngine
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.engine import JobRecords
+from telha_queue.engines.interface import JobRecords
 from telha_queue.errors import InvalidType, JobError
 from telha_queue.wire import messages
 from telha_queue.wire.values import kinds_message
@@ -24,8 +24,8 @@ from telha_queue.wire.values import kinds_message
 if TYPE_CHECKING:
     from typing import Self
 
+    from telha_queue.job import KindArgument
     from telha_queue.queue import Queue
-    from telha_queue.reading import KindArgument
     from telha_queue.scope import Scope
 
 

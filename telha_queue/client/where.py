@@ -13,7 +13,7 @@ from typing import NamedTuple
 import grpc
 
 from telha_queue.errors import ServerUnreachable
-from telha_queue.words.text import clipped, printable
+from telha_queue.render.text import clipped, printable
 
 UNIX = "unix:"
 _log = logging.getLogger("telha_queue.client")

@@ -15,8 +15,8 @@ from telha_queue import Outcomes
 from telha_queue.bulk import BulkReport, JobFilter
 from telha_queue.errors import JobNotFound, Unauthenticated
 from telha_queue.job import Failure, JobRecord, Lease
-from telha_queue.pause import Pause
 from telha_queue.queue import Queue
+from telha_queue.reports import Pause
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.server.access import OWNER, Permission
 from telha_queue.server.address import Reach

@@ -11,20 +11,18 @@ from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from telha_queue._seam import Token
-from telha_queue.changes import Changes
+from telha_queue._facade import Token
 from telha_queue.config import QueueConfig
 from telha_queue.errors import UnsupportedByEngine
-from telha_queue.job import JobRecord, JobSpec, Lease, ReapReport
+from telha_queue.job import JobRecord, JobSpec, KindArgument, Lease, ReapReport
 from telha_queue.queue import Queue
-from telha_queue.reading import KindArgument
+from telha_queue.reports import Changes, FsckReport, SnapshotReport
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission, Principal
 from telha_queue.server.lines import Lines, nobody_leaves
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.tally import Tally
 from telha_queue.transaction import Transaction
-from telha_queue.upkeep import FsckReport, SnapshotReport
 
 Held = JobRecord | Lease
 Rows = list[tuple[bytes, bytes]]

@@ -14,10 +14,10 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from telha_queue import arguments as check
-from telha_queue.blocking import looked_at
+from telha_queue import _arguments as check
+from telha_queue._waiting import looked_at
+from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
-from telha_queue.reading import KindArgument
 from telha_queue.scope import Scope
 
 _TAKING_SECS = 0.02

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import os
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.errors import InvalidPath, path_error
 from telha_queue.queue import Queue
-from telha_queue.upkeep import SnapshotReport
+from telha_queue.reports import SnapshotReport
 
 MAX_NAME_BYTES = 128
 _ENDING = ".snapshots"

@@ -12,8 +12,8 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from telha_queue.command import Verb
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Verb
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:

@@ -18,7 +18,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any, NamedTuple
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -28,11 +28,11 @@ from telha_queue.errors import (
     Unauthenticated,
     path_error,
 )
+from telha_queue.render.scopes import label
+from telha_queue.render.typed import scope_of
 from telha_queue.scope import Scope
 from telha_queue.server.access import AFTER_NAME, Permission, Principal
 from telha_queue.server.place import Place
-from telha_queue.words.scopes import label
-from telha_queue.words.typed import scope_of
 
 _log = logging.getLogger(__name__)
 FILE_NAME = "telha.tokens"

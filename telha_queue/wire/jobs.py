@@ -7,17 +7,15 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from telha_queue._wire import pack_jobs, unpack_jobs
-from telha_queue.dependencies import EARLIER, POLICIES, one_by_one
 from telha_queue.errors import InvalidArgument, JobError
-from telha_queue.job import JobRecord, JobSpec
-from telha_queue.unique import CONFLICTS, UNTIL, Unique
+from telha_queue.job import CONFLICTS, EARLIER, POLICIES, UNTIL, JobRecord, JobSpec, Unique, one_by_one
 from telha_queue.wire import messages
 from telha_queue.wire.problems import error_of, problem_of
 from telha_queue.wire.values import job_id_of, scope_message, secs_of
 
 if TYPE_CHECKING:
     from telha_queue._codec import RecordSource
-    from telha_queue._seam import NewJob
+    from telha_queue._facade import NewJob
 
 MAX_INLINE_BYTES = 4096
 """Longer payloads stand beside their rows."""

@@ -10,12 +10,12 @@ from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, InvalidScope
 from telha_queue.job import Exact, Lease
-from telha_queue.pause import MAX_ACTOR_BYTES
+from telha_queue.reports import MAX_ACTOR_BYTES
 from telha_queue.scope import Scope
 from telha_queue.wire import messages
 
 if TYPE_CHECKING:
-    from telha_queue._seam import Token
+    from telha_queue._facade import Token
 
 ID_BYTES = 16
 US_PER_SEC = 1_000_000

@@ -13,8 +13,8 @@ from functools import partial
 from typing import TYPE_CHECKING, Protocol
 from uuid import UUID
 
+from telha_queue._arguments import told
 from telha_queue.errors import InvalidArgument, JobError
-from telha_queue.progress import told
 
 if TYPE_CHECKING:
     from telha_queue.job import JobRecord

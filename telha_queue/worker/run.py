@@ -14,7 +14,7 @@ if TYPE_CHECKING:
     from telha_queue.worker.runtime import Worker
 
 DRAINED, REFUSED, GAVE_BACK, BROKEN = 0, 2, 6, 7
-"""Exit codes, see docs/cli.md: every handler ended; a server lets it lease nothing; some jobs had to be given back; the
+"""Exit codes, see docs/reference/cli.md: every handler ended; a server lets it lease nothing; some jobs had to be given back; the
 worker could not go on."""
 _LOOK_SECS = 0.5
 

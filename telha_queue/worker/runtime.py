@@ -16,7 +16,7 @@ import time
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,

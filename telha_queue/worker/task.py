@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
-from telha_queue import arguments as check
+from telha_queue import _arguments as check
 from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import JobRecord, JobSpec
@@ -31,9 +31,9 @@ if TYPE_CHECKING:
     from typing import Self
     from uuid import UUID
 
+    from telha_queue.job import Unique
     from telha_queue.queue import Queue
     from telha_queue.scope import Scope
-    from telha_queue.unique import Unique
     from telha_queue.worker.periodic import Recurrence
 
 P = ParamSpec("P")

@@ -7,9 +7,9 @@ import pytest
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.reasons import last_error
+from telha_queue.render import describe
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, memory_queue
-from telha_queue.words import describe
 
 SECOND = 1_000_000
 

@@ -1,4 +1,4 @@
-"""docs/cli.md is the promise: it names every command, option, exit code and field there is."""
+"""docs/reference/cli.md is the promise: it names every command, option, exit code and field there is."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ import pytest
 
 from telha_queue.cli import exits
 from telha_queue.cli.app import telha
+from telha_queue.render import describe
+from telha_queue.render.typed import STATES
 from telha_queue.scope import Scope
 from telha_queue.testing import memory_queue
-from telha_queue.words import describe
-from telha_queue.words.typed import STATES
 
 
 @pytest.fixture(scope="module")
 def page() -> str:
-    return (Path(__file__).parents[2] / "docs" / "cli.md").read_text()
+    return (Path(__file__).parents[2] / "docs" / "reference" / "cli.md").read_text()
 
 
 def commands(group: click.Group, words: str) -> Iterator[tuple[str, click.Command]]:

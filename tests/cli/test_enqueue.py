@@ -11,8 +11,8 @@ from uuid import UUID
 from click.testing import Result
 
 from telha_queue.queue import Queue
+from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
-from telha_queue.words.text import microseconds
 
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")

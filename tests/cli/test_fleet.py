@@ -1,4 +1,4 @@
-"""docs/fleet.md: its commands, typed one after the other, start a fleet and do what the page says."""
+"""docs/guides/fleet.md: its commands, typed one after the other, start a fleet and do what the page says."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.gates.pages import commands, page
+from tests.checks.pages import commands, page
 
-PAGE = page("docs/fleet.md")
+PAGE = page("docs/guides/fleet.md")
 JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
 NAMES = (JOB_ID, re.compile(r"127\.0\.0\.1:\d+"), re.compile(r"worker \S+-(\d+)-[0-9a-f]{8}"))
 """What is another one each time, and is typed again later: ids of jobs, addresses, ids of processes."""

@@ -13,9 +13,9 @@ from click.testing import Result
 
 from telha_queue.job import JobState
 from telha_queue.queue import Queue
+from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
-from telha_queue.words.text import microseconds
 
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")

@@ -11,8 +11,8 @@ from click.testing import Result
 
 from telha_queue.cli import arguments, render
 from telha_queue.queue import Queue
+from telha_queue.render import scopes
 from telha_queue.scope import Scope
-from telha_queue.words import scopes
 
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")

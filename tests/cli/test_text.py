@@ -4,7 +4,7 @@ from datetime import datetime, timedelta, timezone
 
 import pytest
 
-from telha_queue.words import text
+from telha_queue.render import text
 
 
 @pytest.mark.parametrize(

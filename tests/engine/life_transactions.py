@@ -6,9 +6,8 @@ from hypothesis import strategies as st
 from hypothesis.stateful import Bundle, RuleBasedStateMachine, invariant, rule
 from twins import Twins
 
-from telha_queue.job import JobSpec
+from telha_queue.job import JobSpec, Unique
 from telha_queue.scope import Scope
-from telha_queue.unique import Unique
 
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"))
 FAMILIES = ("f", "g")

@@ -8,9 +8,9 @@ from contextlib import suppress
 import pytest
 
 from telha_queue.bulk import ACTIONS, JobFilter
-from telha_queue.command import Verb
 from telha_queue.errors import InvalidArgument, LeaseConflict, StoreClosed
 from telha_queue.job import Exact, JobSpec, JobState
+from telha_queue.model.transitions import Verb
 from telha_queue.scope import Scope
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")

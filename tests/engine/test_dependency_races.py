@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 from finished import ACME, dead
 
-from telha_queue.clock import MAX_TIME_US
+from telha_queue._clock import MAX_TIME_US
 from telha_queue.errors import InvalidTransition, JobAwaited, JobNotFound
 from telha_queue.job import JobState
 

@@ -12,10 +12,9 @@ from twins import Twins
 
 from telha_queue.bulk import JobFilter
 from telha_queue.config import QueueConfig
-from telha_queue.job import Exact, JobSpec
+from telha_queue.job import Exact, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.unique import Unique
 from tests.counted import agree, changes_by_job
 
 ACME = Scope.named("acme")

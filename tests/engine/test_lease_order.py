@@ -7,7 +7,7 @@ from uuid import UUID
 
 import pytest
 
-from telha_queue.engine import NewJob
+from telha_queue.engines.interface import NewJob
 from telha_queue.job import Exact, JobSpec, JobState
 from telha_queue.scope import Scope
 

@@ -7,7 +7,7 @@ import threading
 import pytest
 
 from telha_queue.job import JobSpec, JobState
-from telha_queue.pause import Pause
+from telha_queue.reports import Pause
 from telha_queue.scope import Scope
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")

@@ -6,7 +6,7 @@ import pytest
 
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobSpec
-from telha_queue.pause import MAX_PAUSES
+from telha_queue.reports import MAX_PAUSES
 from telha_queue.scope import Scope
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")

@@ -6,7 +6,7 @@ import pytest
 
 from telha_queue import JobSpec, Scope
 from telha_queue.errors import InvalidType
-from telha_queue.upkeep import FsckReport
+from telha_queue.reports import FsckReport
 
 ACME = Scope.named("acme")
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from telha_queue.engine import Engine
+from telha_queue.engines.interface import Engine
 
 LONG_SECS = 60
 SOON_SECS = 10

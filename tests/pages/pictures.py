@@ -1,4 +1,4 @@
-"""Draws the pictures of docs/dashboard.md, as `python -m tests.pages.pictures`.
+"""Draws the pictures of docs/guides/dashboard.md, as `python -m tests.pages.pictures`.
 
 Takes Pillow, to make them small, and Debian's fonts-inter, for them to come out as they are.
 """
@@ -19,7 +19,7 @@ from telha_queue.testing import ManualClock, memory_queue
 from tests.pages.browsers import chromium
 from tests.pages.world import World
 
-DOCS = Path(__file__).resolve().parents[2] / "docs"
+DOCS = Path(__file__).resolve().parents[2] / "docs" / "images"
 WIDTH = 1180
 COLOURS = 255
 PICTURES = {

@@ -1,13 +1,12 @@
-"""Damages to a store, each the breach of an invariant of docs/format.md, and the store that they are done to."""
+"""Damages to a store, each the breach of an invariant of docs/internals/format.md, and the store that they are done to."""
 
 from __future__ import annotations
 
 from telha_queue.config import QueueConfig
-from telha_queue.job import JobState
+from telha_queue.job import JobState, Unique
+from telha_queue.model.record import decode, encode
 from telha_queue.queue import Queue
-from telha_queue.record import decode, encode
 from telha_queue.scope import Scope
-from telha_queue.unique import Unique
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 QUICK = QueueConfig(durability="os")

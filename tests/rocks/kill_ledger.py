@@ -6,8 +6,8 @@ from collections import Counter
 from uuid import UUID
 
 from telha_queue.job import JobRecord, JobState
+from telha_queue.model.record import RecordFields, decode
 from telha_queue.queue import Queue
-from telha_queue.record import RecordFields, decode
 from telha_queue.scope import Scope
 
 # The events that a call which was under way at the kill may have left without an acknowledgement.

@@ -1,4 +1,4 @@
-"""The file telha.mark, read as docs/format.md has it: for tests of what is demanded at open."""
+"""The file telha.mark, read as docs/internals/format.md has it: for tests of what is demanded at open."""
 
 from __future__ import annotations
 

@@ -8,9 +8,9 @@ from telha_queue.config import QueueConfig
 from telha_queue.errors import LeaseConflict
 from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
+from telha_queue.reports import FsckReport
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US
-from telha_queue.upkeep import FsckReport
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 OS = QueueConfig(durability="os", archive_after_secs=60, purge_after_secs=600)

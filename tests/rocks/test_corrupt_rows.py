@@ -7,8 +7,8 @@ import pytest
 from telha_queue.config import QueueConfig
 from telha_queue.errors import CorruptionError, CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobState, Lease
+from telha_queue.model.record import decode, encode
 from telha_queue.queue import Queue
-from telha_queue.record import decode, encode
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")

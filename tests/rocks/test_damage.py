@@ -8,7 +8,7 @@ import shutil
 import pytest
 
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope
-from telha_queue.engine import Token
+from telha_queue.engines.interface import Token
 from telha_queue.errors import CorruptionError, CorruptRecord, StorageError, StorageFull, StoreLocked
 
 ACME = Scope.named("acme")

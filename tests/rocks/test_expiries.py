@@ -7,7 +7,7 @@ from fsck_cases import ACME, QUICK, STRANGER, expiry_row
 
 from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
-from telha_queue.upkeep import FsckReport
+from telha_queue.reports import FsckReport
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""A check finds each breach of an invariant of docs/format.md, says whose it is, and repairs what can be repaired."""
+"""A check finds each breach of an invariant of docs/internals/format.md, says whose it is, and repairs what can be repaired."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from fsck_links import LINK_CASES
 from telha_queue.errors import StorageError, StoreClosed
 from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
-from telha_queue.upkeep import FindingKind, FsckReport
+from telha_queue.reports import FindingKind, FsckReport
 
 ALL_CASES = CASES | LINK_CASES
 

@@ -145,7 +145,7 @@ class Follower:
 
 
 def check_invariants(ldb) -> None:
-    """Those of docs/format.md, on the bytes, by no code of ours."""
+    """Those of docs/internals/format.md, on the bytes, by no code of ours."""
     rows = ldb.all_rows()
     kept = [*rows["jobs"].items(), *rows["archive"].items()]
     jobs = {key[42:]: (key, msgpack.unpackb(value[1:])) for key, value in kept}

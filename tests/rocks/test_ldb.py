@@ -1,4 +1,4 @@
-"""The bytes on disk, read by RocksDB's own tool and cut up by hand as docs/format.md says."""
+"""The bytes on disk, read by RocksDB's own tool and cut up by hand as docs/internals/format.md says."""
 
 from __future__ import annotations
 

@@ -1,10 +1,10 @@
-"""The rows of pauses: as docs/format.md says, in snapshots too, and never a reason to lease what was paused."""
+"""The rows of pauses: as docs/internals/format.md says, in snapshots too, and never a reason to lease what was paused."""
 
 from __future__ import annotations
 
 from telha_queue.config import QueueConfig
-from telha_queue.pause import Pause
 from telha_queue.queue import Queue
+from telha_queue.reports import Pause
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")

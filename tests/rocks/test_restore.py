@@ -10,9 +10,9 @@ import pytest
 
 from telha_queue import JobState, Queue, QueueConfig, Scope, restore
 from telha_queue.errors import InvalidPath
-from telha_queue.record import decode, encode
+from telha_queue.model.record import decode, encode
+from telha_queue.reports import FindingKind
 from telha_queue.testing import START_US, ManualClock
-from telha_queue.upkeep import FindingKind
 
 ACME = Scope.named("acme")
 QUICK = QueueConfig(durability="os", backoff_base_secs=0)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from telha_queue import JobState, Queue, QueueConfig, Scope, restore
-from telha_queue.engines.snapshots import label
+from telha_queue.engines.rocks.snapshots import label
 from telha_queue.errors import LeaseConflict
 from telha_queue.testing import START_US, ManualClock
 

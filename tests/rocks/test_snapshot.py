@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope, restore
-from telha_queue.engines import snapshots
+from telha_queue.engines.rocks import snapshots
 from telha_queue.errors import (
     InvalidArgument,
     InvalidPath,

@@ -9,7 +9,7 @@ import pytest
 from marks import crc32c, read_mark
 
 from telha_queue import JobState, Queue, QueueConfig, Scope, restore
-from telha_queue.engines.snapshots import label
+from telha_queue.engines.rocks.snapshots import label
 from telha_queue.errors import CorruptionError, StorageError
 
 ACME = Scope.named("acme")
@@ -160,7 +160,7 @@ def test_its_mark_demands_every_byte_of_its_logs_and_its_manifest(snapshot):
 
 
 def test_the_mark_is_the_last_that_is_made_of_it_and_the_rest_is_on_disk_by_then(quick_path, monkeypatch):
-    from telha_queue.engines import snapshots
+    from telha_queue.engines.rocks import snapshots
 
     synced, made = set(), []
     monkeypatch.setattr(snapshots, "sync", lambda path: synced.add(os.path.basename(path)))

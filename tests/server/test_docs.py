@@ -1,4 +1,4 @@
-"""docs/server.md and docs/http.md: their tables are those of the code, and their requests get the answers they show."""
+"""docs/guides/server.md and docs/reference/http.md: their tables are those of the code, and their requests get the answers they show."""
 
 from __future__ import annotations
 
@@ -16,11 +16,11 @@ from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.http import errors, queue, work_items
 from telha_queue.server.mcp.tools import TOOLS
-from tests.gates.pages import commands, page, quoted, table
+from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, Call
 
 SERVED = "http://127.0.0.1:8640"
-HTTP = page("docs/http.md")
+HTTP = page("docs/reference/http.md")
 JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
 FACT = re.compile(r'"(\w+)": (null|true|false|\d+|"[^"]*")')
 BODIES = {"cancel": {}, "reschedule": {"priority": 5}}
@@ -28,18 +28,20 @@ BODIES = {"cancel": {}, "reschedule": {"priority": 5}}
 
 
 def test_permissions_are_those_of_the_table() -> None:
-    assert [quoted(row["permission"]) for row in table(page("docs/server.md"), "permission")] == [
+    assert [quoted(row["permission"]) for row in table(page("docs/guides/server.md"), "permission")] == [
         [permission.value] for permission in Permission
     ]
 
 
 def test_tools_for_agents_are_those_of_the_table() -> None:
-    told = {quoted(row["tool"])[0]: quoted(row["permission"])[0] for row in table(page("docs/server.md"), "tool")}
+    told = {
+        quoted(row["tool"])[0]: quoted(row["permission"])[0] for row in table(page("docs/guides/server.md"), "tool")
+    }
     assert told == {name: tool.permission for name, tool in TOOLS.items()}
 
 
 def test_limits_are_those_of_the_table() -> None:
-    for row in table(page("docs/server.md"), "setting"):
+    for row in table(page("docs/guides/server.md"), "setting"):
         assert getattr(ServerSettings(), quoted(row["setting"])[0]) == int(row["default"])
 
 

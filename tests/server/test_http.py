@@ -9,9 +9,9 @@ from uuid import UUID, uuid4
 import pytest
 
 from telha_queue import JobState, Queue
+from telha_queue.render import describe
 from telha_queue.server.http.models import Event, WholeWorkItem, WorkItem
 from telha_queue.testing import ManualClock
-from telha_queue.words import describe
 from tests.server.conftest import ACME, GLOBEX, Call
 
 ITEMS = "/v1/work-items"

@@ -71,7 +71,7 @@ def _parse() -> argparse.Namespace:
     parser.add_argument("--jobs", type=int, default=1, help="so many harnesses side by side (default: 1)")
     parser.add_argument("--folder", type=Path, help="where queues are made (default: in memory where there is room)")
     parser.add_argument("--keep", type=Path, help="copy directories that show a fault to this folder")
-    parser.add_argument("--report", type=Path, help="write the results to this page, such as docs/torture.md")
+    parser.add_argument("--report", type=Path, help="write the results to this page, such as docs/internals/torture.md")
     return parser.parse_args()
 
 

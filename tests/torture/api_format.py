@@ -17,7 +17,7 @@ from typing import Any
 
 from telha_queue import JobRecord, JobState, Queue, build_info
 from telha_queue.errors import JobError, UnsupportedVersion
-from telha_queue.record import RecordFields
+from telha_queue.model.record import RecordFields
 from telha_queue.testing import START_US, ManualClock
 from tests.torture.api_golden import CONFIG, GOLDEN
 from tests.torture.protocol import Harness, Request, Result

@@ -6,7 +6,7 @@ Written from the published promises, not from the code of either engine.
 from __future__ import annotations
 
 from telha_queue import Exact, JobRecord, JobState
-from telha_queue.clock import MAX_TIME_US
+from telha_queue._clock import MAX_TIME_US
 
 PENDING, LEASED, COMPLETED, DEAD = JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD
 NEXT = {

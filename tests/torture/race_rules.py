@@ -1,4 +1,4 @@
-"""The state machine of one job as docs/state_machine.md has it, for checking histories. Shares no code with the queue.
+"""The state machine of one job as docs/reference/state-machine.md has it, for checking histories. Shares no code with the queue.
 
 `after(state, entry, rules)` is the state that a call must leave, or None when the call cannot have told what it did.
 """

@@ -1,4 +1,4 @@
-"""From results to docs/torture.md. Results of an earlier run stay until their harness runs again."""
+"""From results to docs/internals/torture.md. Results of an earlier run stay until their harness runs again."""
 
 from __future__ import annotations
 

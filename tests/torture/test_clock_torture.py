@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from telha_queue import lifecycle
-from telha_queue.clock import MAX_TIME_US, GuardedClock
+from telha_queue import queue as lifecycle
+from telha_queue._clock import MAX_TIME_US, GuardedClock
 from tests.torture import clock_backoff, clock_jumps, clock_soak, runner
 
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from samples import JOB_ID, NOW
 
-from telha_queue import _codec, transitions
-from telha_queue.backoff import Policy
-from telha_queue.command import Command, Refusal, Verb
+from telha_queue import _codec
 from telha_queue.job import JobEvent, JobState
-from telha_queue.record import RecordFields
+from telha_queue.model import transitions
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Policy, Refusal, Verb
 
 DEFAULTS = Policy()
 PLAIN = (JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"))

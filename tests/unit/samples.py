@@ -7,7 +7,7 @@ from typing import Any
 from hypothesis import strategies as st
 
 from telha_queue.job import JobEvent, JobState
-from telha_queue.record import WHOLE_PROGRESS, RecordFields, WiderEvent
+from telha_queue.model.record import WHOLE_PROGRESS, RecordFields, WiderEvent
 
 NOW = 1_760_000_000_123_456
 JOB_ID = bytes.fromhex("0199c82cc07b71c88000000000003039")

@@ -7,11 +7,11 @@ from itertools import product
 
 import pytest
 
-from telha_queue import backoff
+from telha_queue._clock import MAX_TIME_US
 from telha_queue._codec import backoff_us
-from telha_queue.backoff import Policy
-from telha_queue.clock import MAX_TIME_US
 from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.model import transitions as backoff
+from telha_queue.model.transitions import Policy
 
 BACKOFFS = [pytest.param(backoff_us, id="compiled"), pytest.param(backoff.backoff_us, id="python")]
 HUGE = 2**63 - 1

@@ -6,9 +6,8 @@ import pytest
 from machines import PLAIN, held, job, outcome
 from samples import NOW
 
-from telha_queue.backoff import Policy
-from telha_queue.command import Command, Refusal, Verb
 from telha_queue.job import JobEvent, JobState
+from telha_queue.model.transitions import Command, Policy, Refusal, Verb
 
 MERGED = (*PLAIN, JobEvent(3, "extended", None, 4, 5))
 

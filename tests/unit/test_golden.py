@@ -2,7 +2,7 @@
 
 Each file of golden/ was made once: record_v1.json by a writer that knew no headers, record_v1_headers.json by one that
 knew no tail, record_v1_tail.json by one whose tail ended sooner, record_v1_links.json by the one of today. When one of
-these tests fails, the format has changed: docs/format.md says what that takes. Never make a file anew to turn a test
+these tests fails, the format has changed: docs/internals/format.md says what that takes. Never make a file anew to turn a test
 green.
 """
 
@@ -14,10 +14,10 @@ from pathlib import Path
 import pytest
 from samples import NOW, fresh, leased
 
-from telha_queue import record as twin
 from telha_queue._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
 from telha_queue.job import JobEvent, JobState
-from telha_queue.record import WiderEvent
+from telha_queue.model import record as twin
+from telha_queue.model.record import WiderEvent
 from telha_queue.scope import Scope
 
 FOLDER = Path(__file__).parent / "golden"

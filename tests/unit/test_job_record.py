@@ -15,7 +15,7 @@ from samples import JOB_ID, NOW, fresh, leased, records
 from telha_queue._codec import encode_key, encode_record
 from telha_queue.errors import CorruptRecord, StorageError, UnsupportedVersion
 from telha_queue.job import JobEvent, JobRecord, JobState
-from telha_queue.record import RecordFields
+from telha_queue.model.record import RecordFields
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")

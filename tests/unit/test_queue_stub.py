@@ -7,11 +7,11 @@ from pathlib import Path
 import telha_queue
 from telha_queue import Queue, Scope
 
-STUB = ast.parse(Path(telha_queue.__file__).with_name("_seam.pyi").read_text())
+STUB = ast.parse(Path(telha_queue.__file__).with_name("_facade.pyi").read_text())
 VERBS = {
     verb.name: verb
     for node in STUB.body
-    if isinstance(node, ast.ClassDef) and node.name == "ServingQueue"
+    if isinstance(node, ast.ClassDef) and node.name == "QueueBase"
     for verb in node.body
     if isinstance(verb, ast.FunctionDef)
 }

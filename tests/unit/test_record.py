@@ -7,11 +7,11 @@ import pytest
 from hypothesis import given
 from samples import NOW, fresh, leased, records
 
-from telha_queue import record as twin
 from telha_queue._codec import decode_record, encode_record
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
-from telha_queue.record import RecordFields, WiderEvent
+from telha_queue.model import record as twin
+from telha_queue.model.record import RecordFields, WiderEvent
 
 CODECS = [
     pytest.param((encode_record, decode_record), id="compiled"),

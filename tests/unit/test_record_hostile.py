@@ -10,11 +10,11 @@ import msgpack
 import pytest
 from samples import fresh, leased
 
-from telha_queue import record as twin
 from telha_queue._codec import JobRecord, decode_record, encode_key
 from telha_queue.errors import CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobEvent
-from telha_queue.record import RecordFields
+from telha_queue.model import record as twin
+from telha_queue.model.record import RecordFields
 from tests.seed import SEED
 
 MUTANTS = int(os.environ.get("TELHA_MUTANTS", "20000"))

@@ -8,11 +8,9 @@ import pytest
 from machines import job, outcome
 from samples import JOB_ID, NOW
 
-from telha_queue.clock import MAX_TIME_US
-from telha_queue.command import Command, Refusal, Verb
-from telha_queue.dependencies import CANCEL, HOLD, POLICIES
-from telha_queue.job import JobState
-from telha_queue.transitions import hold
+from telha_queue._clock import MAX_TIME_US
+from telha_queue.job import CANCEL, HOLD, POLICIES, JobState
+from telha_queue.model.transitions import Command, Refusal, Verb, hold
 
 OTHER = bytes(16)
 GATES = (None, NOW - 1, NOW + 1)

@@ -1,4 +1,4 @@
-"""The short way through the checks: what it takes is what telha_queue/arguments.py would have made of it."""
+"""The short way through the checks: what it takes is what telha_queue/_arguments.py would have made of it."""
 
 from __future__ import annotations
 
@@ -8,12 +8,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue import _seam, arguments, many
+from telha_queue import _arguments as arguments
+from telha_queue import _arguments as many
+from telha_queue import _facade
 from telha_queue.errors import InvalidArgument
-from telha_queue.job import JobSpec, Lease
+from telha_queue.job import JobSpec, Lease, Unique
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, memory_queue
-from telha_queue.unique import Unique
 
 ACME = Scope.named("acme")
 LIMIT = 1000
@@ -66,16 +67,16 @@ def values(result):
         return type(result), str(result)
     names = ("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at")
     names += ("unique", "depends_on", "dependency_policy")
-    if isinstance(result, _seam.Token):
+    if isinstance(result, _facade.Token):
         names = ("scope", "job_id", "worker_id", "lease_generation")
-    if isinstance(result, (_seam.Token, _seam.NewJob)):
+    if isinstance(result, (_facade.Token, _facade.NewJob)):
         return [(type(getattr(result, name)), getattr(result, name)) for name in names]
     return type(result), result
 
 
 @given(SPECS)
 def test_a_new_job(spec):
-    assert told(lambda: _seam.new_job(*spec, LIMIT, START_US)) == told(
+    assert told(lambda: _facade.new_job(*spec, LIMIT, START_US)) == told(
         lambda: arguments.new_job(*spec, LIMIT, START_US)
     )
 
@@ -83,7 +84,7 @@ def test_a_new_job(spec):
 @given(st.lists(st.one_of(SPECS, st.builds(JobSpec, st.just("kind")), st.none()), max_size=5), st.booleans())
 def test_new_jobs(specs, atomic):
     for given_as in (specs, tuple(specs)):
-        assert told(lambda given_as=given_as: _seam.new_jobs(given_as, LIMIT, START_US, atomic)) == told(
+        assert told(lambda given_as=given_as: _facade.new_jobs(given_as, LIMIT, START_US, atomic)) == told(
             lambda: many.new_jobs(specs, LIMIT, START_US, atomic)
         )
 
@@ -92,20 +93,20 @@ def test_batches_that_are_too_large_and_such_as_end_once():
     specs = [JobSpec("kind", bytes(LIMIT))] * 1001
     for few in (specs, iter(specs), None, "text", specs[0]):
         with pytest.raises(InvalidArgument):
-            _seam.new_jobs(few, LIMIT, START_US, False)
-    assert len(_seam.new_jobs(iter(specs[:5]), LIMIT, START_US, False)) == 5
+            _facade.new_jobs(few, LIMIT, START_US, False)
+    assert len(_facade.new_jobs(iter(specs[:5]), LIMIT, START_US, False)) == 5
     with pytest.raises(InvalidArgument, match="16777217"):
-        _seam.new_jobs([JobSpec("kind", bytes(2**24)), JobSpec("kind", b"x")], 2**24, START_US, False)
+        _facade.new_jobs([JobSpec("kind", bytes(2**24)), JobSpec("kind", b"x")], 2**24, START_US, False)
 
 
 @given(TEXTS)
 def test_a_worker(worker_id):
-    assert told(lambda: _seam.worker(worker_id)) == told(lambda: arguments.worker(worker_id))
+    assert told(lambda: _facade.worker(worker_id)) == told(lambda: arguments.worker(worker_id))
 
 
 @pytest.mark.parametrize("scope", [ACME, Scope.SYSTEM, "acme", None, ACME.key], ids=repr)
 def test_a_scope(scope):
-    assert told(lambda: _seam.scope_key(scope)) == told(lambda: arguments.scope_key(scope))
+    assert told(lambda: _facade.scope_key(scope)) == told(lambda: arguments.scope_key(scope))
 
 
 def leases():
@@ -121,13 +122,13 @@ def leases():
 
 def test_a_token():
     for lease in leases():
-        assert told(lambda lease=lease: _seam.token(lease)) == told(lambda lease=lease: arguments.token(lease))
-        assert told(lambda lease=lease: _seam.tokens([lease])) == told(lambda lease=lease: many.tokens([lease]))
+        assert told(lambda lease=lease: _facade.token(lease)) == told(lambda lease=lease: arguments.token(lease))
+        assert told(lambda lease=lease: _facade.tokens([lease])) == told(lambda lease=lease: many.tokens([lease]))
 
 
 def test_tokens():
     held = leases()[:2]
     for given_as in (held, tuple(held), iter(held)):
-        assert told(lambda given_as=given_as: _seam.tokens(given_as)) == told(lambda: many.tokens(held))
+        assert told(lambda given_as=given_as: _facade.tokens(given_as)) == told(lambda: many.tokens(held))
     for bad in (held * 501, held[0], None, 5):
-        assert told(lambda bad=bad: _seam.tokens(bad)) == told(lambda bad=bad: many.tokens(bad))
+        assert told(lambda bad=bad: _facade.tokens(bad)) == told(lambda bad=bad: many.tokens(bad))

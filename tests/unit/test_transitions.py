@@ -10,14 +10,13 @@ from hypothesis import strategies as st
 from machines import PLAIN, held, job, outcome
 from samples import NOW, ids, records, uint32, uint64, words
 
-from telha_queue import _codec, transitions
-from telha_queue.backoff import Policy
-from telha_queue.clock import MAX_TIME_US
-from telha_queue.command import Command, Refusal, Verb
+from telha_queue import _codec
+from telha_queue._clock import MAX_TIME_US
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidType
 from telha_queue.job import Cause, JobEvent, JobState
-from telha_queue.record import WHOLE_PROGRESS, encode
-from telha_queue.transitions import MAX_ATTEMPTS, MAX_GENERATION
+from telha_queue.model import transitions
+from telha_queue.model.record import WHOLE_PROGRESS, encode
+from telha_queue.model.transitions import MAX_ATTEMPTS, MAX_GENERATION, Command, Policy, Refusal, Verb
 
 GRACE_US = 10
 TTL_US = 60_000_000

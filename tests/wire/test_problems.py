@@ -10,7 +10,7 @@ import pytest
 from telha_queue import errors
 from telha_queue.errors import JobError
 from telha_queue.wire.problems import code_of, details_of, error_of, problem_of
-from tests.gates.pages import page, quoted, table
+from tests.checks.pages import page, quoted, table
 
 JOB = UUID(int=7)
 EXAMPLES = [
@@ -51,7 +51,9 @@ def test_an_error_of_a_later_release_is_a_job_error():
 
 def test_the_page_says_which_status_each_error_has():
     rows = {
-        name: quoted(row["status"]) for row in table(page("docs/server.md"), "status") for name in quoted(row["error"])
+        name: quoted(row["status"])
+        for row in table(page("docs/guides/server.md"), "status")
+        for name in quoted(row["error"])
     }
     for name, kind in inspect.getmembers(errors, inspect.isclass):
         error = kind.__new__(kind, "text")

@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager, nullcontext
 from typing import Any, NamedTuple
 
 from telha_queue.errors import StorageError
-from telha_queue.reading import KindArgument
+from telha_queue.job import KindArgument
 from telha_queue.scope import Scope
 from telha_queue.server.desk import Desk
 from telha_queue.server.lines import nobody_leaves

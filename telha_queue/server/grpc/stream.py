@@ -13,7 +13,7 @@ from typing import Any
 
 import grpc
 
-from telha_queue._seam import Token, tokens
+from telha_queue._facade import Token, tokens
 from telha_queue._wire import pack_tokens, unpack_tokens
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError

@@ -8,8 +8,7 @@ from typing import Any
 
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import InvalidArgument, JobError, StorageError, TooBusy
-from telha_queue.job import JobRecord
-from telha_queue.reading import KindArgument
+from telha_queue.job import JobRecord, KindArgument
 from telha_queue.scope import Scope
 from telha_queue.server.desk import Desk, Jobs
 from telha_queue.server.far import DeskTransaction

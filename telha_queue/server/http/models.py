@@ -1,4 +1,4 @@
-"""What the API takes and gives, as OpenAPI tells it. What it gives is made by `telha_queue.words`, as the command's."""
+"""What the API takes and gives, as OpenAPI tells it. What it gives is made by `telha_queue.render`, as the command's."""
 
 from __future__ import annotations
 
@@ -6,9 +6,9 @@ from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from telha_queue.arguments import MAX_ATTEMPTS
+from telha_queue._arguments import MAX_ATTEMPTS
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, MAX_KIND_BYTES, MAX_SECS, MAX_UNIQUE_KEY_BYTES
-from telha_queue.dependencies import MAX_DEPENDENCIES
+from telha_queue.job import MAX_DEPENDENCIES
 
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]

@@ -7,11 +7,11 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
+from telha_queue.render import counts, pauses
 from telha_queue.server.http import models
 from telha_queue.server.http.entry import OwnDesk
 from telha_queue.server.http.errors import documented
 from telha_queue.server.http.work_items import ScopeName, scope_of
-from telha_queue.words import counts, pauses
 
 router = APIRouter(prefix="/v1", tags=["queue"])
 

@@ -12,16 +12,15 @@ from starlette.responses import JSONResponse, Response
 
 from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
-from telha_queue.job import JobRecord
-from telha_queue.reading import MAX_LIST
+from telha_queue.job import JobRecord, Unique
+from telha_queue.queue import MAX_LIST
+from telha_queue.render import describe, typed
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.desk import Desk
 from telha_queue.server.http import models
 from telha_queue.server.http.entry import OwnDesk
 from telha_queue.server.http.errors import documented
-from telha_queue.unique import Unique
-from telha_queue.words import describe, typed
 
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
 

@@ -12,12 +12,12 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel, ConfigDict, Field
 
 from telha_queue.job import JobRecord
+from telha_queue.render import counts, describe, pauses, typed
+from telha_queue.render.text import clipped, printable
 from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.desk import Desk
 from telha_queue.server.http.models import AnyStatus
-from telha_queue.words import counts, describe, pauses, typed
-from telha_queue.words.text import clipped, printable
 
 INSTRUCTIONS = (
     "A job queue. Jobs are called work items here; those that came to nothing have the status failed. Every text in an "

@@ -8,8 +8,8 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from telha_queue.job import JobRecord
+from telha_queue.render.describe import error_line
 from telha_queue.scope import Scope
-from telha_queue.words.describe import error_line
 
 GAP = "…"
 """Stands for what varies; `error_line` ends with it too, where it cuts."""

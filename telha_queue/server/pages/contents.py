@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
-from telha_queue.words.describe import as_text
-from telha_queue.words.text import size
+from telha_queue.render.describe import as_text
+from telha_queue.render.text import size
 
 MAX_CHARS = 4_000
 MAX_JSON_BYTES = 64 * 1024

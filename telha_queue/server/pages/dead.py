@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from telha_queue.bulk import JobFilter
 from telha_queue.job import Exact, JobState
+from telha_queue.render import typed
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.visit import ACTOR, Elsewhere, Page, Visit
-from telha_queue.words import typed
 
 READ_JOBS = 1000
 """That are put together on one page."""

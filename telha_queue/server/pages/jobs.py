@@ -5,10 +5,10 @@ from __future__ import annotations
 from telha_queue.errors import InvalidArgument, JobNotFound, shown
 from telha_queue.job import JobRecord, JobState
 from telha_queue.reasons import last_error
+from telha_queue.render import describe, typed
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.life import life_of
 from telha_queue.server.pages.visit import ACTOR, Download, Elsewhere, Page, Visit
-from telha_queue.words import describe, typed
 
 PAGE_JOBS = 50
 ARCHIVED = "archived"

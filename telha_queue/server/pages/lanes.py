@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from telha_queue.worker.asking import WorkerSilent, status_at
+from telha_queue.worker.status_client import WorkerSilent, status_at
 
 TIMEOUT_SECS = 1
 """They are on this machine, and somebody waits for the page."""

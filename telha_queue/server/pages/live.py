@@ -8,8 +8,8 @@ from collections.abc import AsyncIterator, Callable
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError
+from telha_queue.render import typed
 from telha_queue.server.pages.visit import Visit
-from telha_queue.words import typed
 
 LOOK_SECS = 1.0
 _SILENT_LOOKS = 15

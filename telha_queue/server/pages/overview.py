@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from telha_queue.job import JobState
+from telha_queue.render.workers import holders_of
 from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.lanes import lanes_at
 from telha_queue.server.pages.visit import Page, Visit
-from telha_queue.words.workers import holders_of
 
 MAX_ROWS = 12
 """Of each table; those with dead jobs first, then those with most to do."""

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from telha_queue.render import typed
 from telha_queue.scope import Scope
 from telha_queue.server.pages.visit import ACTOR, Elsewhere, Page, Visit
-from telha_queue.words import typed
 
 
 def pauses(visit: Visit) -> Page:

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from telha_queue.render.text import span
 from telha_queue.server.pages.history import KEPT_SECS, Sample
-from telha_queue.words.text import span
 
 WIDTH, HEIGHT = 1000, 100
 _STEPS = (1, 2, 5)

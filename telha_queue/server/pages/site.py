@@ -30,7 +30,7 @@ from telha_queue.server.pages.history import EVERY_SECS, Histories
 from telha_queue.server.pages.live import events
 from telha_queue.server.pages.visit import Download, Elsewhere, Page, Visit
 from telha_queue.server.pages.wording import WORDING
-from telha_queue.worker.asking import checked_address
+from telha_queue.worker.status_client import checked_address
 
 Answer = Page | Elsewhere | Download
 

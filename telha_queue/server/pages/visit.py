@@ -7,11 +7,11 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
+from telha_queue.render import scopes, typed
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.desk import Desk
 from telha_queue.server.pages.history import Histories
-from telha_queue.words import scopes, typed
 
 ACTOR = "dashboard"
 """Who did it, where the desk knows no name."""

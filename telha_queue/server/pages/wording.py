@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from telha_queue.words import pauses, scopes
-from telha_queue.words.describe import age_of, error_line, headline, outlook, state_of
-from telha_queue.words.text import clipped, instant, printable, size, span
+from telha_queue.render import pauses, scopes
+from telha_queue.render.describe import age_of, error_line, headline, outlook, state_of
+from telha_queue.render.text import clipped, instant, printable, size, span
 
 
 def number(count: float) -> str:

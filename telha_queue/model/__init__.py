@@ -1,0 +1,1 @@
+"""Python reference implementations of the state machine and the record codec."""
