@@ -1,4 +1,4 @@
-# One command each; every target does the set-up it needs, system packages included. `make` lists the targets.
+# Run `make` to list the targets. Each target installs its own prerequisites, including system packages.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
@@ -12,31 +12,33 @@ COMPILE := $(PY) setup.py --quiet build_ext
 SYSTEM := scripts/system-packages.sh
 STRICT := $(if $(filter 1,$(TELHA_WERROR)),,build/werror/done)
 BUNDLED := $(if $(filter bundled,$(TELHA_ROCKSDB)),rocksdb)
+EXT_HEADERS := $(sort $(shell find ext -name '*.hpp'))
+EXT_CYTHON := $(sort $(shell find ext -name '*.pyx' -o -name '*.pxd' -o -name '*.pxi'))
 
 .PHONY: help build demo test lint format rocksdb wheel clean
 
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-# The environment and what pip puts in it change rarely, so they are stamps.
+# The virtual environment rarely changes, so stamp files record each installation step.
 .venv/.made: $(SYSTEM) | $(BUNDLED)
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB)
-	@echo "telha-queue: setting up, this once, which takes some minutes: .venv" >&2
+	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
 	@$(PIP) install "setuptools>=77" "Cython>=3.2,<4"
 	@touch $@
 
 .venv/.installed: pyproject.toml .venv/.made
-	@echo "telha-queue: installing what the queue and its tests need" >&2
+	@echo "telha-queue: installing runtime and test dependencies" >&2
 	@$(INSTALL) ".[test]"
 	@touch $@
 
 .venv/.lint: .venv/.installed
-	@echo "telha-queue: installing what checks the code" >&2
+	@echo "telha-queue: installing linters" >&2
 	@$(INSTALL) ".[dev]"
 	@touch $@
 
-# setup.py itself knows what is out of date, and takes about a second to say so.
+# Always run setup.py: it detects stale modules itself, in about a second.
 .PHONY: compile
 compile: .venv/.made
 	@ls telha_queue/_rocks.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
@@ -47,18 +49,18 @@ build: compile .venv/.installed ## Set up .venv and compile the extensions in pl
 demo: build ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
 	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)") $(ARGS)
 
-# The dashboard is tested in a browser. Where there is no package of it those tests are skipped, and say so.
+# Dashboard tests need a browser. They are skipped if no Chromium package is available.
 .venv/.browser: .venv/.installed
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
-# All of them by two processes; those that somebody chose by one, which says more and starts sooner.
+# The full suite runs in two processes. With ARGS it runs in one, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run every test: make test [ARGS="tests/unit -k keys"]
 	@$(PY) -m pytest $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
-# Each harness is kept and written down as it ends. Without clang one of them is skipped.
+# Results are saved and the report is updated after each harness. One harness is skipped if clang is missing.
 .PHONY: torture
-torture: build ## Every harness at length, over three hours, docs/internals/torture.md: make torture [ARGS="--seed 3 --only kill"]
+torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
 	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
 
@@ -68,7 +70,7 @@ torture: build ## Every harness at length, over three hours, docs/internals/tort
 
 .PHONY: bench-peers
 bench-peers: export TELHA_ROCKSDB = bundled
-bench-peers: rocksdb build .venv/.peers ## Measure it beside other queues, 5 minutes: make bench-peers [ARGS=--smoke]
+bench-peers: rocksdb build .venv/.peers ## Compare with other queues (5 minutes): make bench-peers [ARGS=--smoke]
 	@bench/peers/servers.sh
 	@$(PY) -m bench.peers $(ARGS)
 
@@ -76,23 +78,23 @@ bench-peers: rocksdb build .venv/.peers ## Measure it beside other queues, 5 min
 	@$(INSTALL) ".[bench]"
 	@touch $@
 
-# Figures and counts are for the bundled RocksDB: these link it, and a later `make build` links the system's again.
+# Benchmarks link the bundled RocksDB. A later `make build` links the system library again.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
-bench: rocksdb build ## Measure against RocksDB alone, write docs/reference/performance.md: make bench [ARGS="--only flat --quick"]
+bench: rocksdb build ## Run benchmarks and write docs/reference/performance.md: make bench [ARGS="--only flat --quick"]
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
 	@PYTHON=$(PYTHON) $(SYSTEM) bundled valgrind
 	@$(PY) -m bench.counts $(ARGS)
 
-bench-options: rocksdb build ## Measure RocksDB's options, 5 minutes: writes docs/internals/rocksdb-options.md
+bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write docs/internals/rocksdb-options.md
 	@$(PY) -m bench.options $(ARGS)
 
-bench-pytest: rocksdb build .venv/.bench ## The verbs one by one, with pytest-benchmark
+bench-pytest: rocksdb build .venv/.bench ## Benchmark individual operations with pytest-benchmark
 	@$(PY) -m pytest bench $(ARGS)
 
-# By two processes: while one compiles, the other checks what needs no compiled module.
+# Two parallel jobs: checks that need no compiled module run during compilation.
 CHECKS := python cython headers types stubs nogil layers
 lint: export PATH := $(CURDIR)/.venv/bin:$(PATH)
 lint: .venv/.made ## Check style, types, stubs, layers and the generated C++
@@ -106,7 +108,7 @@ check-python:
 check-cython:
 	@cython-lint ext
 check-headers:
-	@clang-format --dry-run -Werror $(wildcard ext/*.hpp)
+	@clang-format --dry-run -Werror $(EXT_HEADERS)
 check-types:
 	@python -m mypy
 check-stubs: compile
@@ -116,29 +118,29 @@ check-nogil:
 check-layers:
 	@lint-imports --no-cache
 
-format: .venv/.lint ## Rewrite Python and C++ files in the house style
+format: .venv/.lint ## Format Python and C++ files
 	@.venv/bin/ruff check --fix-only --quiet .
 	@.venv/bin/ruff format .
-	@.venv/bin/clang-format -i $(wildcard ext/*.hpp)
+	@.venv/bin/clang-format -i $(EXT_HEADERS)
 
-# A second compilation, beside the one in use, in which every warning is an error; not where they are in the first.
-build/werror/done: setup.py $(wildcard ext/*.pyx ext/*.pxd ext/*.pxi ext/*.hpp) | compile
+# A separate build with warnings as errors. `make lint` skips it if the main build already uses TELHA_WERROR=1.
+build/werror/done: setup.py $(EXT_CYTHON) $(EXT_HEADERS) | compile
 	@TELHA_WERROR=1 $(COMPILE) --build-lib build/werror/lib --build-temp build/werror/temp
 	@touch $@
 
 .PHONY: proto
-proto: build ## Compile the contract of the server, after a change in telha_queue/wire/jobs.proto
+proto: build ## Regenerate the protobuf descriptor after editing telha_queue/wire/jobs.proto
 	@$(PY) -m grpc_tools.protoc -I telha_queue/wire --descriptor_set_out=telha_queue/wire/jobs.binpb jobs.proto
 
-rocksdb: ## Build the bundled RocksDB, once, in a cache outside this folder (about 10 minutes)
+rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 10 minutes, once)
 	@PYTHON=$(PYTHON) $(SYSTEM) bundled
 	@scripts/build-rocksdb.sh >/dev/null
 
-wheel: rocksdb .venv/.installed ## Build a wheel with the bundled RocksDB inside, in dist/
-	@rm -rf build/wheel/lib* build/wheel/bdist* # setuptools would pack whatever an earlier build left there
+wheel: rocksdb .venv/.installed ## Build a wheel that includes the bundled RocksDB, in dist/
+	@rm -rf build/wheel/lib* build/wheel/bdist* # otherwise setuptools packages stale files from earlier builds
 	@TELHA_ROCKSDB=bundled TELHA_BUILD=build/wheel $(PIP) wheel --no-build-isolation --no-deps --wheel-dir dist .
 	@ls -t dist/telha_queue-*.whl | head -n 1
 
-clean: ## Remove everything that the other targets made here; the RocksDB cache stays
+clean: ## Remove .venv and all build output; keep the RocksDB cache
 	rm -rf .venv build dist *.egg-info telha_queue/*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
 	find . -name __pycache__ -prune -exec rm -rf {} +

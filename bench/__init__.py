@@ -1,1 +1,1 @@
-"""Benchmarks: every figure is a ratio to something measured in the same run. `python -m bench --help` says more."""
+"""Benchmarks, mostly reported as ratios to a reference measured in the same run. See `python -m bench --help`."""

@@ -1,6 +1,6 @@
-"""Ten million pending jobs: how soon a process that opens them has its first lease, and what they cost in memory.
+"""Time to first lease and memory use of a store with ten million pending jobs.
 
-Each store is opened by a process of its own, this module run as a program, because memory that was once used stays.
+Each store is opened in a new subprocess running this module, because earlier allocations would inflate the RSS.
 """
 
 from __future__ import annotations
@@ -12,40 +12,43 @@ import tempfile
 import time
 from pathlib import Path
 
-from bench.load import SCOPE, WORKER, Figure, Options, fill, us
+from bench.load import SCOPE, WORKER, Measurement, Options, fill, format_secs
 from telha_queue import Queue, QueueConfig
 
 LEASES = 1000
 PAYLOAD = b"x" * 150
 
 
-def run(options: Options) -> list[Figure]:
-    """The absolute bars of the table; the processor's share of the time stands beside."""
-    n = options.of(10_000_000, 1_000_000)
+def run(options: Options) -> list[Measurement]:
+    """Measure startup time and memory. These targets are absolute values, not ratios."""
+    n = options.size(10_000_000, 1_000_000)
     with tempfile.TemporaryDirectory(dir=options.folder) as folder:
-        full, fresh = Path(folder) / "full", Path(folder) / "fresh"
-        for path, jobs in ((full, n), (fresh, LEASES + 1)):
-            _ask("fill", path, jobs)
-        opened = [_ask("open", full) for _ in range(3)]
-        base = _ask("open", fresh)
-    first = sorted(opened, key=lambda one: one["first_lease_secs"])[1]
-    grown = [(one["rss_bytes"] - base["rss_bytes"]) / 2**20 for one in opened]
-    detail = f"open {us(first['open_secs'])}; processor time {us(first['cpu_secs'])}; median of 3"
+        full, small = Path(folder) / "full", Path(folder) / "fresh"
+        for path, jobs in ((full, n), (small, LEASES + 1)):
+            _run_subprocess("fill", path, jobs)
+        opened = [_run_subprocess("open", full) for _ in range(3)]
+        base = _run_subprocess("open", small)
+    median = sorted(opened, key=lambda sample: sample["first_lease_secs"])[1]
+    growth_mib = [(sample["rss_bytes"] - base["rss_bytes"]) / 2**20 for sample in opened]
+    detail = f"open {format_secs(median['open_secs'])}; CPU time {format_secs(median['cpu_secs'])}; median of 3"
     return [
-        Figure(f"{n:,} pending jobs: open to first lease", first["first_lease_secs"], 1.0, unit="s", detail=detail),
-        Figure(
-            f"{n:,} pending jobs: memory above a fresh store", max(grown), 300, unit="MiB",
-            detail=f"after {LEASES:,} leases; {base['rss_bytes'] / 2**20:,.0f} MiB with a fresh one",
+        Measurement(
+            f"{n:,} pending jobs: open to first lease", median["first_lease_secs"], 1.0, unit="s", detail=detail
         ),
-    ]  # fmt: skip
+        Measurement(
+            f"{n:,} pending jobs: memory above a fresh store",
+            max(growth_mib),
+            300,
+            unit="MiB",
+            detail=f"after {LEASES:,} leases; a fresh store uses {base['rss_bytes'] / 2**20:,.0f} MiB",
+        ),
+    ]
 
 
-def _ask(*arguments: object) -> dict[str, float]:
+def _run_subprocess(*arguments: object) -> dict[str, float]:
     command = [sys.executable, "-m", "bench.backlog", *map(str, arguments)]
-    printed: dict[str, float] = json.loads(
-        subprocess.run(command, text=True, stdout=subprocess.PIPE, check=True).stdout
-    )
-    return printed
+    result: dict[str, float] = json.loads(subprocess.run(command, text=True, stdout=subprocess.PIPE, check=True).stdout)
+    return result
 
 
 def _fill(path: str, n: int) -> dict[str, float]:
@@ -76,5 +79,5 @@ def _rss_bytes() -> int:
 
 
 if __name__ == "__main__":
-    verb, path, *rest = sys.argv[1:]
-    print(json.dumps(_fill(path, int(rest[0])) if verb == "fill" else _open(path)))
+    action, path, *rest = sys.argv[1:]
+    print(json.dumps(_fill(path, int(rest[0])) if action == "fill" else _open(path)))

@@ -1,4 +1,4 @@
-"""The life cycle against the floor: how much of what RocksDB can do is left to a Python program."""
+"""Throughput of enqueue + lease + complete from Python, relative to the baseline (bare RocksDB)."""
 
 from __future__ import annotations
 
@@ -9,61 +9,63 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
-from bench import floor
-from bench.load import KIND, SCOPE, WORKER, Figure, Options, fresh, payload_for_records, settle
+from bench import baseline
+from bench.load import KIND, SCOPE, WORKER, Measurement, Options, payload_for_records, temporary_queue, wait_until_idle
 from telha_queue import JobSpec, Queue
 
 BATCH = 50
-VERBS = ("enqueue", "lease", "complete")
+OPERATIONS = ("enqueue", "lease", "complete")
 Times = dict[str, tuple[float, float]]
-"""Per phase: seconds of wall, and of the thread's processor time, which other people's programs do not lengthen."""
+"""Wall-clock and thread CPU seconds per phase. CPU time excludes time lost to other processes."""
 
 
-def run(options: Options) -> list[Figure]:
-    """One at a time and in batches; in phases, which tells the verbs apart, and each job through all three in turn."""
+def run(options: Options) -> list[Measurement]:
+    """Measure single and batched calls, both in phases (one operation at a time on all jobs) and interleaved."""
     payload, sizes = payload_for_records(options)
-    floor.program()
-    figures = []
-    for batch, limit in ((1, 0.70), (BATCH, 0.80)):
-        n = options.of(100_000, 10_000 if batch == 1 else 20_000)
+    baseline.executable()
+    measurements = []
+    for batch, target in ((1, 0.70), (BATCH, 0.80)):
+        n = options.size(100_000, 10_000 if batch == 1 else 20_000)
         for order in ("phases", "cycle"):
-            figures.append(_figure(options, n, batch, order, limit, payload, sizes))
-    return figures
+            measurements.append(_measure(options, n, batch, order, target, payload, sizes))
+    return measurements
 
 
-def _figure(
-    options: Options, n: int, batch: int, order: str, limit: float, payload: bytes, sizes: tuple[int, int, int]
-) -> Figure:
+def _measure(
+    options: Options, n: int, batch: int, order: str, target: float, payload: bytes, sizes: tuple[int, int, int]
+) -> Measurement:
     runs: list[tuple[Times, Times]] = []
-    for _ in range(options.of(7, 5)):
-        runs.append((_floor(options, n, batch, order, sizes), _queue(options, n, batch, order, payload)))
-    names = VERBS if order == "phases" else ("cycle",)
+    for _ in range(options.size(7, 5)):
+        runs.append((_time_baseline(options, n, batch, order, sizes), _time_queue(options, n, batch, order, payload)))
+    names = OPERATIONS if order == "phases" else ("cycle",)
     wall = median(_total(base, 0) / _total(queue, 0) for base, queue in runs)
     cpu = median(_total(base, 1) / _total(queue, 1) for base, queue in runs)
     rate = n / median(_total(queue, 0) for _, queue in runs)
-    floor_rate = n / median(_total(base, 0) for base, _ in runs)
-    detail = f"{rate:,.0f} of {floor_rate:,.0f} jobs/s; by processor time {cpu:.2f}"
+    baseline_rate = n / median(_total(base, 0) for base, _ in runs)
+    detail = f"{rate:,.0f} vs {baseline_rate:,.0f} jobs/s; CPU time ratio {cpu:.2f}"
     if order == "phases":
         parts = (f"{name} {median(base[name][1] / queue[name][1] for base, queue in runs):.2f}" for name in names)
         detail += f" ({', '.join(parts)})"
-    size = "one at a time" if batch == 1 else f"in batches of {batch}"
-    how = "in phases" if order == "phases" else "each in turn"
-    return Figure(f"enqueue + lease + complete, {size}, {how}", wall, limit, True, "of the floor", detail)
+    size_label = "one at a time" if batch == 1 else f"in batches of {batch}"
+    order_label = "in phases" if order == "phases" else "interleaved"
+    return Measurement(
+        f"enqueue + lease + complete, {size_label}, {order_label}", wall, target, True, "of baseline", detail
+    )
 
 
 def _total(times: Times, clock: int) -> float:
-    return sum(both[clock] for both in times.values())
+    return sum(phase[clock] for phase in times.values())
 
 
-def _floor(options: Options, n: int, batch: int, order: str, sizes: tuple[int, int, int]) -> Times:
+def _time_baseline(options: Options, n: int, batch: int, order: str, sizes: tuple[int, int, int]) -> Times:
     with tempfile.TemporaryDirectory(dir=options.folder) as path:
-        printed = floor.run(Path(path) / "floor", n, sizes, batch=batch, order=order)
-    return {name: (times["wall_s"], times["cpu_s"]) for name, times in printed.items() if name != "rocksdb"}
+        result = baseline.run(Path(path) / "baseline", n, sizes, batch=batch, order=order)
+    return {name: (times["wall_s"], times["cpu_s"]) for name, times in result.items() if name != "rocksdb"}
 
 
-def _queue(options: Options, n: int, batch: int, order: str, payload: bytes) -> Times:
-    with fresh(options) as queue:
-        settle()
+def _time_queue(options: Options, n: int, batch: int, order: str, payload: bytes) -> Times:
+    with temporary_queue(options) as queue:
+        wait_until_idle()
         return (_one_by_one if batch == 1 else _in_batches)(queue, n, batch, order, payload)
 
 
@@ -88,7 +90,7 @@ def _one_by_one(queue: Queue, n: int, batch: int, order: str, payload: bytes) ->
         for lease in leases:
             complete(lease)
 
-    return _timed(cycle, phase_enqueue, phase_lease, phase_complete, order)
+    return _time_phases(cycle, phase_enqueue, phase_lease, phase_complete, order)
 
 
 def _in_batches(queue: Queue, n: int, batch: int, order: str, payload: bytes) -> Times:
@@ -110,19 +112,19 @@ def _in_batches(queue: Queue, n: int, batch: int, order: str, payload: bytes) ->
             leases.append(lease_many(SCOPE, batch, worker_id=WORKER))
 
     def phase_complete() -> None:
-        for held in leases:
-            complete_many(held)
+        for lease_batch in leases:
+            complete_many(lease_batch)
 
-    return _timed(cycle, phase_enqueue, phase_lease, phase_complete, order)
+    return _time_phases(cycle, phase_enqueue, phase_lease, phase_complete, order)
 
 
-def _timed(cycle: Callable[[], None], *phases_and_order: object) -> Times:
+def _time_phases(cycle: Callable[[], None], *phases_and_order: object) -> Times:
     *phases, order = phases_and_order
-    calls = dict(zip(VERBS, phases, strict=True)) if order == "phases" else {"cycle": cycle}
-    return {name: _clocks(call) for name, call in calls.items()}  # type: ignore[arg-type]
+    calls = dict(zip(OPERATIONS, phases, strict=True)) if order == "phases" else {"cycle": cycle}
+    return {name: _wall_and_cpu_secs(call) for name, call in calls.items()}  # type: ignore[arg-type]
 
 
-def _clocks(call: Callable[[], None]) -> tuple[float, float]:
+def _wall_and_cpu_secs(call: Callable[[], None]) -> tuple[float, float]:
     wall, cpu = time.perf_counter(), time.thread_time()
     call()
     return time.perf_counter() - wall, time.thread_time() - cpu

@@ -1,4 +1,4 @@
-"""What the rows share: stores to measure on, the jobs they hold, and the patience to measure when all is quiet."""
+"""Shared benchmark utilities: temporary queues, test data and timing."""
 
 from __future__ import annotations
 
@@ -22,76 +22,76 @@ RECORD_BYTES = 300
 """Mean size of a record over enqueue, lease and complete."""
 
 
-class Figure(NamedTuple):
-    """One line of the table: a measured value and the bar it is held to."""
+class Measurement(NamedTuple):
+    """A measured value and its target, which is an upper bound unless `at_least` is set."""
 
-    what: str
+    label: str
     value: float
-    limit: float
+    target: float
     at_least: bool = False
     unit: str = "x"
     detail: str = ""
 
     @property
     def passes(self) -> bool:
-        """Whether the bar is met."""
-        return self.value >= self.limit if self.at_least else self.value <= self.limit
+        """Whether the target is met."""
+        return self.value >= self.target if self.at_least else self.value <= self.target
 
 
 class Options(NamedTuple):
-    """How a run was asked for."""
+    """Options that apply to every benchmark."""
 
     quick: bool
     folder: Path
 
-    def of(self, full: int, quick: int) -> int:
-        """A size: of the full run, or of a quick one."""
+    def size(self, full: int, quick: int) -> int:
+        """Return the workload size for this run."""
         return quick if self.quick else full
 
 
 @contextlib.contextmanager
-def fresh(options: Options, durability: str = "os") -> Iterator[Queue]:
-    """An empty queue on the disk that is measured, gone afterwards."""
+def temporary_queue(options: Options, durability: str = "os") -> Iterator[Queue]:
+    """Yield an empty queue on the disk being measured, and delete it on exit."""
     with (
         tempfile.TemporaryDirectory(dir=options.folder) as path,
         Queue.open(Path(path) / "queue", QueueConfig(durability=durability)) as queue,
     ):
-        gc.collect()  # what an earlier row left is not this one's cost
+        gc.collect()  # do not charge this benchmark for the previous one's garbage
         yield queue
 
 
 def fill(queue: Queue, n: int, kind: str = KIND, payload: bytes = b"", **fields: object) -> None:
-    """Enqueue n jobs as fast as it goes."""
+    """Enqueue n jobs in large batches."""
     specs = [JobSpec(kind, payload, **fields)] * FILL_BATCH  # type: ignore[arg-type]
-    for left in range(n, 0, -FILL_BATCH):
-        queue.enqueue_many(SCOPE, specs[:left])
+    for remaining in range(n, 0, -FILL_BATCH):
+        queue.enqueue_many(SCOPE, specs[:remaining])
 
 
 def drain(queue: Queue, n: int) -> None:
-    """Lease and complete n jobs as fast as it goes."""
-    for left in range(n, 0, -FILL_BATCH):
-        queue.complete_many(queue.lease_many(SCOPE, min(left, FILL_BATCH), worker_id=WORKER))
+    """Lease and complete n jobs in large batches."""
+    for remaining in range(n, 0, -FILL_BATCH):
+        queue.complete_many(queue.lease_many(SCOPE, min(remaining, FILL_BATCH), worker_id=WORKER))
 
 
 def record_sizes(options: Options, payload: bytes) -> tuple[int, int, int]:
-    """How long the records are that enqueue, lease and complete write of a job with this payload."""
-    with fresh(options) as queue:
+    """Return the record size in bytes after enqueue, lease and complete for a job with this payload."""
+    with temporary_queue(options) as queue:
         enqueued = queue.enqueue(SCOPE, KIND, payload)
         leased = lease(queue)
         return len(enqueued.value), len(leased.value), len(queue.complete(leased).value)
 
 
 def payload_for_records(options: Options) -> tuple[bytes, tuple[int, int, int]]:
-    """A payload that makes records RECORD_BYTES long in the mean, and what enqueue, lease and complete write then."""
-    payload = noise(RECORD_BYTES // 2)
-    for _ in range(3):  # headers are longer for longer payloads: the second step settles it
+    """Return a payload that gives a mean record size of RECORD_BYTES, and the resulting record sizes."""
+    payload = random_bytes(RECORD_BYTES // 2)
+    for _ in range(3):  # header size depends on payload size, so iterate; this converges in two steps
         sizes = record_sizes(options, payload)
-        payload = noise(len(payload) + RECORD_BYTES - round(sum(sizes) / 3))
+        payload = random_bytes(len(payload) + RECORD_BYTES - round(sum(sizes) / 3))
     return payload, record_sizes(options, payload)
 
 
-def noise(size_bytes: int) -> bytes:
-    """Bytes that do not compress, the same in every run."""
+def random_bytes(size_bytes: int) -> bytes:
+    """Return deterministic, incompressible bytes."""
     state, out = 1, bytearray()
     while len(out) < size_bytes:
         state = (state * 6364136223846793005 + 1442695040888963407) % 2**64
@@ -100,12 +100,11 @@ def noise(size_bytes: int) -> bytes:
 
 
 def pause(secs: float) -> None:
-    """Let time pass."""
     threading.Event().wait(secs)
 
 
-def settle() -> None:
-    """Wait until RocksDB's background threads have nothing left to do: they would be measured with the next row."""
+def wait_until_idle() -> None:
+    """Wait up to a minute for RocksDB's background threads to go idle, so they do not skew the next timing."""
     idle = 0
     for _ in range(600):
         before = time.process_time()
@@ -115,49 +114,51 @@ def settle() -> None:
             return
 
 
-def seconds(call: Callable[[], object]) -> float:
-    """Time one call."""
+def time_call(call: Callable[[], object]) -> float:
+    """Return the wall-clock duration of one call in seconds."""
     started = time.perf_counter()
     call()
     return time.perf_counter() - started
 
 
 def lease(queue: Queue, kinds: str | None = None) -> JobRecord:
-    """Lease one job, which must be there."""
+    """Lease one job, asserting that one is ready."""
     job = queue.lease_next(SCOPE, kinds, worker_id=WORKER)
     assert job is not None
     return job
 
 
-class Pair(NamedTuple):
-    """Two ways to do the same, timed in turns so that what the machine does besides falls on both."""
+class PairedTimings(NamedTuple):
+    """Timings of a subject and a reference call, taken alternately so that system noise affects both equally."""
 
     subject: list[float]
     base: list[float]
 
     @classmethod
-    def of(cls, subject: Callable[[], object], base: Callable[[], object], rounds: int, budget_secs: float) -> Pair:
-        """Call them in turns, up to `rounds` times each, or until the time is used up (but three times at least)."""
+    def measure(
+        cls, subject: Callable[[], object], base: Callable[[], object], rounds: int, limit_secs: float
+    ) -> PairedTimings:
+        """Time both calls for up to `rounds` rounds. The time limit applies only after the first three."""
         pair = cls([], [])
-        give_up = time.monotonic() + budget_secs
+        deadline = time.monotonic() + limit_secs
         for i in range(rounds):
-            if i >= 3 and time.monotonic() > give_up:
+            if i >= 3 and time.monotonic() > deadline:
                 break
-            pair.base.append(seconds(base))
-            pair.subject.append(seconds(subject))
+            pair.base.append(time_call(base))
+            pair.subject.append(time_call(subject))
         return pair
 
     @property
     def ratio(self) -> float:
-        """Of the sums: what happens seldom counts as well."""
+        """The ratio of total times, which includes rare slow calls."""
         return sum(self.subject) / sum(self.base)
 
     @property
     def median_ratio(self) -> float:
-        """Of the medians."""
+        """The ratio of median times."""
         return median(self.subject) / median(self.base)
 
 
-def us(secs: float) -> str:
-    """A time for the details column."""
+def format_secs(secs: float) -> str:
+    """Format a duration in us, ms or s, depending on its size."""
     return f"{secs * 1e6:,.1f} us" if secs < 1e-3 else f"{secs * 1e3:,.1f} ms" if secs < 1 else f"{secs:,.2f} s"

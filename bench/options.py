@@ -1,6 +1,6 @@
-"""RocksDB's options, each beside what was chosen instead: python -m bench.options writes docs/internals/rocksdb-options.md.
+"""Measure alternative RocksDB options and write docs/internals/rocksdb-options.md.
 
-Every trial is the floor with one option changed, in turns with the floor as it is: the figures are ratios of the two.
+Each trial alternates runs of the baseline with and without one option override and reports the ratios.
 """
 
 from __future__ import annotations
@@ -11,64 +11,68 @@ from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
-from bench import floor, report
+from bench import baseline, report
 from bench.load import Options, payload_for_records
 from telha_queue.engines.rocks import build_info
 
 PAGE = report.ROOT / "docs" / "internals" / "rocksdb-options.md"
 ROUNDS = 3
 JOBS = {1: 40_000, 50: 200_000}
-HEAD = """# RocksDB's options, and the figures that chose them
+HEADER = """# RocksDB options
 
-The queue sets these in `ext/database.hpp`. Each line of the table is the life cycle of jobs as RocksDB alone writes it
-(`bench/floor.cc`, durability `os`) with one option changed, as a ratio to the same with the options as they are, in the
-same run: 0.90 is a tenth slower. *Seek* is the first look at the pending rows when all of them are gone, which is what
-a scan without a window would pay at every lease; *disk* is what the jobs then take. Ratios of those: more is worse.
+The queue sets its RocksDB options in `ext/storage/database.hpp`. Each row below changes one option and runs the
+[baseline](../reference/performance.md) (`bench/baseline.cc`, durability `os`). Values are ratios to the unchanged
+options in the same run.
 
-| option | instead of | one at a time | batches of 50 | seek | disk | so |
+- **One at a time** and **batches of 50** are throughput: 0.90 is 10% slower.
+- **Seek** is the time of the first seek into the pending key range after all its rows are deleted. Without the
+  in-memory ready window, every lease would pay this cost. Lower is better.
+- **Disk** is the size of the jobs' SST files after the run. Lower is better.
+
+| Change | Compared with | One at a time | Batches of 50 | Seek | Disk | Notes |
 |---|---|---|---|---|---|---|
 """
 
 
 class Trial(NamedTuple):
-    """One option, as RocksDB reads it from text."""
+    """A table row. `database` and `family` are RocksDB option strings for the database and the jobs column family."""
 
     option: str
-    instead_of: str
-    why: str
+    compared_with: str
+    note: str
     database: str = ""
     family: str = ""
 
 
 HINT = "memtable_insert_with_hint_prefix_extractor"
 TRIALS = (
-    Trial("none", "none", "how far two runs of the same differ"),
-    Trial("no insert hint", "on 34 bytes", "rows of one priority band are inserted in order", family=f"{HINT}=nullptr"),
-    Trial("hint on 33 bytes", "34", "worth less when priorities mix", family=f"{HINT}=rocksdb.FixedPrefix.33"),
-    Trial("memtable of 16 MiB", "64 MiB", "`memtable_bytes`, for small machines", family="write_buffer_size=16777216"),
-    Trial("memtable of 256 MiB", "64 MiB", "four times the memory", family="write_buffer_size=268435456"),
+    Trial("none", "none", "shows run-to-run noise"),
+    Trial("no insert hint", "34-byte prefix", "rows of one priority are inserted in order", family=f"{HINT}=nullptr"),
+    Trial("33-byte hint prefix", "34", "helps less with mixed priorities", family=f"{HINT}=rocksdb.FixedPrefix.33"),
+    Trial("16 MiB memtable", "64 MiB", "set `memtable_bytes` on small machines", family="write_buffer_size=16777216"),
+    Trial("256 MiB memtable", "64 MiB", "uses four times the memory", family="write_buffer_size=268435456"),
     Trial(
         "universal compaction",
-        "levels",
-        "levels keep reads and space bounded",
+        "leveled",
+        "leveled bounds read and space amplification",
         family="compaction_style=kCompactionStyleUniversal",
     ),
-    Trial("compaction at 8 files", "4", "more files to look into", family="level0_file_num_compaction_trigger=8"),
-    Trial("tombstones compacted early", "no", "windows pass them by, so nothing waits", family="deletions"),
+    Trial("compaction at 8 files", "4", "reads search more files", family="level0_file_num_compaction_trigger=8"),
+    Trial("early tombstone compaction", "off", "ready windows already skip tombstones", family="deletions"),
     Trial(
         "no compression",
         "LZ4",
-        "LZ4 costs the writer nothing; payloads are noise here",
+        "LZ4 does not slow writes; these payloads are random",
         family="compression=kNoCompression",
     ),
-    Trial("ZSTD", "LZ4", "more work for compactions", family="compression=kZSTD"),
-    Trial("1 background job", "2", "a flush waits for a compaction", database="max_background_jobs=1"),
-    Trial("4 background jobs", "2", "two processors", database="max_background_jobs=4"),
-    Trial("log of 64 MiB", "256 MiB", "memtables are flushed early", database="max_total_wal_size=67108864"),
-    Trial("log synced by the MiB", "by the system", "bursts of the disk", database="wal_bytes_per_sync=1048576"),
-    Trial("pipelined writes", "no", "one thread writes at a time anyhow", database="enable_pipelined_write=true"),
-    Trial("one writer", "several", "what turns and groups leave", database="allow_concurrent_memtable_write=false"),
-    Trial("no spinning writers", "yes", "the same", database="enable_write_thread_adaptive_yield=false"),
+    Trial("ZSTD", "LZ4", "compactions use more CPU", family="compression=kZSTD"),
+    Trial("1 background job", "2", "flushes wait for compactions", database="max_background_jobs=1"),
+    Trial("4 background jobs", "2", "the machine has two CPUs", database="max_background_jobs=4"),
+    Trial("64 MiB WAL limit", "256 MiB", "forces early memtable flushes", database="max_total_wal_size=67108864"),
+    Trial("WAL writeback every MiB", "OS writeback", "smooths I/O bursts", database="wal_bytes_per_sync=1048576"),
+    Trial("pipelined writes", "off", "writes are already serialized", database="enable_pipelined_write=true"),
+    Trial("serial memtable writes", "concurrent", "same reason", database="allow_concurrent_memtable_write=false"),
+    Trial("no writer spinning", "spinning", "same reason", database="enable_write_thread_adaptive_yield=false"),
 )
 
 
@@ -76,7 +80,7 @@ def main() -> int:
     """Measure every trial and write the page."""
     info = build_info()
     if info["rocksdb_mode"] != "bundled":
-        sys.exit('bench: figures are for the bundled RocksDB; run "make bench-options"')
+        sys.exit('bench: option trials need the bundled RocksDB; run "make bench-options"')
     lines = []
     with tempfile.TemporaryDirectory(prefix="telha-options-", dir=sys.argv[1] if len(sys.argv) > 1 else None) as folder:
         options = Options(quick=False, folder=Path(folder))
@@ -84,17 +88,17 @@ def main() -> int:
         for trial in TRIALS:
             single = _ratios(options, trial, 1, sizes)
             batch = _ratios(options, trial, 50, sizes)
-            figures = (single[0], batch[0], batch[1], batch[2])
-            shown = " | ".join(f"{figure:.2f}" for figure in figures)
-            lines.append(f"| {trial.option} | {trial.instead_of} | {shown} | {trial.why} |")
+            ratios = (single[0], batch[0], batch[1], batch[2])
+            cells = " | ".join(f"{ratio:.2f}" for ratio in ratios)
+            lines.append(f"| {trial.option} | {trial.compared_with} | {cells} | {trial.note} |")
             print(lines[-1], flush=True)
-    run = f"RocksDB {info['rocksdb']} bundled, {report.machine()}; medians of {ROUNDS} rounds"
-    PAGE.write_text(f"{HEAD}{chr(10).join(lines)}\n\n{run}. `make bench-options` makes this page.\n")
+    run = f"RocksDB {info['rocksdb']} bundled, {report.describe_machine()}; medians of {ROUNDS} rounds"
+    PAGE.write_text(f"{HEADER}{chr(10).join(lines)}\n\n{run}. Generated by `make bench-options`.\n")
     return 0
 
 
 def _ratios(options: Options, trial: Trial, batch: int, sizes: tuple[int, int, int]) -> tuple[float, float, float]:
-    """Rate, seek and disk against the floor as it is."""
+    """Return throughput, seek time and disk use relative to the unchanged baseline."""
     rounds = [
         (_run(options, Trial("", "", ""), batch, sizes), _run(options, trial, batch, sizes)) for _ in range(ROUNDS)
     ]
@@ -107,7 +111,7 @@ def _ratios(options: Options, trial: Trial, batch: int, sizes: tuple[int, int, i
 
 def _run(options: Options, trial: Trial, batch: int, sizes: tuple[int, int, int]) -> dict[str, float]:
     with tempfile.TemporaryDirectory(dir=options.folder) as path:
-        return floor.trial(
+        return baseline.trial(
             Path(path) / "trial", JOBS[batch], sizes, batch=batch, database=trial.database, family=trial.family
         )
 

@@ -1,7 +1,7 @@
-"""The fixed life cycles that bench/counts.py counts: python -m bench.scenario single|batch JOBS FOLDER.
+"""Fixed workloads for bench/counts.py: python -m bench.scenario single|batch JOBS FOLDER.
 
-Everything that may differ from run to run is fixed: the clock is a counter, nothing is fsynced, and all rows fit the
-memtable, so that no background work falls into the count. What is left of chance is the random part of job ids.
+To make runs repeatable, the clock is a counter, nothing is fsynced, and all rows fit in the memtable, so no background
+work is counted. Only the random bits of the job IDs vary.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ START_US = 1_800_000_000_000_000
 
 
 def main() -> None:
-    """One job, or one batch, at a time through enqueue, lease and complete."""
+    """Enqueue, lease and complete one job or one batch at a time."""
     order, jobs, folder = sys.argv[1], int(sys.argv[2]), sys.argv[3]
     config = QueueConfig(durability="os", memtable_bytes=256 * 2**20)
     with Queue.open(Path(folder) / f"{order}-{jobs}", config, count(START_US, 10).__next__) as queue:

@@ -1,6 +1,6 @@
-"""What is left when the queue is a server's: eight client processes in batches against one program that has it open.
+"""Batch throughput of a server with eight client processes, relative to an embedded queue.
 
-python -m bench.served ADDRESS JOBS WAY    one of the clients, which begins at a line from its standard input
+`python -m bench.served ADDRESS JOBS call|stream` runs one client, which starts when it reads a line from stdin.
 """
 
 from __future__ import annotations
@@ -17,66 +17,80 @@ from statistics import median
 from typing import NamedTuple
 
 from bench.lifecycle import BATCH
-from bench.load import KIND, SCOPE, WORKER, Figure, Options, fill, fresh, payload_for_records, seconds, settle, us
+from bench.load import (
+    KIND,
+    SCOPE,
+    WORKER,
+    Measurement,
+    Options,
+    fill,
+    format_secs,
+    payload_for_records,
+    temporary_queue,
+    time_call,
+    wait_until_idle,
+)
 from telha_queue import JobSpec, Queue, connect
 from telha_queue.client import LeaseStream
 
 CLIENTS = 8
-TICKS = os.sysconf("SC_CLK_TCK")
+TICKS_PER_SEC = os.sysconf("SC_CLK_TCK")
 SERVE = ("-m", "telha_queue.cli", "serve", "--create", "--http", "none")
 
 
-class Spent(NamedTuple):
-    """Seconds."""
+class Timing(NamedTuple):
+    """Wall-clock and CPU seconds of one run."""
 
     wall: float
     owner: float
-    """Processor time of the process that has the queue open."""
+    """CPU time of the process that owns the store."""
     clients: float = 0
 
 
-def run(options: Options) -> list[Figure]:
-    """The same life cycle, each batch in turn, on both; the clients ask for each batch, or have a stream of them."""
-    n = options.of(100_000, 20_000)
+def run(options: Options) -> list[Measurement]:
+    """Run interleaved batches embedded, through lease calls to a server, and through lease streams."""
+    n = options.size(100_000, 20_000)
     payload, _ = payload_for_records(options)
     rounds = [
-        (_embedded(options, n, payload), *(_served(options, n, way) for way in WAYS)) for _ in range(options.of(7, 3))
+        (_time_embedded(options, n, payload), *(_time_served(options, n, mode) for mode in MODES))
+        for _ in range(options.size(7, 3))
     ]
-    embedded, *ways = zip(*rounds, strict=True)
-    return [_figure(n, way, embedded, served) for way, served in zip(WAYS, ways, strict=True)]
+    embedded, *served_by_mode = zip(*rounds, strict=True)
+    return [_summarize(n, mode, embedded, served) for mode, served in zip(MODES, served_by_mode, strict=True)]
 
 
-def _figure(n: int, way: str, embedded: Sequence[Spent], served: Sequence[Spent]) -> Figure:
-    ratio = median(alone.wall / shared.wall for alone, shared in zip(embedded, served, strict=True))
-    alone, shared = (Spent(*map(median, zip(*times, strict=True))) for times in (embedded, served))
+def _summarize(n: int, mode: str, embedded: Sequence[Timing], served: Sequence[Timing]) -> Measurement:
+    ratio = median(local.wall / remote.wall for local, remote in zip(embedded, served, strict=True))
+    local, remote = (Timing(*map(median, zip(*times, strict=True))) for times in (embedded, served))
     detail = (
-        f"{n / shared.wall:,.0f} of {n / alone.wall:,.0f} jobs/s; processor time a job: {us(alone.owner / n)}"
-        f" embedded, {us(shared.owner / n)} in the server and {us(shared.clients / n)} in its clients"
+        f"{n / remote.wall:,.0f} vs {n / local.wall:,.0f} jobs/s; "
+        f"CPU time per job: {format_secs(local.owner / n)} embedded, "
+        f"{format_secs(remote.owner / n)} server, {format_secs(remote.clients / n)} clients"
     )
-    what = f"{CLIENTS} clients of a server, in batches of {BATCH}, leased by {way}"
-    return Figure(what, ratio, 0.25, True, "of embedded", detail)
+    label = f"{CLIENTS} server clients, in batches of {BATCH}, leased by {mode}"
+    return Measurement(label, ratio, 0.25, True, "of embedded", detail)
 
 
-def _embedded(options: Options, n: int, payload: bytes) -> Spent:
-    with fresh(options) as queue:
-        settle()
+def _time_embedded(options: Options, n: int, payload: bytes) -> Timing:
+    with temporary_queue(options) as queue:
+        wait_until_idle()
         before = time.process_time()
-        return Spent(seconds(lambda: cycle(queue, n, payload)), time.process_time() - before)
+        return Timing(time_call(lambda: cycle(queue, n, payload)), time.process_time() - before)
 
 
-def _served(options: Options, n: int, way: str) -> Spent:
+def _time_served(options: Options, n: int, mode: str) -> Timing:
     environment = {**os.environ, "TELHA_JOBS_DURABILITY": "os"}
-    with ExitStack() as life:
-        path = Path(life.enter_context(tempfile.TemporaryDirectory(dir=options.folder))) / "queue"
-        server = _start(life, *SERVE, "--path", str(path), stderr=subprocess.PIPE, env=environment)
+    with ExitStack() as stack:
+        path = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=options.folder))) / "queue"
+        server = _start(stack, *SERVE, "--path", str(path), stderr=subprocess.PIPE, env=environment)
         assert server.stderr is not None
         address = server.stderr.readline().split()[-1]
-        clients = [_start(life, "-m", "bench.served", address, str(n // CLIENTS), way) for _ in range(CLIENTS)]
+        clients = [_start(stack, "-m", "bench.served", address, str(n // CLIENTS), mode) for _ in range(CLIENTS)]
         for client in clients:
             assert client.stdout is not None
             client.stdout.readline()
 
-        spent: list[float] = []
+        client_cpu_secs: list[float] = []
 
         def work() -> None:
             for client in clients:
@@ -85,37 +99,37 @@ def _served(options: Options, n: int, way: str) -> Spent:
                 client.stdin.flush()
             for client in clients:
                 assert client.stdout is not None
-                spent.append(float(client.stdout.readline()))
+                client_cpu_secs.append(float(client.stdout.readline()))
 
-        before = _processor_secs(server)
-        return Spent(seconds(work), _processor_secs(server) - before, sum(spent))
+        before = _cpu_secs(server)
+        return Timing(time_call(work), _cpu_secs(server) - before, sum(client_cpu_secs))
 
 
-def _processor_secs(process: subprocess.Popen[str]) -> float:
-    """What a process that runs has taken so far, as Linux counts it."""
+def _cpu_secs(process: subprocess.Popen[str]) -> float:
+    """Return the user plus system CPU time of a running process."""
     _, _, fields = Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")
     user, system = fields.split()[11:13]
-    return (int(user) + int(system)) / TICKS
+    return (int(user) + int(system)) / TICKS_PER_SEC
 
 
-def _start(life: ExitStack, *command: str, **how: object) -> subprocess.Popen[str]:
-    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, **how}
+def _start(stack: ExitStack, *command: str, **popen_options: object) -> subprocess.Popen[str]:
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True, **popen_options}
     process: subprocess.Popen[str] = subprocess.Popen([sys.executable, *command], **pipes)
-    life.callback(process.wait)
-    life.callback(process.terminate)
+    stack.callback(process.wait)
+    stack.callback(process.terminate)
     return process
 
 
 def cycle(queue: Queue, n: int, payload: bytes) -> None:
-    """Jobs through their life, a batch at a time."""
+    """Enqueue, lease and complete n jobs, one batch at a time."""
     specs = [JobSpec(KIND, payload)] * BATCH
     for _ in range(n // BATCH):
         queue.enqueue_many(SCOPE, specs)
         queue.complete_many(queue.lease_many(SCOPE, BATCH, worker_id=WORKER))
 
 
-def streamed(queue: Queue, n: int, payload: bytes) -> None:
-    """The same with leases that come by themselves. As many jobs are enqueued as are completed."""
+def cycle_with_stream(queue: Queue, n: int, payload: bytes) -> None:
+    """Complete n jobs from a lease stream, enqueueing a replacement for each."""
     specs = [JobSpec(KIND, payload)] * BATCH
     for leases in LeaseStream(queue, SCOPE, worker_id=WORKER, n=BATCH):
         queue.enqueue_many(SCOPE, specs[: len(leases)])
@@ -125,20 +139,20 @@ def streamed(queue: Queue, n: int, payload: bytes) -> None:
             break
 
 
-WAYS = {"call": cycle, "stream": streamed}
+MODES = {"call": cycle, "stream": cycle_with_stream}
 
 
-def client(address: str, n: int, way: str) -> None:
-    """One of the eight."""
+def client(address: str, n: int, mode: str) -> None:
+    """Warm up, wait for the start signal, process n jobs and print the CPU time used."""
     payload, _ = payload_for_records(Options(quick=True, folder=Path(tempfile.gettempdir())))
     with connect(address) as queue:
-        if way == "stream":  # which takes jobs ahead, and is to have some left
+        if mode == "stream":  # a stream prefetches, so it needs a backlog
             fill(queue, 10 * BATCH, payload=payload)
-        WAYS[way](queue, 10 * BATCH, payload)
+        MODES[mode](queue, 10 * BATCH, payload)
         print("ready", flush=True)
         sys.stdin.readline()
         before = time.process_time()
-        WAYS[way](queue, n, payload)
+        MODES[mode](queue, n, payload)
         print(time.process_time() - before, flush=True)
 
 

@@ -1,4 +1,4 @@
-"""What the codec costs from Python, beside the call of an empty function: make bench-pytest."""
+"""Codec microbenchmarks, with an empty Python call for reference. Run with `make bench-pytest`."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def row(tmp_path_factory):
 
 
 @pytest.mark.benchmark(group="codec")
-def test_an_empty_call(benchmark):
+def test_empty_call(benchmark):
     benchmark(lambda: None)
 
 
@@ -39,10 +39,10 @@ def test_decode_key(benchmark):
 
 
 @pytest.mark.benchmark(group="codec")
-def test_open_a_record(benchmark, row):
+def test_construct_record(benchmark, row):
     benchmark(_codec.JobRecord, *row)
 
 
 @pytest.mark.benchmark(group="codec")
-def test_read_the_trail_of_a_record(benchmark, row):
+def test_decode_events(benchmark, row):
     benchmark(lambda: _codec.JobRecord(*row).events)

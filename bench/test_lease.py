@@ -1,4 +1,4 @@
-"""The verbs one by one and in batches of 50, not fsynced. For ratios to what RocksDB can do: make bench."""
+"""Microbenchmarks of single and batched operations, without fsync. `make bench` compares them with bare RocksDB."""
 
 from __future__ import annotations
 

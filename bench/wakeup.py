@@ -1,4 +1,4 @@
-"""From enqueue in one thread to the lease returned in another, against a bare condition-variable hand-over."""
+"""Latency from enqueue to a waiting thread's lease, relative to a plain condition-variable handoff."""
 
 from __future__ import annotations
 
@@ -7,27 +7,27 @@ import time
 from collections.abc import Callable
 from statistics import median
 
-from bench.load import KIND, SCOPE, WORKER, Figure, Options, fresh, pause, us
+from bench.load import KIND, SCOPE, WORKER, Measurement, Options, format_secs, pause, temporary_queue
 
-ASLEEP_SECS = 0.002
-"""After which a thread that was about to wait does wait."""
+BLOCK_DELAY_SECS = 0.002
+"""Delay that gives the waiting thread time to block."""
 
 
-class HandOver:
-    """A value handed from one Python thread to another, and nothing else."""
+class Handoff:
+    """A single-slot handoff between two Python threads."""
 
     def __init__(self) -> None:
         self._changed = threading.Condition()
         self._value: object = None
 
     def put(self) -> None:
-        """Give the one who waits something."""
+        """Fill the slot and wake the waiting thread."""
         with self._changed:
             self._value = object()
             self._changed.notify()
 
     def take(self) -> object:
-        """Wait for it."""
+        """Block until the slot is filled, then empty it."""
         with self._changed:
             while self._value is None:
                 self._changed.wait()
@@ -35,40 +35,43 @@ class HandOver:
             return value
 
 
-def run(options: Options) -> list[Figure]:
-    """Rounds of both in turns; the one who waits is not the main thread, which looks for Ctrl-C as it waits."""
-    rounds = options.of(20, 8)
-    woken: list[float] = []
-    handed: list[float] = []
-    bare = HandOver()
-    with fresh(options) as queue:
+def run(options: Options) -> list[Measurement]:
+    """Alternate between the two handoffs. The waiter is not the main thread, which would also poll for Ctrl-C."""
+    rounds = options.size(20, 8)
+    queue_secs: list[float] = []
+    handoff_secs: list[float] = []
+    handoff = Handoff()
+    with temporary_queue(options) as queue:
         for _ in range(rounds):
-            handed += _latencies(bare.put, bare.take)
-            woken += _latencies(
+            handoff_secs += _latencies(handoff.put, handoff.take)
+            queue_secs += _latencies(
                 lambda: queue.enqueue(SCOPE, KIND), lambda: queue.lease_next(SCOPE, worker_id=WORKER, wait_secs=10)
             )
-    ratio = median(woken) / median(handed)
-    detail = f"{us(median(woken))} against {us(median(handed))} (threading.Condition), medians of {len(woken)}"
-    return [Figure("wake-up: enqueue to lease returned in another thread", ratio, 10, detail=detail)]
+    ratio = median(queue_secs) / median(handoff_secs)
+    detail = (
+        f"{format_secs(median(queue_secs))} vs {format_secs(median(handoff_secs))} "
+        f"(threading.Condition), medians of {len(queue_secs)}"
+    )
+    return [Measurement("wake-up: enqueue to lease returned in another thread", ratio, 10, detail=detail)]
 
 
 def _latencies(put: Callable[[], object], take: Callable[[], object], n: int = 50) -> list[float]:
-    taken: list[float] = []
+    receive_times: list[float] = []
     waiting = threading.Semaphore(0)
 
     def waiter() -> None:
         for _ in range(n):
             waiting.release()
             assert take() is not None
-            taken.append(time.perf_counter())
+            receive_times.append(time.perf_counter())
 
     thread = threading.Thread(target=waiter)
     thread.start()
-    given = []
+    send_times = []
     for _ in range(n):
         waiting.acquire()
-        pause(ASLEEP_SECS)
-        given.append(time.perf_counter())
+        pause(BLOCK_DELAY_SECS)
+        send_times.append(time.perf_counter())
         put()
     thread.join()
-    return [after - before for before, after in zip(given, taken, strict=True)]
+    return [after - before for before, after in zip(send_times, receive_times, strict=True)]

@@ -1,10 +1,10 @@
-"""A worker's own cost per job: no-op handlers in threads against the bare loop of lease_next and complete."""
+"""Worker overhead per job: threaded no-op handlers compared with a plain loop of lease_next and complete."""
 
 from __future__ import annotations
 
 from statistics import median
 
-from bench.load import KIND, SCOPE, WORKER, Figure, Options, fill, fresh, seconds, us
+from bench.load import KIND, SCOPE, WORKER, Measurement, Options, fill, format_secs, temporary_queue, time_call
 from telha_queue import Queue
 from telha_queue.worker import Job, Worker, task
 
@@ -12,46 +12,46 @@ CONCURRENCY, PREFETCH = 4, 200
 
 
 @task(KIND)
-def nothing(job: Job) -> None:
-    """A job that costs nothing."""
+def noop(job: Job) -> None:
+    """Do nothing, so that only overhead is measured."""
 
 
-def run(options: Options) -> list[Figure]:
-    """The same jobs through both, in turns."""
-    n = options.of(50_000, 5_000)
-    ahead: list[float] = []
-    at_once: list[float] = []
-    bare: list[float] = []
-    for _ in range(options.of(7, 3)):
-        for times, way in ((bare, _bare), (ahead, _ahead), (at_once, _at_once)):
-            with fresh(options) as queue:
+def run(options: Options) -> list[Measurement]:
+    """Alternate between the plain loop and a worker with and without prefetching."""
+    n = options.size(50_000, 5_000)
+    prefetch: list[float] = []
+    no_prefetch: list[float] = []
+    loop: list[float] = []
+    for _ in range(options.size(7, 3)):
+        for times, consume in ((loop, _plain_loop), (prefetch, _with_prefetch), (no_prefetch, _without_prefetch)):
+            with temporary_queue(options) as queue:
                 fill(queue, n)
-                times.append(seconds(lambda way=way, queue=queue: way(queue)) / n)
+                times.append(time_call(lambda consume=consume, queue=queue: consume(queue)) / n)
     return [
-        _figure(f"a worker's job, {PREFETCH} leased ahead, against lease_next and complete", ahead, bare, 2.5),
-        _figure("a worker's job, none leased ahead, against the same", at_once, bare, 10),
+        _summarize(f"worker with prefetch={PREFETCH} vs a lease_next + complete loop", prefetch, loop, 2.5),
+        _summarize("worker with prefetch=0 vs a lease_next + complete loop", no_prefetch, loop, 10),
     ]
 
 
-def _figure(what: str, worker: list[float], bare: list[float], limit: float) -> Figure:
-    ratio = median(a / b for a, b in zip(worker, bare, strict=True))
-    detail = f"{us(median(worker))} against {us(median(bare))} a job, {1 / median(worker):,.0f} jobs a second"
-    return Figure(what, ratio, limit, detail=detail)
+def _summarize(label: str, worker: list[float], loop: list[float], target: float) -> Measurement:
+    ratio = median(a / b for a, b in zip(worker, loop, strict=True))
+    detail = f"{format_secs(median(worker))} vs {format_secs(median(loop))} per job, {1 / median(worker):,.0f} jobs/s"
+    return Measurement(label, ratio, target, detail=detail)
 
 
-def _bare(queue: Queue) -> None:
+def _plain_loop(queue: Queue) -> None:
     while (job := queue.lease_next(SCOPE, KIND, worker_id=WORKER)) is not None:
         queue.complete(job)
 
 
-def _ahead(queue: Queue) -> None:
-    _work(queue, PREFETCH)
+def _with_prefetch(queue: Queue) -> None:
+    _run_worker(queue, PREFETCH)
 
 
-def _at_once(queue: Queue) -> None:
-    _work(queue, 0)
+def _without_prefetch(queue: Queue) -> None:
+    _run_worker(queue, 0)
 
 
-def _work(queue: Queue, prefetch: int) -> None:
-    with Worker(queue, scope=SCOPE, tasks=[nothing], concurrency=CONCURRENCY, prefetch=prefetch) as worker:
+def _run_worker(queue: Queue, prefetch: int) -> None:
+    with Worker(queue, scope=SCOPE, tasks=[noop], concurrency=CONCURRENCY, prefetch=prefetch) as worker:
         assert worker.wait_idle(600)

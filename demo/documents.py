@@ -1,4 +1,4 @@
-"""The real files that the demo ingests: which there are, and their text piece by piece. Knows nothing of queues."""
+"""Find and read the text files that the demo ingests."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import IO, NamedTuple
 
 MAX_FILES = 2000
 MAX_BYTES = 32 * 1024 * 1024
-"""Of files as they are on disk, compressed or not, in all: what two cores parse well within a minute."""
+"""Limit on the total on-disk size of the input, so that two cores finish well within a minute."""
 MAX_FILE_BYTES = 1024 * 1024
 PIECE_BYTES = 512 * 1024
 
@@ -21,30 +21,30 @@ SNIFF_BYTES = 1024
 
 
 class Document(NamedTuple):
-    """One file worth ingesting. `folder` is the entry of the top folder that it lies in, or is."""
+    """A file to ingest. `folder` is the first component of its path relative to the input directory."""
 
     path: Path
     format: str
     folder: str
 
 
-def find_documents(top: Path, besides: Path) -> list[Document]:
-    """The text files below a folder, in order, within the limits above; hidden ones and `besides` left out."""
-    found: list[Document] = []
-    left_bytes = MAX_BYTES
-    for path in _files(top, besides):
+def find_documents(root: Path, exclude: Path) -> list[Document]:
+    """Return the text files under `root`, up to the size and count limits. Skip hidden entries and `exclude`."""
+    documents: list[Document] = []
+    remaining_bytes = MAX_BYTES
+    for path in _files(root, exclude):
         size_bytes = path.stat().st_size
-        if size_bytes > min(MAX_FILE_BYTES, left_bytes) or not _is_text(path):
+        if size_bytes > min(MAX_FILE_BYTES, remaining_bytes) or not _is_text(path):
             continue
-        found.append(Document(path, _format(path), path.relative_to(top).parts[0]))
-        left_bytes -= size_bytes
-        if len(found) == MAX_FILES:
+        documents.append(Document(path, _format(path), path.relative_to(root).parts[0]))
+        remaining_bytes -= size_bytes
+        if len(documents) == MAX_FILES:
             break
-    return found
+    return documents
 
 
 def read_pieces(path: Path, format: str) -> Iterator[str]:
-    """The text of a file without its markup, in pieces of whole lines; a small file is one piece."""
+    """Yield a file's text without markup, in pieces of about PIECE_BYTES that end at line boundaries."""
     markup = MARKUP.get(format)
     with _open(path) as file:
         while lines := file.readlines(PIECE_BYTES):
@@ -52,12 +52,12 @@ def read_pieces(path: Path, format: str) -> Iterator[str]:
             yield markup.sub(" ", text) if markup else text
 
 
-def _files(top: Path, besides: Path) -> Iterator[Path]:
-    """Plain files, sorted, so that every run sees the same; a link could lead anywhere and is not followed."""
-    for folder, subfolders, names in os.walk(top):
-        here = Path(folder)
-        subfolders[:] = sorted(name for name in subfolders if name[0] != "." and here / name != besides)
-        paths = (here / name for name in sorted(names) if name[0] != ".")
+def _files(root: Path, exclude: Path) -> Iterator[Path]:
+    """Yield regular files in a deterministic order. Skip symlinks, which could point outside `root`."""
+    for folder, subfolders, names in os.walk(root):
+        directory = Path(folder)
+        subfolders[:] = sorted(name for name in subfolders if name[0] != "." and directory / name != exclude)
+        paths = (directory / name for name in sorted(names) if name[0] != ".")
         yield from (path for path in paths if path.is_file() and not path.is_symlink())
 
 
@@ -70,7 +70,7 @@ def _is_text(path: Path) -> bool:
     try:
         with _open(path) as file:
             return "\0" not in file.read(SNIFF_BYTES)
-    except (OSError, EOFError):  # not ours to read, or not the gzip file it says it is
+    except (OSError, EOFError):  # unreadable, or invalid gzip data
         return False
 
 

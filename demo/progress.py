@@ -1,4 +1,4 @@
-"""What is to be seen while the demo runs: a bar on a terminal, a line every few seconds elsewhere."""
+"""Show progress as a bar on a terminal, or as periodic lines when output is redirected."""
 
 from __future__ import annotations
 
@@ -15,42 +15,42 @@ LINE_SECS = 5.0
 BAR_WIDTH = 28
 
 Show = Callable[[int, str], None]
-"""Draws how many jobs are done, and a text."""
+"""A callback that displays the number of completed jobs and a status message."""
 
 
 class Progress:
-    """Watches a queue, which is the truth about how far the jobs are."""
+    """Polls the queue's job counts and displays them."""
 
-    def __init__(self, queue: Queue, jobs: int, worker_ended: Event) -> None:
+    def __init__(self, queue: Queue, jobs: int, worker_exited: Event) -> None:
         self._queue = queue
         self._jobs = jobs
-        self._worker_ended = worker_ended
+        self._worker_exited = worker_exited
         self._started_at = time.monotonic()
 
     def watch(self) -> float:
-        """Draw until no job is pending or leased, or a worker ended before its time; returns seconds since start."""
-        with _bar(self._jobs) as show:
+        """Show progress until no job is pending or leased, or a worker exits. Return seconds since construction."""
+        with _display(self._jobs) as show:
             while True:
                 counts = self._queue.counts()
                 secs = time.monotonic() - self._started_at
                 done = counts[JobState.COMPLETED]
-                dead = f", {counts[JobState.DEAD]:,} dead, to be repaired in the end" if counts[JobState.DEAD] else ""
+                dead = f", {counts[JobState.DEAD]:,} dead (will be retried)" if counts[JobState.DEAD] else ""
                 show(done, f"{done / secs:,.0f} jobs/s, {counts[JobState.LEASED]:,} leased{dead}")
-                is_settled = counts[JobState.PENDING] == counts[JobState.LEASED] == 0
-                if is_settled or self._worker_ended.wait(REDRAW_SECS):
+                is_idle = counts[JobState.PENDING] == counts[JobState.LEASED] == 0
+                if is_idle or self._worker_exited.wait(REDRAW_SECS):
                     return secs
 
 
 @contextmanager
-def _bar(jobs: int) -> Iterator[Show]:
+def _display(jobs: int) -> Iterator[Show]:
     if not sys.stdout.isatty():
-        yield _lines(jobs)
+        yield _log_lines(jobs)
         return
     try:
         from rich.progress import BarColumn, MofNCompleteColumn, TextColumn
         from rich.progress import Progress as RichProgress
     except ImportError:
-        yield _line(jobs)
+        yield _plain_bar(jobs)
         print("\r\x1b[K", end="", flush=True)
         return
     columns = BarColumn(BAR_WIDTH), MofNCompleteColumn(), TextColumn("{task.fields[text]}")
@@ -59,8 +59,8 @@ def _bar(jobs: int) -> Iterator[Show]:
         yield lambda done, text: bar.update(task, completed=done, text=text)
 
 
-def _line(jobs: int) -> Show:
-    """One line of a terminal, written over and over."""
+def _plain_bar(jobs: int) -> Show:
+    """Return a callback that redraws a single terminal line."""
 
     def show(done: int, text: str) -> None:
         bar = "#" * (BAR_WIDTH * done // jobs)
@@ -69,8 +69,8 @@ def _line(jobs: int) -> Show:
     return show
 
 
-def _lines(jobs: int) -> Show:
-    """A line every few seconds, for logs."""
+def _log_lines(jobs: int) -> Show:
+    """Return a callback that prints a new line every LINE_SECS."""
     next_at = time.monotonic() + LINE_SECS
 
     def show(done: int, text: str) -> None:

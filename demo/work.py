@@ -1,8 +1,7 @@
-"""The work itself: a handler for each kind of job, and the results they keep.
+"""The demo's job handlers and their results.
 
-A job may run more than once: its worker can be lost after the work is done and before that is recorded. So a handler
-does everything in a way that a second run repeats without harm: results are stored under the document's path, and
-the follow-up job has an idempotency key.
+Handlers must be idempotent: a job runs again if its worker crashes after doing the work but before completing the job.
+Results are therefore keyed by document path, and the follow-up job has an idempotency key.
 """
 
 from __future__ import annotations
@@ -25,21 +24,21 @@ CHUNK_WORDS = 200
 TOP_WORDS = 250
 DIMENSIONS = 64
 EMBED_PRIORITY = 64
-"""Sooner than the 128 of the files: what has been read is finished before more is begun."""
+"""Leased before ingest jobs (priority 128), so documents in progress finish before new ones start."""
 WORD = re.compile(r"\w+")
 
 
 class Digest(NamedTuple):
-    """What is left of a document that was read."""
+    """Summary of an ingested document."""
 
     characters: int
     words: int
     chunks: list[bytes]
-    """A fingerprint per chunk of 200 words: equal where documents repeat one another."""
+    """One hash per chunk of CHUNK_WORDS words, used to detect duplicate text."""
 
 
 class Ingestion:
-    """Turns files into chunks and chunks into vectors. Handlers run in many threads at once."""
+    """Splits files into chunks and computes a vector per file. Handlers run concurrently in several threads."""
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
@@ -47,11 +46,11 @@ class Ingestion:
         self.vectors: dict[str, list[float]] = {}
 
     def ingest(self, lease: JobRecord) -> None:
-        """Read the file whose path is the payload; have its most frequent words embedded."""
+        """Read the file named by the payload and enqueue an embed job for its most frequent words."""
         path = os.fsdecode(lease.payload)
         characters, chunks, counts = 0, list[bytes](), Counter[str]()
         for text in read_pieces(Path(path), lease.kind.removeprefix("ingest:")):
-            if characters:  # a large file: say that we are alive and how far we are, or learn that the lease is lost
+            if characters:  # between pieces, save progress and renew the lease; raises if the lease was lost
                 self._queue.checkpoint(lease, b"%d characters read" % characters)
             words = WORD.findall(text.lower())
             chunks += (_fingerprint(words[at : at + CHUNK_WORDS]) for at in range(0, len(words), CHUNK_WORDS))
@@ -68,7 +67,7 @@ class Ingestion:
         )
 
     def embed(self, lease: JobRecord) -> None:
-        """Hash the words of one document into a vector of length 1."""
+        """Hash a document's words into a unit vector."""
         document = json.loads(lease.payload)
         vector = [0.0] * DIMENSIONS
         for word, count in document["words"].items():

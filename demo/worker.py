@@ -1,4 +1,4 @@
-"""A worker by hand: lease a job, handle it, say how it went. Programs use `telha_queue.worker`, which does more."""
+"""A minimal worker loop: lease, run the handler, then complete or fail. Applications use `telha_queue.worker`."""
 
 from __future__ import annotations
 
@@ -12,42 +12,42 @@ WAIT_SECS = 60
 
 
 class Worker(threading.Thread):
-    """Works in a thread until the queue is closed, which ends its wait. Sets `ended` when it is gone."""
+    """A thread that processes jobs until the queue is closed, then sets `exit_event`."""
 
     def __init__(
         self,
         name: str,
         queue: Queue,
         kinds: str,
-        handle: Callable[[JobRecord], None],
-        ended: threading.Event,
+        handler: Callable[[JobRecord], None],
+        exit_event: threading.Event,
     ) -> None:
         super().__init__(name=name)
         self._queue = queue
         self._kinds = kinds
-        self._work_on = handle
-        self._ended = ended
+        self._handler = handler
+        self._exit_event = exit_event
 
     def run(self) -> None:
         try:
             while True:
                 lease = self._queue.lease_next_any(self._kinds, worker_id=self.name, wait_secs=WAIT_SECS)
                 if lease is not None:
-                    self._work(lease)
+                    self._process(lease)
         except StoreClosed:
-            pass  # time to go home; a lease still held waits for its deadline and the next reaper
+            pass  # normal shutdown; the next reaper reclaims any remaining lease after it expires
         finally:
-            self._ended.set()
+            self._exit_event.set()
 
-    def _work(self, lease: JobRecord) -> None:
+    def _process(self, lease: JobRecord) -> None:
         try:
             try:
-                self._work_on(lease)
+                self._handler(lease)
             except (LeaseConflict, StorageError):
-                raise  # no fault of this job
-            except Exception as error:  # noqa: BLE001  whatever a handler raises is a failed attempt
+                raise  # queue errors are not job failures
+            except Exception as error:  # noqa: BLE001  any other exception is a failed attempt
                 self._queue.fail(lease, f"{type(error).__name__}: {error}")
             else:
                 self._queue.complete(lease)
         except LeaseConflict:
-            pass  # we were presumed dead and somebody else has the job: drop the result
+            pass  # the lease expired and was reclaimed, so discard the result

@@ -1,35 +1,35 @@
 #!/usr/bin/env bash
-# Builds the pinned RocksDB once, as a static library that can be linked into an extension module, in a cache outside
-# the checkout. Prints the directory (include/, lib/) as its last line; a second call does only that.
+# Builds the pinned RocksDB as a position-independent static library and caches it outside the checkout.
+# The last line of output is the installation directory, which contains include/ and lib/.
 #
-#   scripts/build-rocksdb.sh            build if needed, then print the directory
-#   scripts/build-rocksdb.sh --where    print the directory; exit 1 when nothing is built there
+#   scripts/build-rocksdb.sh            build unless cached, then print the directory
+#   scripts/build-rocksdb.sh --where    print the directory, or exit 1 if RocksDB has not been built
 #
-#   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; without it, Debian's source package through apt
-#   TELHA_CACHE_DIR        default ${XDG_CACHE_HOME:-~/.cache}/telha-queue
-#   TELHA_JOBS             parallel compilations; default all processors
+#   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; default: Debian's source package, fetched with apt
+#   TELHA_CACHE_DIR        cache directory; default: ${XDG_CACHE_HOME:-~/.cache}/telha-queue
+#   TELHA_JOBS             number of parallel compiler jobs; default: number of CPUs
 set -euo pipefail
 
 version=9.11.2
 sha256=4005068f5099c54c39968f3466da216e0a7b97fc78e1c51c722e643763058a5c
 archive=rocksdb_$version.orig.tar.gz
 
-# Old enough for any server of the last decade, new enough for the hardware CRC that every log record needs.
+# x86-64-v2 runs on any server from the last decade and provides the hardware CRC used for every WAL record.
 case "$(uname -m)" in
     x86_64) baseline=x86-64-v2 ;;
-    *) baseline=1 ;; # the compiler's own portable baseline
+    *) baseline=1 ;; # the compiler's default portable target
 esac
 
-# Hidden symbols: another RocksDB in the same process (a second extension, a plug-in) must never be mixed with ours.
-# NDEBUG: an assertion would end the user's process where an error status can be reported.
-# NPERF_CONTEXT, NIOSTATS_CONTEXT: counters of each thread that nobody reads. They cost a write 1,500 instructions in a
-# shared object, where a thread's own variables are found by a call.
-# cstdint: a few files of this release rely on other headers to bring it in.
-undefined="-DNPERF_CONTEXT -DNIOSTATS_CONTEXT"
+# Hidden visibility: prevents symbol clashes with another RocksDB loaded into the same process.
+# NDEBUG: report an error status instead of aborting the application on a failed assertion.
+# NPERF_CONTEXT, NIOSTATS_CONTEXT: disable unused thread-local counters. They cost 1,500 instructions per write in a
+# shared object, where each thread-local access is a function call.
+# -include cstdint: a few files in this release omit that include.
+no_counters="-DNPERF_CONTEXT -DNIOSTATS_CONTEXT"
 options=(
     -DCMAKE_BUILD_TYPE=Release
     -DCMAKE_CXX_FLAGS_RELEASE="-O2 -DNDEBUG"
-    -DCMAKE_CXX_FLAGS="-fvisibility=hidden -fvisibility-inlines-hidden -include cstdint $undefined"
+    -DCMAKE_CXX_FLAGS="-fvisibility=hidden -fvisibility-inlines-hidden -include cstdint $no_counters"
     -DCMAKE_POSITION_INDEPENDENT_CODE=ON
     -DCMAKE_INSTALL_LIBDIR=lib
     -DPORTABLE="$baseline"
@@ -45,8 +45,8 @@ options=(
 fail() { echo "telha-queue: $*" >&2; exit 1; }
 
 cache=${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}
-flags=$(printf '%s\n' "$sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
-prefix=$cache/rocksdb-$version-$flags
+cache_key=$(printf '%s\n' "$sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
+prefix=$cache/rocksdb-$version-$cache_key
 
 if [ -f "$prefix/lib/librocksdb.a" ]; then
     echo "$prefix"
@@ -62,7 +62,7 @@ work=$(mktemp -d "$cache/.rocksdb-build.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 
-# Apt with every path of its own, so that the machine's sources and lists stay as they are and root is not needed.
+# Runs apt with private sources and state, so it needs no root access and leaves the system's lists unchanged.
 private_apt() {
     local command=$1
     shift
@@ -73,8 +73,8 @@ private_apt() {
         -o APT::Sandbox::User="$(id -un)" -o Acquire::Languages=none -o Acquire::Retries=3 "$@"
 }
 
-# The mirror that this machine already uses for Debian itself (not for its security updates). Where its lists have not
-# been fetched yet, apt knows no origins, and the entry for the running release stands in.
+# Prints the configured Debian mirror, ignoring security mirrors. Until the package lists are fetched, apt reports no
+# origins; in that case, fall back to the entry for the running release.
 debian_mirror() {
     local codename
     # shellcheck source=/dev/null
@@ -91,9 +91,9 @@ debian_mirror() {
 fetch_from_debian() {
     local keyring=/usr/share/keyrings/debian-archive-keyring.gpg mirror package uri
     local hint="set TELHA_ROCKSDB_SOURCE to the path or URL of RocksDB $version's source archive"
-    command -v apt-get >/dev/null && [ -f "$keyring" ] || fail "no Debian package sources here; $hint"
+    command -v apt-get >/dev/null && [ -f "$keyring" ] || fail "apt-get or the Debian keyring is missing; $hint"
     mirror=$(debian_mirror)
-    [ -n "$mirror" ] || fail "no Debian mirror is configured here; $hint"
+    [ -n "$mirror" ] || fail "no Debian mirror is configured; $hint"
 
     mkdir -p "$work/apt/state/lists/partial" "$work/apt/cache/archives/partial"
     : >"$work/apt/status"
@@ -104,36 +104,36 @@ fetch_from_debian() {
     package=$(private_apt apt-cache showsrc --only-source rocksdb |
         awk -v want="$version-" '$1 == "Version:" && index($2, want) == 1 { print $2; exit }')
     [ -n "$package" ] || fail "Debian no longer carries RocksDB $version; $hint"
-    # Only the upstream archive is wanted; Debian's own patches beside it are not.
+    # Download only the upstream archive, without Debian's patches.
     uri=$(private_apt apt-get source --print-uris --only-source "rocksdb=$package" |
         awk -v name="$archive" '$2 == name { gsub("\047", "", $1); print $1 }')
-    [ -n "$uri" ] || fail "Debian's source package names no $archive; $hint"
+    [ -n "$uri" ] || fail "Debian's source package does not include $archive; $hint"
     private_apt /usr/lib/apt/apt-helper download-file "$uri" "$work/$archive"
 }
 
-source_given=${TELHA_ROCKSDB_SOURCE:-}
+source_archive=${TELHA_ROCKSDB_SOURCE:-}
 echo "telha-queue: fetching RocksDB $version" >&2
-case "$source_given" in
+case "$source_archive" in
     "") fetch_from_debian >&2 ;;
     *://*)
-        python3 -c 'import sys, urllib.request as u; u.urlretrieve(*sys.argv[1:])' "$source_given" "$work/$archive" ;;
-    *) cp -- "$source_given" "$work/$archive" ;;
+        python3 -c 'import sys, urllib.request as u; u.urlretrieve(*sys.argv[1:])' "$source_archive" "$work/$archive" ;;
+    *) cp -- "$source_archive" "$work/$archive" ;;
 esac
 echo "$sha256  $work/$archive" | sha256sum --check --status ||
-    fail "the RocksDB archive does not have the pinned SHA-256"
+    fail "the RocksDB archive does not match SHA-256 $sha256; set TELHA_ROCKSDB_SOURCE to a copy of $archive"
 
 mkdir "$work/source"
 tar -xzf "$work/$archive" -C "$work/source" --strip-components=1
-log=$cache/rocksdb-$version-$flags.log
-echo "telha-queue: compiling RocksDB $version (about 10 minutes on 2 processors; log in $log)" >&2
+log=$cache/rocksdb-$version-$cache_key.log
+echo "telha-queue: compiling RocksDB $version (about 10 minutes on 2 CPUs; log in $log)" >&2
 started=$SECONDS
 {
     cmake -S "$work/source" -B "$work/build" -DCMAKE_INSTALL_PREFIX="$work/install" "${options[@]}" &&
         cmake --build "$work/build" --parallel "${TELHA_JOBS:-$(nproc)}" --target rocksdb &&
         cmake --install "$work/build"
-} >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "RocksDB did not build; the whole log is $log"; }
+} >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "the RocksDB build failed; see $log"; }
 
-# The rename is what publishes the library: whoever is interrupted before it leaves nothing behind.
+# Publish with an atomic rename, so an interrupted build never leaves a partial installation.
 mv -T "$work/install" "$prefix" 2>/dev/null || [ -f "$prefix/lib/librocksdb.a" ] || fail "cannot write $prefix"
 echo "telha-queue: RocksDB $version built in $((SECONDS - started)) s" >&2
 echo "$prefix"

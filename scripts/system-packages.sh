@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# Installs the system packages that a build needs and this machine lacks; does nothing, fast, when all are there.
+# Installs missing build dependencies with apt. Exits quickly if none is missing.
 #
 #   scripts/system-packages.sh [system|bundled] [PROGRAM|LIBRARY...]
 #
-#   which RocksDB the build will use, default system; what is needed besides: programs, each in a package of its name,
-#   and packages of libraries, whose names begin with "lib"
+#   system|bundled   the RocksDB that the build will link; default: system
+#   PROGRAM          an additional program, provided by the package of the same name
+#   LIBRARY          an additional library package; its name must start with "lib"
 #
-#   PYTHON   the Python that will run the queue; default python3
+#   PYTHON           environment variable: the interpreter that will run the queue; default: python3
 set -euo pipefail
 
 mode=${1:-system}
@@ -28,7 +29,7 @@ for name in "${@:2}"; do
         *) need "$name" "$name" ;;
     esac
 done
-# Python is asked what it can do: one that was not installed by apt brings its own venv and headers.
+# Probe the interpreter instead of dpkg: a Python installed without apt ships its own venv module and headers.
 if command -v "$python" >/dev/null; then
     "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
         fail "$("$python" --version) is too old; Python 3.11 or newer is needed (make PYTHON=/path/to/python3 ...)"
@@ -47,12 +48,12 @@ if command -v dpkg-query >/dev/null; then
     esac
     for name in "${libraries[@]}"; do need_package "$name"; done
 elif [ ${#missing[@]} -eq 0 ]; then
-    exit 0 # no way to ask for libraries here; the compiler will name a missing one
+    exit 0 # libraries cannot be checked without dpkg; the compiler will report any that is missing
 fi
 [ ${#missing[@]} -gt 0 ] || exit 0
 
 command -v apt-get >/dev/null ||
-    fail "please install what Debian calls: ${missing[*]} (and RocksDB's development files)"
+    fail "apt-get not found; install the RocksDB development files and the equivalents of Debian's ${missing[*]}"
 as_root=()
 if [ "$(id -u)" -ne 0 ]; then
     command -v sudo >/dev/null || fail "please run as root: apt-get install ${missing[*]}"
@@ -61,7 +62,7 @@ fi
 echo "telha-queue: installing ${missing[*]}" >&2
 install=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300)
 {
-    # The lists may be absent (a fresh container) or too old to find the packages: then fetch them and try again.
+    # The package lists may be missing (in a fresh container) or stale. On failure, update them and retry.
     "${install[@]}" install --yes --no-install-recommends "${missing[@]}" 2>/dev/null ||
         { "${install[@]}" update && "${install[@]}" install --yes --no-install-recommends "${missing[@]}"; }
 } >/dev/null || fail "apt could not install: ${missing[*]}"

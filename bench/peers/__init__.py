@@ -1,5 +1,5 @@
-"""telha-queue beside the queues that a Python program would use instead: `python -m bench.peers`.
+"""Compare telha-queue with other queues available to Python programs ("peers"): `python -m bench.peers`.
 
-Reading order: protocol (what a peer is), adapters/ (one file each), measure (one cell of the table), rounds (all of
-them, interleaved), smoke (does every adapter keep a queue's promises?), report (the page in docs/).
+Reading order: protocol (the adapter interface), adapters/ (one per peer), measure (one measurement), rounds (the
+schedule of measurements), smoke (adapter correctness checks), report (the generated page).
 """

@@ -1,4 +1,4 @@
-"""Measure one cell: start a peer on an empty directory, enqueue jobs, then lease and complete them."""
+"""Take one measurement: start a peer in an empty directory, enqueue jobs, then lease and complete them."""
 
 from __future__ import annotations
 
@@ -16,92 +16,96 @@ from bench.peers.protocol import Client, Durability, Peer, expect
 
 PAYLOAD_BYTES = 300
 WARM_UP_CALLS = 20
-POOL_JOBS = 1000  # distinct payloads, made before the clock runs
+POOL_JOBS = 1000  # number of distinct payloads, generated before timing starts
 
 
 @dataclass(frozen=True)
-class Shape:
-    """A column of the table: how the calls are made."""
+class Workload:
+    """A call pattern; one column of the results table."""
 
     durability: Durability
-    batch: int  # jobs in one call
+    batch: int  # jobs per call
     clients: int
 
-    def fits(self, peer: Peer, *, is_subject: bool) -> bool:
+    def applies_to(self, peer: Peer, *, is_subject: bool) -> bool:
         return (self.batch == 1 or peer.batches) and (self.clients == 1 or peer.is_server or is_subject)
 
 
 @dataclass(frozen=True)
-class Cell:
-    """Seconds for one job in the two halves of its life, and together."""
+class Timing:
+    """Seconds per job in the enqueue phase and in the lease + complete phase."""
 
     enqueue_s: float
     finish_s: float
 
     @property
-    def life_s(self) -> float:
+    def total_s(self) -> float:
         return self.enqueue_s + self.finish_s
 
 
-def measure(peer: Peer, shape: Shape, directory: Path, jobs: int, limit_s: float) -> Cell:
-    """Take the time of up to `jobs` jobs; each half stops after `limit_s`, so that a slow peer costs no more.
+def measure(peer: Peer, workload: Workload, directory: Path, jobs: int, limit_s: float) -> Timing:
+    """Time up to `jobs` jobs. Each phase stops after `limit_s` seconds to bound the run time of slow peers.
 
-    A peer that is cut off has had fewer jobs in its store than the others, which is in its favour.
+    A peer that reaches the limit has fewer jobs in its store than the others, which works in its favour.
     """
-    with peer.open(directory, shape.durability) as connect, ExitStack() as closing:
+    with peer.open(directory, workload.durability) as connect, ExitStack() as closing:
         clients = []
-        for _ in range(shape.clients):
+        for _ in range(workload.clients):
             clients.append(connect())
             closing.callback(clients[-1].close)
         for client in clients:
-            warm_up(client, shape.batch)
-        os.sync()  # what earlier cells and the start-up left for the disk is not this cell's to wait for
+            warm_up(client, workload.batch)
+        os.sync()  # flush writes from startup and earlier measurements before timing
         gc.collect()
-        share = max(1, jobs // shape.clients // shape.batch)
-        pool = payloads(POOL_JOBS + shape.batch)
-        enqueued, enqueue_s = together(clients, lambda client: enqueue(client, pool, share, shape.batch, limit_s))
-        finished, finish_s = together(clients, lambda client: finish(client, shape.batch, limit_s))
-        expect(0 < finished <= enqueued, f"{enqueued} jobs went in, {finished} came out")
-        left = clients[0].left()
-        expect(left == enqueued - finished, f"{enqueued} jobs went in, {finished} came out, {left} are left")
-    return Cell(enqueue_s / enqueued, finish_s / finished)
+        calls_per_client = max(1, jobs // workload.clients // workload.batch)
+        pool = payloads(POOL_JOBS + workload.batch)
+        enqueued, enqueue_s = run_clients(
+            clients, lambda client: enqueue(client, pool, calls_per_client, workload.batch, limit_s)
+        )
+        finished, finish_s = run_clients(clients, lambda client: finish(client, workload.batch, limit_s))
+        expect(0 < finished <= enqueued, f"enqueued {enqueued} jobs but completed {finished}")
+        remaining = clients[0].remaining()
+        expect(
+            remaining == enqueued - finished, f"enqueued {enqueued} jobs, completed {finished}, but {remaining} left"
+        )
+    return Timing(enqueue_s / enqueued, finish_s / finished)
 
 
 def warm_up(client: Client, batch: int) -> None:
-    """Have connections, statements and pages ready before the clock runs."""
+    """Warm up connections, prepared statements and caches."""
     for _ in range(WARM_UP_CALLS):
         client.enqueue(payloads(batch))
-        held = client.lease(batch)
-        expect(len(held) == batch, f"warm-up: {batch} jobs went in, {len(held)} came out")
-        client.complete(held)
+        leases = client.lease(batch)
+        expect(len(leases) == batch, f"warm-up: enqueued {batch} jobs but leased {len(leases)}")
+        client.complete(leases)
 
 
 def enqueue(client: Client, pool: Sequence[bytes], calls: int, batch: int, limit_s: float) -> int:
     """Make up to `calls` calls; return the number of jobs."""
     deadline = time.perf_counter() + limit_s
-    made = 0
-    while made < calls and time.perf_counter() < deadline:
-        start = made * batch % POOL_JOBS
+    call_count = 0
+    while call_count < calls and time.perf_counter() < deadline:
+        start = call_count * batch % POOL_JOBS
         client.enqueue(pool[start : start + batch])
-        made += 1
-    return made * batch
+        call_count += 1
+    return call_count * batch
 
 
 def finish(client: Client, batch: int, limit_s: float) -> int:
-    """Lease and complete until nothing is left; return the number of jobs."""
+    """Lease and complete until the queue is empty or time runs out; return the number of jobs."""
     deadline = time.perf_counter() + limit_s
     finished = 0
     while time.perf_counter() < deadline:
-        held = client.lease(batch)
-        if not held:
+        leases = client.lease(batch)
+        if not leases:
             break
-        client.complete(held)
-        finished += len(held)
+        client.complete(leases)
+        finished += len(leases)
     return finished
 
 
-def together(clients: Sequence[Client], work: Callable[[Client], int]) -> tuple[int, float]:
-    """Let every client do the work in a thread of its own; return jobs in all and seconds from start to last end."""
+def run_clients(clients: Sequence[Client], work: Callable[[Client], int]) -> tuple[int, float]:
+    """Run `work` with one thread per client; return the total job count and the elapsed seconds."""
     if len(clients) == 1:
         started = time.perf_counter()
         return work(clients[0]), time.perf_counter() - started
@@ -120,5 +124,5 @@ def together(clients: Sequence[Client], work: Callable[[Client], int]) -> tuple[
 
 
 def payloads(n: int) -> list[bytes]:
-    """Make distinct payloads that do not compress."""
+    """Return n distinct, incompressible payloads."""
     return [os.urandom(PAYLOAD_BYTES) for _ in range(n)]

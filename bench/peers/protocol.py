@@ -1,4 +1,4 @@
-"""What the comparison asks of a peer: three verbs, the durability classes it offers, and what sets it apart."""
+"""The interface that each peer's adapter implements."""
 
 from __future__ import annotations
 
@@ -9,74 +9,74 @@ from enum import StrEnum
 from pathlib import Path
 from typing import Any, ClassVar, NamedTuple
 
-LEASE_SECS = 300  # nobody's lease may expire while it is measured
-Held = tuple[Any, bytes]  # what `complete` wants back, and the payload
+LEASE_SECS = 300  # long enough that no lease expires during a measurement
+Lease = tuple[Any, bytes]  # (handle for `complete`, payload)
 
 
 class Durability(StrEnum):
-    """When a call counts as done. The words are those of `QueueConfig.durability`."""
+    """The durability modes being compared, named as in `QueueConfig.durability`."""
 
     SYNC = "sync"
     OS = "os"
 
 
 class Settings(NamedTuple):
-    """What a peer is told in each class, for the page."""
+    """A peer's configuration in each durability mode, as shown in the report."""
 
     sync: str
     os: str
 
 
 class PeerFailed(Exception):
-    """A peer did not do what a queue must; its figures would mean nothing."""
+    """A peer could not run or violated queue semantics, so it has no valid results."""
 
 
 class Client(ABC):
-    """One user of a peer: a connection, or the shared object that an embedded queue is. Used by one thread.
+    """One thread's connection to a server, or its handle to an embedded queue.
 
-    A call with one job uses the peer's verb for one job; with more, its verb for many.
+    Methods use the peer's single-job API for one job and its batch API for several.
     """
 
     @abstractmethod
     def enqueue(self, payloads: Sequence[bytes]) -> None: ...
 
     @abstractmethod
-    def lease(self, n: int) -> Sequence[Held]:
-        """Take up to `n` jobs, payloads read; an empty sequence when there are none."""
+    def lease(self, n: int) -> Sequence[Lease]:
+        """Lease up to `n` jobs and read their payloads. Return an empty sequence if none is ready."""
 
     @abstractmethod
-    def complete(self, held: Sequence[Held]) -> None:
-        """Acknowledge. Raises PeerFailed when the peer says that the lease is lost."""
+    def complete(self, leases: Sequence[Lease]) -> None:
+        """Acknowledge jobs. Raise PeerFailed if the peer reports a lost lease."""
 
     @abstractmethod
-    def left(self) -> int:
-        """Count the jobs that are neither acknowledged nor lost: waiting and leased."""
+    def remaining(self) -> int:
+        """Return the number of pending and leased jobs."""
 
-    def close(self) -> None:  # noqa: B027  most have nothing to do
+    def close(self) -> None:  # noqa: B027  overriding is optional
         """Disconnect. An embedded queue is closed by its `Peer.open`."""
 
 
 class Peer(ABC):
-    """One row of the table."""
+    """A queue implementation to measure; one row of the results table."""
 
     name: ClassVar[str]
-    acknowledges: ClassVar[bool] = True  # has leases and acknowledgement, so the bar applies to it
+    acknowledges: ClassVar[bool] = True  # has leases and acknowledgements, so the speedup target applies
     batches: ClassVar[bool] = False
-    is_server: ClassVar[bool] = False  # another process, reached over a unix socket; also measured with many clients
+    is_server: ClassVar[bool] = False  # runs behind a Unix socket; also measured with concurrent clients
     settings: ClassVar[Settings]
-    batch_means: ClassVar[str] = "none"
-    apart: ClassVar[str]  # what the ratio does not show
+    batch_method: ClassVar[str] = "none"
+    caveats: ClassVar[str]  # differences in features and guarantees, for the report
 
     @abstractmethod
     def version(self) -> str:
-        """Name the version, or raise PeerFailed with the reason why the peer cannot run here."""
+        """Return the version, or raise PeerFailed if the peer is unavailable."""
 
     @abstractmethod
     def open(self, directory: Path, durability: Durability) -> AbstractContextManager[Callable[[], Client]]:
-        """Start on an empty directory; yield what makes a client; stop on the way out, whatever happens."""
+        """Start the peer in an empty directory and yield a client factory. Always stop the peer on exit."""
 
 
-def expect(is_true: bool, what: str) -> None:
-    """Raise PeerFailed unless the claim holds."""
-    if not is_true:
-        raise PeerFailed(what)
+def expect(condition: bool, message: str) -> None:
+    """Raise PeerFailed if the condition is false."""
+    if not condition:
+        raise PeerFailed(message)

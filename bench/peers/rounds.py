@@ -1,6 +1,6 @@
-"""All cells, interleaved: one round measures each peer once in each shape, and the next starts with another peer.
+"""Schedule measurements in rounds. Each round measures every peer on every workload, starting with a different peer.
 
-A ratio compares two cells of one round and shape, so that what the machine does meanwhile falls on both.
+Ratios compare timings from the same round and workload, so background load affects both sides.
 """
 
 from __future__ import annotations
@@ -11,28 +11,28 @@ from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
 
-from bench.peers.measure import Cell, Shape, measure
+from bench.peers.measure import Timing, Workload, measure
 from bench.peers.protocol import Durability, Peer
 
 BATCH = 50
 CLIENTS = 8
-ONE, MANY = "one at a time", f"in batches of {BATCH}"
-SHAPES = {
-    (Durability.SYNC, ONE): Shape(Durability.SYNC, 1, 1),
-    (Durability.SYNC, MANY): Shape(Durability.SYNC, BATCH, 1),
-    (Durability.SYNC, f"{CLIENTS} clients, {ONE}"): Shape(Durability.SYNC, 1, CLIENTS),
-    (Durability.OS, ONE): Shape(Durability.OS, 1, 1),
-    (Durability.OS, MANY): Shape(Durability.OS, BATCH, 1),
+SINGLE, BATCHED = "one at a time", f"in batches of {BATCH}"
+WORKLOADS = {
+    (Durability.SYNC, SINGLE): Workload(Durability.SYNC, 1, 1),
+    (Durability.SYNC, BATCHED): Workload(Durability.SYNC, BATCH, 1),
+    (Durability.SYNC, f"{CLIENTS} clients, {SINGLE}"): Workload(Durability.SYNC, 1, CLIENTS),
+    (Durability.OS, SINGLE): Workload(Durability.OS, 1, 1),
+    (Durability.OS, BATCHED): Workload(Durability.OS, BATCH, 1),
 }
-JOBS = 40_000  # for all but the fastest, the time limit comes first
+JOBS = 40_000  # only the fastest queues finish this many within the time limit
 
-Rounds = dict[tuple[Shape, str], list[Cell]]  # by shape and name of the peer, one cell per round
+Rounds = dict[tuple[Workload, str], list[Timing]]  # (workload, peer name) -> one timing per round
 
 
 class Failures(dict[str, str]):
-    """Why a peer is not in the table, or no longer, by its name."""
+    """Maps a peer's name to the reason it was excluded."""
 
-    def note(self, peer: Peer, error: Exception) -> None:
+    def record(self, peer: Peer, error: Exception) -> None:
         self[peer.name] = f"{type(error).__name__}: {' '.join(str(error).split())}"
 
 
@@ -43,47 +43,47 @@ def run_rounds(
     limit_s: float,
     parent: Path,
     failures: Failures,
-    tell: Callable[[str], None],
+    log: Callable[[str], None],
 ) -> Rounds:
-    """Measure. A peer that fails is left out from then on, and the reason is noted."""
-    cells: Rounds = {}
+    """Run all rounds. A peer that fails is recorded in `failures` and skipped from then on."""
+    timings: Rounds = {}
     for number in range(repeats):
-        for (durability, how), shape in SHAPES.items():
+        for (durability, label), workload in WORKLOADS.items():
             for peer in rotated([subject, *peers], number):
-                if peer.name in failures or not shape.fits(peer, is_subject=peer is subject):
+                if peer.name in failures or not workload.applies_to(peer, is_subject=peer is subject):
                     continue
-                tell(f"round {number + 1} of {repeats}: {durability}, {how}: {peer.name}")
+                log(f"round {number + 1} of {repeats}: {durability}, {label}: {peer.name}")
                 try:
-                    with scratch(parent) as directory:
-                        cell = measure(peer, shape, directory, JOBS, limit_s)
-                except Exception as error:  # whatever a peer raises, the others can still be measured
+                    with scratch_directory(parent) as directory:
+                        timing = measure(peer, workload, directory, JOBS, limit_s)
+                except Exception as error:  # one peer's failure must not stop the others
                     if peer is subject:
                         raise
-                    failures.note(peer, error)
+                    failures.record(peer, error)
                 else:
-                    cells.setdefault((shape, peer.name), []).append(cell)
-    return cells
+                    timings.setdefault((workload, peer.name), []).append(timing)
+    return timings
 
 
-def ratios(cells: Rounds, shape: Shape, peer: str, subject: str, part: str = "life_s") -> list[float]:
-    """How many times as long a job takes on the peer as on the subject, one figure a round, in order of size."""
-    pairs = zip(cells.get((shape, peer), ()), cells[shape, subject], strict=False)
+def ratios(timings: Rounds, workload: Workload, peer: str, subject: str, part: str = "total_s") -> list[float]:
+    """Return the peer's time divided by the subject's time for each round, in ascending order."""
+    pairs = zip(timings.get((workload, peer), ()), timings[workload, subject], strict=False)
     return sorted(getattr(theirs, part) / getattr(ours, part) for theirs, ours in pairs)
 
 
-def ratio(cells: Rounds, shape: Shape, peer: str, subject: str, part: str = "life_s") -> float | None:
-    found = ratios(cells, shape, peer, subject, part)
-    return median(found) if found else None
+def ratio(timings: Rounds, workload: Workload, peer: str, subject: str, part: str = "total_s") -> float | None:
+    values = ratios(timings, workload, peer, subject, part)
+    return median(values) if values else None
 
 
-def rotated(peers: Sequence[Peer], by: int) -> Iterable[Peer]:
-    start = by * 3 % len(peers)  # far enough for the subject to run early, late and in the middle
+def rotated(peers: Sequence[Peer], round_number: int) -> Iterable[Peer]:
+    start = round_number * 3 % len(peers)  # a step of 3 runs the subject early, late and in the middle
     return [*peers[start:], *peers[:start]]
 
 
 @contextmanager
-def scratch(parent: Path) -> Iterator[Path]:
-    """An empty directory that goes again. Others may pass through it: a server may run as another user."""
+def scratch_directory(parent: Path) -> Iterator[Path]:
+    """Yield a temporary directory that other users can traverse, because a server may run as another user."""
     with tempfile.TemporaryDirectory(prefix="telha-peers-", dir=parent) as name:
         directory = Path(name)
         directory.chmod(0o711)

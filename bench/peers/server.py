@@ -1,4 +1,4 @@
-"""Start a peer's server on a unix socket and stop it again, whatever happens in between."""
+"""Start and reliably stop a peer's server process."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from bench.peers.protocol import PeerFailed, expect
 
 START_SECS = 20
 STOP_SECS = 10
-UNPACKED = Path(__file__).resolve().parents[2] / "build" / "peers"  # where servers.sh puts what it does not install
+UNPACK_DIR = Path(__file__).resolve().parents[2] / "build" / "peers"  # where servers.sh unpacks packages
 
 
 @contextmanager
@@ -31,9 +31,9 @@ def running(
     user: str | None = None,
     stop: int = signal.SIGTERM,
 ) -> Iterator[None]:
-    """Run a server until the block ends, which begins when the server is ready.
+    """Start a server, yield once it is ready, and stop it on exit.
 
-    A session of its own keeps Ctrl-C in a terminal from it, so that it is stopped in order: client first.
+    The server runs in a new session, so it does not receive Ctrl-C and the clients can shut down first.
     """
     with log.open("ab") as output:
         process = subprocess.Popen(
@@ -48,13 +48,13 @@ def running(
         wait_until_ready(process, Path(command[0]).name, is_ready, log)
         yield
     finally:
-        end(process, stop)
+        stop_process(process, stop)
 
 
 def as_user(user: str | None, command: Sequence[str]) -> list[str]:
-    """Prefix a command with what makes it die with this process, as that user if one is given.
+    """Wrap a command in setpriv to run it as `user`, if given, and to set a parent-death signal.
 
-    The death signal is for the case in which nobody is left to stop the server: a killed harness.
+    The signal stops the server even if the benchmark process is killed.
     """
     setpriv = shutil.which("setpriv")
     if setpriv is None:
@@ -78,13 +78,13 @@ def wait_until_ready(process: subprocess.Popen[bytes], name: str, is_ready: Call
 
 
 def accepts(address: Path) -> bool:
-    """Tell whether somebody listens on this socket."""
+    """Return whether the socket accepts connections."""
     with socket.socket(socket.AF_UNIX) as probe:
         return probe.connect_ex(str(address)) == 0
 
 
-def end(process: subprocess.Popen[bytes], stop: int) -> None:
-    """Ask once, then insist. Only ever the process that was started here."""
+def stop_process(process: subprocess.Popen[bytes], stop: int) -> None:
+    """Send the `stop` signal, then SIGKILL if the process is still running after STOP_SECS."""
     with suppress(ProcessLookupError):
         process.send_signal(stop)
     try:
@@ -95,25 +95,25 @@ def end(process: subprocess.Popen[bytes], stop: int) -> None:
 
 
 def find_program(*names: str) -> str:
-    """Find a server program: the first of its names that is installed or that servers.sh unpacked."""
-    folders = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:{UNPACKED}/usr/bin:{UNPACKED}/usr/sbin"
+    """Return the path of the first named program that is installed or was unpacked by servers.sh."""
+    folders = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:{UNPACK_DIR}/usr/bin:{UNPACK_DIR}/usr/sbin"
     for name in names:
-        found = shutil.which(name, path=folders)
-        if found:
-            return found
-    raise PeerFailed(f"no program `{names[0]}` (`make bench-peers` gets it; see bench/peers/servers.sh)")
+        path = shutil.which(name, path=folders)
+        if path:
+            return path
+    raise PeerFailed(f"`{names[0]}` not found; `make bench-peers` fetches it with bench/peers/servers.sh")
 
 
-def ask_version(command: Sequence[str]) -> str:
-    """Run `program --version`, whatever its spelling, and pick the number out of the answer."""
+def read_version(command: Sequence[str]) -> str:
+    """Run a version command and extract the version number from its output."""
     try:
-        told = subprocess.run(command, capture_output=True, text=True, timeout=START_SECS, check=True).stdout
+        output = subprocess.run(command, capture_output=True, text=True, timeout=START_SECS, check=True).stdout
     except (OSError, subprocess.SubprocessError) as error:
-        raise PeerFailed(f"`{Path(command[0]).name}` does not run here: {type(error).__name__}") from error
-    number = re.search(r"\d+\.\d[\w.]*", told)
-    return number.group() if number else told.strip()
+        raise PeerFailed(f"cannot run `{Path(command[0]).name}`: {type(error).__name__}") from error
+    number = re.search(r"\d+\.\d[\w.]*", output)
+    return number.group() if number else output.strip()
 
 
 def stop_on_sigterm() -> None:
-    """Make SIGTERM unwind like Ctrl-C, so that servers stop and temporary directories go."""
+    """Make SIGTERM unwind the stack like Ctrl-C, so that servers and temporary directories are cleaned up."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("stopped"))

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Gets the servers of the comparison that this machine lacks, beanstalkd and redis, as far as apt has them. PostgreSQL
-# comes from the extra `peers`. What cannot be had is left out of the comparison, which says so: never an error here.
+# Fetches beanstalkd and Redis with apt if they are missing. PostgreSQL comes from the `peers` extra.
+# An unavailable server is not an error: the report lists it as skipped.
 #
-# Nothing is installed that would run as a service from then on: the package beanstalkd is only unpacked, and
-# redis-server is a second name of a program in redis-tools, which has no service.
+# No system service is installed. The beanstalkd package is only unpacked, and redis-server is a symlink to the
+# multi-call binary in redis-tools, which has no service.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 bin=$PWD/build/peers/usr/bin
@@ -12,7 +12,7 @@ export PATH=$PATH:/usr/sbin:$bin DEBIAN_FRONTEND=noninteractive
 if ! { command -v beanstalkd && command -v redis-server; } >/dev/null && command -v apt-get >/dev/null; then
     as_root=()
     [ "$(id -u)" -eq 0 ] || as_root=(sudo -n)
-    # The lists may be absent, as in a fresh container.
+    # A fresh container has no package lists.
     apt-cache show redis-tools >/dev/null 2>&1 || "${as_root[@]}" apt-get -qq update >/dev/null || true
     mkdir -p "$bin"
     if ! command -v beanstalkd >/dev/null; then
@@ -28,5 +28,5 @@ if ! { command -v beanstalkd && command -v redis-server; } >/dev/null && command
 fi
 
 for program in beanstalkd redis-server; do
-    command -v "$program" >/dev/null || echo "telha-queue: no $program to be had here; measuring without it" >&2
+    command -v "$program" >/dev/null || echo "telha-queue: $program is unavailable and will be skipped" >&2
 done

@@ -1,4 +1,4 @@
-"""Does an adapter keep what every queue promises? A fast peer that loses jobs would win any comparison."""
+"""Check each adapter for basic queue semantics, so that a peer cannot appear fast by losing jobs."""
 
 from __future__ import annotations
 
@@ -12,30 +12,32 @@ JOBS = 50
 
 
 def smoke(peer: Peer, durability: Durability, directory: Path) -> None:
-    """Raise PeerFailed unless every payload comes back once and acknowledged jobs are gone."""
+    """Raise PeerFailed unless every payload is delivered once and acknowledged jobs leave the queue."""
     with peer.open(directory, durability) as connect:
         client = connect()
         try:
             for batch in (1, 7, JOBS) if peer.batches else (1,):
-                life_cycle(client, batch, peer)
+                check_life_cycle(client, batch, peer)
         finally:
             client.close()
 
 
-def life_cycle(client: Client, batch: int, peer: Peer) -> None:
-    expect(client.left() == 0, f"{client.left()} jobs in an empty queue")
-    sent = payloads(JOBS)
+def check_life_cycle(client: Client, batch: int, peer: Peer) -> None:
+    expect(client.remaining() == 0, f"{client.remaining()} jobs in an empty queue")
+    inputs = payloads(JOBS)
     for start in range(0, JOBS, batch):
-        client.enqueue(sent[start : start + batch])
-    expect(client.left() == JOBS, f"{JOBS} jobs went in, {client.left()} are there")
-    seen = []
-    while held := client.lease(batch):
-        expect(len(held) <= batch, f"asked for {batch} jobs, got {len(held)}")
-        seen += held
-    expect(Counter(bytes(payload) for _, payload in seen) == Counter(sent), "the payloads are not those that went in")
+        client.enqueue(inputs[start : start + batch])
+    expect(client.remaining() == JOBS, f"enqueued {JOBS} jobs but found {client.remaining()}")
+    all_leases = []
+    while leases := client.lease(batch):
+        expect(len(leases) <= batch, f"asked for {batch} jobs, got {len(leases)}")
+        all_leases += leases
+    expect(
+        Counter(bytes(payload) for _, payload in all_leases) == Counter(inputs), "payloads differ from those enqueued"
+    )
     if peer.acknowledges:
-        expect(client.left() == JOBS, f"leased jobs are gone before they are acknowledged: {client.left()} left")
-    for start in range(0, len(seen), batch):
-        client.complete(seen[start : start + batch])
-    expect(client.left() == 0, f"all are acknowledged, {client.left()} are left")
-    expect(not client.lease(batch), "an acknowledged job came back")
+        expect(client.remaining() == JOBS, f"leased jobs disappeared before acknowledgement: {client.remaining()} left")
+    for start in range(0, len(all_leases), batch):
+        client.complete(all_leases[start : start + batch])
+    expect(client.remaining() == 0, f"{client.remaining()} jobs left after all were acknowledged")
+    expect(not client.lease(batch), "an acknowledged job was delivered again")

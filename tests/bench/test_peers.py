@@ -1,7 +1,6 @@
-"""The comparison with other queues is honest: its own adapter works, its checks find liars, its servers stop.
+"""Tests for the peer benchmark: the telha-queue adapter, detection of faulty peers, and server cleanup.
 
-The other peers are put through the same checks by `make bench-peers`, which installs them and checks before it
-measures.
+`make bench-peers` installs the other peers and runs the same smoke test on them before measuring.
 """
 
 import os
@@ -12,28 +11,28 @@ from contextlib import contextmanager
 import pytest
 
 from bench.peers.adapters import PEERS, SUBJECT
-from bench.peers.measure import Cell, Shape, measure
+from bench.peers.measure import Timing, Workload, measure
 from bench.peers.protocol import Client, Durability, Peer, PeerFailed, Settings
 from bench.peers.rounds import ratios, rotated
 from bench.peers.server import accepts, running
 from bench.peers.smoke import smoke
 
-SHAPE = Shape(Durability.OS, 1, 1)
+WORKLOAD = Workload(Durability.OS, 1, 1)
 
 
 @pytest.mark.parametrize("durability", Durability)
-def test_our_own_adapter_keeps_the_promises(durability, tmp_path):
+def test_telha_adapter_passes_smoke_test(durability, tmp_path):
     smoke(SUBJECT, durability, tmp_path)
 
 
-@pytest.mark.parametrize("shape", [SHAPE, Shape(Durability.OS, 50, 1), Shape(Durability.OS, 1, 8)])
-def test_a_cell_times_both_halves(shape, tmp_path):
-    cell = measure(SUBJECT, shape, tmp_path, jobs=100, limit_s=10)
-    assert 0 < cell.enqueue_s < cell.life_s > cell.finish_s > 0
+@pytest.mark.parametrize("workload", [WORKLOAD, Workload(Durability.OS, 50, 1), Workload(Durability.OS, 1, 8)])
+def test_measure_times_both_phases(workload, tmp_path):
+    timing = measure(SUBJECT, workload, tmp_path, jobs=100, limit_s=10)
+    assert 0 < timing.enqueue_s < timing.total_s > timing.finish_s > 0
 
 
 class ListClient(Client):
-    """An honest queue in memory, but for the one fault that it is given."""
+    """An in-memory queue with one optional injected fault."""
 
     def __init__(self, fault):
         self.fault = fault
@@ -44,18 +43,18 @@ class ListClient(Client):
         self.waiting += payloads[1:] if self.fault == "loses" and len(payloads) > 1 else payloads
 
     def lease(self, n):
-        taken, self.waiting = self.waiting[:n], self.waiting[n:]
+        batch, self.waiting = self.waiting[:n], self.waiting[n:]
         if self.fault == "garbles":
-            taken = [payload[:-1] for payload in taken]
-        self.leased += taken
-        return [(payload, payload) for payload in taken]
+            batch = [payload[:-1] for payload in batch]
+        self.leased += batch
+        return [(payload, payload) for payload in batch]
 
-    def complete(self, held):
-        for handle, _ in held:
+    def complete(self, leases):
+        for handle, _ in leases:
             if self.fault != "keeps":
                 self.leased.remove(handle)
 
-    def left(self):
+    def remaining(self):
         return len(self.waiting) + (0 if self.fault == "forgets" else len(self.leased))
 
 
@@ -63,7 +62,7 @@ class ListPeer(Peer):
     name = "list"
     batches = True
     settings = Settings("", "")
-    apart = ""
+    caveats = ""
 
     def __init__(self, fault=None):
         self.fault = fault
@@ -76,31 +75,31 @@ class ListPeer(Peer):
         yield lambda: ListClient(self.fault)
 
 
-def test_an_honest_peer_passes(tmp_path):
+def test_smoke_accepts_correct_peer(tmp_path):
     smoke(ListPeer(), Durability.OS, tmp_path)
 
 
 @pytest.mark.parametrize("fault", ["loses", "garbles", "keeps", "forgets"])
-def test_a_peer_that_does_less_than_a_queue_is_found(fault, tmp_path):
+def test_smoke_rejects_faulty_peer(fault, tmp_path):
     with pytest.raises(PeerFailed):
         smoke(ListPeer(fault), Durability.OS, tmp_path)
 
 
-def test_a_measurement_counts_what_is_left(tmp_path):
+def test_measure_checks_remaining_jobs(tmp_path):
     with pytest.raises(PeerFailed, match="left"):
-        measure(ListPeer("keeps"), SHAPE, tmp_path, jobs=10, limit_s=10)
+        measure(ListPeer("keeps"), WORKLOAD, tmp_path, jobs=10, limit_s=10)
 
 
-def test_a_ratio_compares_cells_of_one_round():
-    cells = {(SHAPE, "us"): [Cell(1, 1), Cell(10, 10)], (SHAPE, "them"): [Cell(6, 6), Cell(30, 30)]}
-    assert ratios(cells, SHAPE, "them", "us") == [3, 6]
-    assert ratios(cells, SHAPE, "absent", "us") == []
+def test_ratios_pair_timings_by_round():
+    timings = {(WORKLOAD, "us"): [Timing(1, 1), Timing(10, 10)], (WORKLOAD, "them"): [Timing(6, 6), Timing(30, 30)]}
+    assert ratios(timings, WORKLOAD, "them", "us") == [3, 6]
+    assert ratios(timings, WORKLOAD, "absent", "us") == []
 
 
-def test_every_round_has_everybody_and_begins_with_another():
-    everybody = [SUBJECT, *PEERS]
-    orders = [list(rotated(everybody, number)) for number in range(3)]
-    assert all(sorted(order, key=id) == sorted(everybody, key=id) for order in orders)
+def test_rotation_keeps_all_peers_and_varies_first():
+    peers = [SUBJECT, *PEERS]
+    orders = [list(rotated(peers, number)) for number in range(3)]
+    assert all(sorted(order, key=id) == sorted(peers, key=id) for order in orders)
     assert len({order[0].name for order in orders}) == 3
 
 
@@ -108,7 +107,7 @@ SERVER = """
 import os, socket
 listening = socket.socket(socket.AF_UNIX)
 listening.bind("socket")
-print(os.getpid(), flush=True)  # before anybody can connect, so that who connects finds it in the log
+print(os.getpid(), flush=True)  # before listen(), so the PID is logged by the time a client connects
 listening.listen()
 while True:
     listening.accept()
@@ -117,11 +116,11 @@ while True:
 
 def interrupt(command, address, log):
     with running(command, lambda: accepts(address), log, stop=signal.SIGTERM):
-        os.kill(int(log.read_text()), 0)  # it is there
+        os.kill(int(log.read_text()), 0)  # raises unless the server is running
         raise KeyboardInterrupt
 
 
-def test_a_server_is_stopped_when_its_block_raises(tmp_path):
+def test_server_stops_on_exception(tmp_path):
     address, log = tmp_path / "socket", tmp_path / "log"
     with pytest.raises(KeyboardInterrupt):
         interrupt([sys.executable, "-c", SERVER], address, log)
@@ -130,9 +129,9 @@ def test_a_server_is_stopped_when_its_block_raises(tmp_path):
         os.kill(int(log.read_text()), 0)
 
 
-def test_a_server_that_does_not_start_says_why(tmp_path):
+def test_server_start_failure_includes_log(tmp_path):
     with (
         pytest.raises(PeerFailed, match="no such thing"),
         running([sys.executable, "-c", "raise SystemExit('no such thing')"], lambda: False, tmp_path / "log"),
     ):
-        pytest.fail("it did start")
+        pytest.fail("the server started unexpectedly")

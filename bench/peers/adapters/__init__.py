@@ -1,4 +1,4 @@
-"""The peers, one file each. None of these modules imports its peer's package before the peer is used."""
+"""One adapter per peer. Adapters import third-party packages lazily, so a missing package affects only its peer."""
 
 from bench.peers.adapters.beanstalkd import Beanstalkd
 from bench.peers.adapters.huey_sqlite import HueySqlite

@@ -1,4 +1,4 @@
-"""beanstalkd with its binlog, spoken to directly: a client library would only add to its cost."""
+"""beanstalkd with its binlog enabled. Uses the wire protocol directly to avoid client library overhead."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from bench.peers.protocol import LEASE_SECS, Client, Durability, Held, Peer, Settings, expect
-from bench.peers.server import accepts, ask_version, find_program, running
+from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect
+from bench.peers.server import accepts, find_program, read_version, running
 
 FLAGS = {Durability.SYNC: ["-f0"], Durability.OS: ["-F"]}
 
@@ -19,14 +19,14 @@ class Beanstalkd(Peer):
     batches = True
     is_server = True
     settings = Settings(sync="`-b DIR -f0`", os="`-b DIR -F`")
-    batch_means = "50 commands in one send (pipelining); each is executed and logged by itself"
-    apart = (
-        "a lease is not logged: after a restart every job that was held is ready again, so it makes two log writes "
-        "where the others make three; no fencing token; a deleted job is gone; the whole queue is in memory"
+    batch_method = "50 pipelined commands, each executed and logged separately"
+    caveats = (
+        "leases are not logged, so a job takes two writes instead of three and a restart releases every lease. "
+        "No fencing token; completed jobs are deleted; the whole queue is in memory"
     )
 
     def version(self) -> str:
-        return ask_version([find_program("beanstalkd"), "-v"])
+        return read_version([find_program("beanstalkd"), "-v"])
 
     @contextmanager
     def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
@@ -52,29 +52,29 @@ class BeanstalkClient(Client):
             reply = self.replies.readline()
             expect(reply.startswith(b"INSERTED "), f"put: {reply!r}")
 
-    def lease(self, n: int) -> Sequence[Held]:
+    def lease(self, n: int) -> Sequence[Lease]:
         self.socket.sendall(b"reserve-with-timeout 0\r\n" * n)
-        held: list[Held] = []
+        leases: list[Lease] = []
         for _ in range(n):
-            word, *facts = self.replies.readline().split()
-            if word == b"RESERVED":
-                job_id, length = facts
-                held.append((job_id, self.replies.read(int(length) + 2)[:-2]))
+            status, *fields = self.replies.readline().split()
+            if status == b"RESERVED":
+                job_id, length = fields
+                leases.append((job_id, self.replies.read(int(length) + 2)[:-2]))
             else:
-                expect(word == b"TIMED_OUT", f"reserve: {word!r}")
-        return held
+                expect(status == b"TIMED_OUT", f"reserve: {status!r}")
+        return leases
 
-    def complete(self, held: Sequence[Held]) -> None:
-        self.socket.sendall(b"".join(b"delete %b\r\n" % job_id for job_id, _ in held))
-        for _ in held:
+    def complete(self, leases: Sequence[Lease]) -> None:
+        self.socket.sendall(b"".join(b"delete %b\r\n" % job_id for job_id, _ in leases))
+        for _ in leases:
             reply = self.replies.readline()
             expect(reply == b"DELETED\r\n", f"delete: {reply!r}")
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         self.socket.sendall(b"stats-tube default\r\n")
         _, length = self.replies.readline().split()
-        told = self.replies.read(int(length) + 2)
-        return sum(int(number) for number in re.findall(rb"current-jobs-(?:ready|reserved): (\d+)", told))
+        stats = self.replies.read(int(length) + 2)
+        return sum(int(number) for number in re.findall(rb"current-jobs-(?:ready|reserved): (\d+)", stats))
 
     def close(self) -> None:
         self.replies.close()

@@ -1,4 +1,4 @@
-"""Huey on SQLite, at the level of its storage: enqueue and dequeue, without its task registry and serializer."""
+"""Huey's SQLite storage layer, called directly to bypass the task registry and serializer."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from importlib.metadata import version
 from pathlib import Path
 
-from bench.peers.protocol import Client, Durability, Held, Peer, Settings
+from bench.peers.protocol import Client, Durability, Lease, Peer, Settings
 
 
 class HueySqlite(Peer):
@@ -17,9 +17,9 @@ class HueySqlite(Peer):
         sync="`SqliteHuey(fsync=True)`: WAL, `synchronous=FULL`",
         os="`SqliteHuey(fsync=False)`: WAL, `synchronous=OFF`",
     )
-    apart = (
-        "no leases and no acknowledgement: `dequeue` deletes the job, and a worker that dies has lost it, so it makes "
-        "two writes where the others make three. The bar does not apply to it"
+    caveats = (
+        "no leases or acknowledgements, so the target does not apply. `dequeue` deletes the job: it takes two writes "
+        "instead of three, and is lost if its worker crashes"
     )
 
     def version(self) -> str:
@@ -46,14 +46,14 @@ class HueyClient(Client):
         for payload in payloads:
             self.storage.enqueue(payload)
 
-    def lease(self, n: int) -> Sequence[Held]:
-        held: list[Held] = []
-        while len(held) < n and (payload := self.storage.dequeue()) is not None:
-            held.append((None, payload))
-        return held
+    def lease(self, n: int) -> Sequence[Lease]:
+        leases: list[Lease] = []
+        while len(leases) < n and (payload := self.storage.dequeue()) is not None:
+            leases.append((None, payload))
+        return leases
 
-    def complete(self, held: Sequence[Held]) -> None:
-        """Do nothing: the job went when it was taken."""
+    def complete(self, leases: Sequence[Lease]) -> None:
+        """Do nothing: `dequeue` already deleted the job."""
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         return self.storage.queue_size()

@@ -7,7 +7,7 @@ from contextlib import closing, contextmanager, nullcontext
 from importlib.metadata import version
 from pathlib import Path
 
-from bench.peers.protocol import Client, Durability, Held, Peer, Settings
+from bench.peers.protocol import Client, Durability, Lease, Peer, Settings
 
 SYNCHRONOUS = {Durability.SYNC: "FULL", Durability.OS: "OFF"}
 
@@ -19,10 +19,10 @@ class LiteQueue(Peer):
         sync="WAL, `synchronous=FULL` (set by the harness; the library sets NORMAL)",
         os="WAL, `synchronous=OFF` (set by the harness)",
     )
-    batch_means = "`put` and `done` 50 at a time within `transaction()`; `pop` has no form for many"
-    apart = (
-        "no lease deadline, no fencing token; finished jobs stay in the table. Each `pop` sorts all waiting jobs, so "
-        "its figures grow with the backlog, which is larger where `put` is faster"
+    batch_method = "50 `put` or `done` calls per `transaction()`; no batch `pop`"
+    caveats = (
+        "no lease deadline or fencing token; finished jobs stay in the table. Each `pop` sorts all pending jobs, so "
+        "it is slowest in the workloads where a fast `put` builds a large backlog"
     )
 
     def version(self) -> str:
@@ -44,23 +44,23 @@ class LiteQueueClient(Client):
         self.queue = queue
 
     def enqueue(self, payloads: Sequence[bytes]) -> None:
-        with self._together(len(payloads)):
+        with self._batch_transaction(len(payloads)):
             for payload in payloads:
                 self.queue.put(payload)
 
-    def lease(self, n: int) -> Sequence[Held]:
-        held: list[Held] = []
-        while len(held) < n and (message := self.queue.pop()) is not None:
-            held.append((message.message_id, message.data))
-        return held
+    def lease(self, n: int) -> Sequence[Lease]:
+        leases: list[Lease] = []
+        while len(leases) < n and (message := self.queue.pop()) is not None:
+            leases.append((message.message_id, message.data))
+        return leases
 
-    def complete(self, held: Sequence[Held]) -> None:
-        with self._together(len(held)):
-            for message_id, _ in held:
+    def complete(self, leases: Sequence[Lease]) -> None:
+        with self._batch_transaction(len(leases)):
+            for message_id, _ in leases:
                 self.queue.done(message_id)
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         return self.queue.qsize()
 
-    def _together(self, n: int):
+    def _batch_transaction(self, n: int):
         return self.queue.transaction() if n > 1 else nullcontext()

@@ -1,4 +1,4 @@
-"""The queue that one writes in an afternoon over a RocksDB binding: JSON records, and a scan from the head."""
+"""A minimal queue on a Python RocksDB binding. Records are JSON, and each lease scans from the first pending key."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from importlib.metadata import version
 from pathlib import Path
 from uuid import uuid4
 
-from bench.peers.protocol import LEASE_SECS, Client, Durability, Held, Peer, Settings, expect
+from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect
 
 PENDING, LEASED, DONE = b"p", b"r", b"s"
 PRIORITY = 128
@@ -21,13 +21,13 @@ class NaiveRocksDB(Peer):
     name = "naive queue on rocksdict"
     batches = True
     settings = Settings(
-        sync="log on, `WriteOptions.sync = True`, otherwise the binding's defaults",
-        os="log on, `WriteOptions.sync = False`",
+        sync="WAL, `WriteOptions.sync = True`, otherwise the binding's defaults",
+        os="WAL, `WriteOptions.sync = False`",
     )
-    batch_means = "50 jobs in one `WriteBatch`"
-    apart = (
-        "written for this comparison: key = state, priority, time, id; a lease scans from the head, and a transition "
-        "is a delete and a put in one `WriteBatch`. One thread only, and no reaper; its leases slow down as it runs"
+    batch_method = "50 jobs in one `WriteBatch`"
+    caveats = (
+        "written for this comparison; single-threaded, with no reaper. Keys are (state, priority, time, ID), and a "
+        "transition is a delete and a put in one `WriteBatch`. Leases scan from the first key and slow down over time"
     )
 
     def version(self) -> str:
@@ -65,31 +65,31 @@ class NaiveClient(Client):
             batch.put(PENDING + key, json.dumps(record).encode())
         self.db.write(batch)
 
-    def lease(self, n: int) -> Sequence[Held]:
-        held: list[Held] = []
+    def lease(self, n: int) -> Sequence[Lease]:
+        leases: list[Lease] = []
         batch = self.new_batch()
-        for key, value in self._head(PENDING, n):
+        for key, value in self._scan(PENDING, n):
             record = json.loads(value)
             record.update(worker="worker", deadline=time.time() + LEASE_SECS)
             batch.delete(key)
             batch.put(LEASED + key[1:], json.dumps(record).encode())
-            held.append(((key[1:], record), b64decode(record["payload"])))
-        if held:
+            leases.append(((key[1:], record), b64decode(record["payload"])))
+        if leases:
             self.db.write(batch)
-        return held
+        return leases
 
-    def complete(self, held: Sequence[Held]) -> None:
+    def complete(self, leases: Sequence[Lease]) -> None:
         batch = self.new_batch()
-        for (key, record), _ in held:
-            expect(self.db.get(LEASED + key) is not None, "the lease is gone")
+        for (key, record), _ in leases:
+            expect(self.db.get(LEASED + key) is not None, "the leased job was not found")
             batch.delete(LEASED + key)
             batch.put(DONE + key, json.dumps(record).encode())
         self.db.write(batch)
 
-    def left(self) -> int:
-        return sum(1 for state in (PENDING, LEASED) for _ in self._head(state, 1_000_000))
+    def remaining(self) -> int:
+        return sum(1 for state in (PENDING, LEASED) for _ in self._scan(state, 1_000_000))
 
-    def _head(self, state: bytes, n: int) -> Iterator[tuple[bytes, bytes]]:
+    def _scan(self, state: bytes, n: int) -> Iterator[tuple[bytes, bytes]]:
         rows = self.db.iter()
         rows.seek(state)
         while n and rows.valid() and rows.key().startswith(state):

@@ -1,4 +1,4 @@
-"""persist-queue's SQLiteAckQueue: put, get and ack, each its own transaction."""
+"""persist-queue's SQLiteAckQueue. Each put, get and ack is a separate transaction."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from contextlib import closing, contextmanager
 from importlib.metadata import version
 from pathlib import Path
 
-from bench.peers.protocol import Client, Durability, Held, Peer, Settings, expect
+from bench.peers.protocol import Client, Durability, Lease, Peer, Settings, expect
 
 SYNCHRONOUS = {Durability.SYNC: "FULL", Durability.OS: "OFF"}
-CLEAR_EVERY = 1000  # its `get` walks the acknowledged rows in front, so a program that runs for long must clear them
+CLEAR_EVERY = 1000  # `get` scans past acknowledged rows, so a long-running program must delete them periodically
 
 
 class PersistQueue(Peer):
@@ -19,9 +19,9 @@ class PersistQueue(Peer):
         sync="WAL, `synchronous=FULL` (SQLite's default)",
         os="WAL, `synchronous=OFF` (set by the harness on the library's private connection)",
     )
-    apart = (
-        "no priorities, no lease deadline, no fencing token: a second process that opens the file takes back every "
-        f"lease. Acknowledged rows are cleared every {CLEAR_EVERY:,} jobs, as its documentation asks"
+    caveats = (
+        "no priorities, lease deadline or fencing token; opening the file from a second process releases every "
+        f"lease. Acknowledged rows are cleared every {CLEAR_EVERY:,} jobs, as its documentation recommends"
     )
 
     def version(self) -> str:
@@ -47,24 +47,24 @@ class PersistQueueClient(Client):
         for payload in payloads:
             self.queue.put(payload)
 
-    def lease(self, n: int) -> Sequence[Held]:
+    def lease(self, n: int) -> Sequence[Lease]:
         from persistqueue import Empty
 
-        held: list[Held] = []
-        while len(held) < n:
+        leases: list[Lease] = []
+        while len(leases) < n:
             try:
                 item = self.queue.get(block=False, raw=True)
             except Empty:
                 break
-            held.append((item["pqid"], item["data"]))
-        return held
+            leases.append((item["pqid"], item["data"]))
+        return leases
 
-    def complete(self, held: Sequence[Held]) -> None:
-        for row_id, _ in held:
-            expect(self.queue.ack(id=row_id) == row_id, f"ack of {row_id} was refused")
+    def complete(self, leases: Sequence[Lease]) -> None:
+        for row_id, _ in leases:
+            expect(self.queue.ack(id=row_id) == row_id, f"ack of {row_id} was rejected")
             self.acknowledged += 1
             if self.acknowledged % CLEAR_EVERY == 0:
                 self.queue.clear_acked_data(max_delete=CLEAR_EVERY, keep_latest=0)
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         return self.queue.active_size()

@@ -8,13 +8,13 @@ from importlib.metadata import version
 from itertools import count
 from pathlib import Path
 
-from bench.peers.protocol import Client, Durability, Held, Peer, Settings, expect
-from bench.peers.server import accepts, ask_version, find_program, running
+from bench.peers.protocol import Client, Durability, Lease, Peer, Settings, expect
+from bench.peers.server import accepts, find_program, read_version, running
 
 STREAM, GROUP, FIELD = b"jobs", b"workers", b"p"
-# No snapshot and no rewrite of the log while it is measured; memory is bounded, and a full one is an error.
-FIXED = ["--port", "0", "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "512mb"]
-FIXED += ["--maxmemory-policy", "noeviction"]
+# Disable AOF rewrites during a measurement. Reaching the memory limit is an error and never evicts jobs.
+COMMON_FLAGS = ["--port", "0", "--appendonly", "yes", "--auto-aof-rewrite-percentage", "0", "--maxmemory", "512mb"]
+COMMON_FLAGS += ["--maxmemory-policy", "noeviction"]
 APPENDFSYNC = {Durability.SYNC: "always", Durability.OS: "no"}
 
 
@@ -26,18 +26,18 @@ class RedisStreams(Peer):
         sync="`appendonly yes`, `appendfsync always`",
         os="`appendonly yes`, `appendfsync no`",
     )
-    batch_means = "50 `XADD` in one pipeline, `XREADGROUP COUNT 50`, one `XACK` of 50 ids"
-    apart = "no priorities, no fencing token; acknowledged entries stay in the stream; the whole queue is in memory"
+    batch_method = "50 `XADD` in one pipeline, `XREADGROUP COUNT 50`, one `XACK` of 50 ids"
+    caveats = "no priorities, no fencing token; acknowledged entries stay in the stream; the whole queue is in memory"
 
     def version(self) -> str:
-        return f"{ask_version([find_program('redis-server'), '--version'])}, redis-py {version('redis')} with hiredis"
+        return f"{read_version([find_program('redis-server'), '--version'])}, redis-py {version('redis')} with hiredis"
 
     @contextmanager
     def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
         import redis
 
         address = directory / "socket"
-        command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *FIXED]
+        command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *COMMON_FLAGS]
         command += ["--save", "", "--appendfsync", APPENDFSYNC[durability]]
         with running(command, lambda: accepts(address), directory / "log"):
             names = count()
@@ -45,8 +45,8 @@ class RedisStreams(Peer):
             def connect() -> Client:
                 return RedisClient(redis.Redis(unix_socket_path=str(address)), b"worker-%d" % next(names))
 
-            with redis.Redis(unix_socket_path=str(address)) as first:
-                first.xgroup_create(STREAM, GROUP, id="0", mkstream=True)
+            with redis.Redis(unix_socket_path=str(address)) as connection:
+                connection.xgroup_create(STREAM, GROUP, id="0", mkstream=True)
             yield connect
 
 
@@ -64,18 +64,18 @@ class RedisClient(Client):
             pipeline.xadd(STREAM, {FIELD: payload})
         pipeline.execute()
 
-    def lease(self, n: int) -> Sequence[Held]:
-        answer = self.redis.xreadgroup(GROUP, self.name, {STREAM: ">"}, count=n)
-        if not answer:
+    def lease(self, n: int) -> Sequence[Lease]:
+        reply = self.redis.xreadgroup(GROUP, self.name, {STREAM: ">"}, count=n)
+        if not reply:
             return []
-        entries = answer[0][1]
+        entries = reply[0][1]
         return [(entry_id, fields[FIELD]) for entry_id, fields in entries]
 
-    def complete(self, held: Sequence[Held]) -> None:
-        acknowledged = self.redis.xack(STREAM, GROUP, *[entry_id for entry_id, _ in held])
-        expect(acknowledged == len(held), f"XACK of {len(held)} acknowledged {acknowledged}")
+    def complete(self, leases: Sequence[Lease]) -> None:
+        acknowledged = self.redis.xack(STREAM, GROUP, *[entry_id for entry_id, _ in leases])
+        expect(acknowledged == len(leases), f"XACK of {len(leases)} acknowledged {acknowledged}")
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         (group,) = self.redis.xinfo_groups(STREAM)
         return group["pending"] + group["lag"]
 

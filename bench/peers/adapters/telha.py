@@ -1,4 +1,4 @@
-"""telha-queue itself: the row that the others are compared with."""
+"""The adapter for telha-queue, against which the peers are compared."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 
-from bench.peers.protocol import LEASE_SECS, Client, Durability, Held, Peer, Settings, expect
+from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope, build_info
 
 SCOPE = Scope.named("peers")
@@ -18,12 +18,12 @@ class Telha(Peer):
     name = "telha-queue"
     batches = True
     settings = Settings(sync='`durability="sync"`', os='`durability="os"`')
-    batch_means = "`enqueue_many`, `lease_many`, `complete_many`"
-    apart = "leases are durable and fenced; every job keeps its trail; completed jobs stay in the store"
+    batch_method = "`enqueue_many`, `lease_many`, `complete_many`"
+    caveats = "leases are durable and fenced; every job has an event trail; completed jobs stay in the store"
 
     def version(self) -> str:
-        built = build_info()
-        return f"{built['telha_queue']}, {built['rocksdb_mode']} RocksDB {built['rocksdb']}"
+        info = build_info()
+        return f"{info['telha_queue']}, {info['rocksdb_mode']} RocksDB {info['rocksdb']}"
 
     @contextmanager
     def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
@@ -44,19 +44,19 @@ class TelhaClient(Client):
         else:
             self.queue.enqueue_many(SCOPE, [JobSpec(KIND, payload) for payload in payloads])
 
-    def lease(self, n: int) -> Sequence[Held]:
+    def lease(self, n: int) -> Sequence[Lease]:
         if n == 1:
             job = self.queue.lease_next(SCOPE, worker_id=self.worker)
             return [(job, job.payload)] if job is not None else []
         return [(job, job.payload) for job in self.queue.lease_many(SCOPE, n, worker_id=self.worker)]
 
-    def complete(self, held: Sequence[Held]) -> None:
-        if len(held) == 1:
-            self.queue.complete(held[0][0])
+    def complete(self, leases: Sequence[Lease]) -> None:
+        if len(leases) == 1:
+            self.queue.complete(leases[0][0])
         else:
-            for outcome in self.queue.complete_many([job for job, _ in held]):
+            for outcome in self.queue.complete_many([job for job, _ in leases]):
                 expect(not isinstance(outcome, Exception), f"complete_many: {outcome}")
 
-    def left(self) -> int:
+    def remaining(self) -> int:
         counts = self.queue.counts(SCOPE)
         return counts.get(JobState.PENDING, 0) + counts.get(JobState.LEASED, 0)

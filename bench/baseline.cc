@@ -1,19 +1,20 @@
-// floor.cc: what RocksDB itself can do on the writes of a job's life cycle, with no queue around them.
+// Benchmark baseline: the writes of a job's life cycle, issued directly to RocksDB.
 //
-// It writes what docs/internals/format.md says that enqueue, lease and complete write, and does nothing else: keys, values and
-// their order are made before the clock starts, nothing is read, scanned or decoded, and one write batch is reused. The
-// options are those of ext/database.hpp, which is compiled in. tests/bench/test_floor.py holds its rows to the queue's.
+// Performs the writes that docs/internals/format.md specifies for enqueue, lease and complete. Keys and values are
+// prepared before timing starts, nothing is read or decoded, and one write batch is reused. The RocksDB options come
+// from the queue's own Database class. tests/bench/test_baseline.py checks that the rows match the queue's.
 //
-//   floor run PATH JOBS BATCH THREADS DURABILITY ORDER BYTES BYTES BYTES    one run in a new directory; prints JSON
-//   floor rows PATH                                        what a closed store holds, per column family; prints JSON
-//   floor trial PATH JOBS BATCH DB JOBS_FAMILY BYTES BYTES BYTES
-//                                          one run, each batch through all three, with other options; prints JSON
+// Every command prints JSON:
+//   baseline run PATH JOBS BATCH THREADS DURABILITY ORDER BYTES BYTES BYTES   time one run in a new directory
+//   baseline trial PATH JOBS BATCH DB JOBS_FAMILY BYTES BYTES BYTES           time a cycle run with option overrides
+//   baseline rows PATH                                                        list the rows of a closed store
 //
-//   DURABILITY  os or sync
-//   ORDER       phases: all jobs enqueued, then all leased, then all completed; cycle: each batch through all three
-//   BYTES       size of a record as enqueue, lease and complete write it
-//   DB, JOBS_FAMILY  options as RocksDB reads them from text, for the database and for the jobs column family;
-//               "deletions" for the latter adds the collector that has files of many tombstones compacted
+//   DURABILITY   os or sync
+//   ORDER        phases: enqueue all jobs, then lease all, then complete all; cycle: finish each batch before the next
+//   BYTES        record size after enqueue, lease and complete, respectively
+//   DB           RocksDB option string for the database
+//   JOBS_FAMILY  RocksDB option string for the jobs column family, or "deletions" to enable compaction of files that
+//                contain many tombstones
 #include <rocksdb/convenience.h>
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/table_properties_collectors.h>
@@ -42,19 +43,19 @@ using telha::Database;
 using telha::Family;
 
 constexpr size_t kScopeBytes = 32;
-constexpr size_t kStateAt = 32;
-constexpr size_t kJobIdAt = 42;
+constexpr size_t kStateOffset = 32;
+constexpr size_t kJobIdOffset = 42;
 constexpr size_t kJobIdBytes = 16;
 constexpr size_t kKeyBytes = 58;
 constexpr size_t kIdRowBytes = 41;
-constexpr size_t kNoiseBytes = 1 << 16;
-constexpr size_t kOffsets = kNoiseBytes / 2;
+constexpr size_t kRandomBytes = 1 << 16;
+constexpr size_t kOffsets = kRandomBytes / 2;
 enum State : char { kPending = 0, kLeased = 1, kCompleted = 2 };
-enum Verb : size_t { kEnqueue, kLease, kComplete, kVerbs };
-constexpr std::array<const char*, kVerbs> kVerbNames = {"enqueue", "lease", "complete"};
+enum Operation : size_t { kEnqueue, kLease, kComplete, kOperationCount };
+constexpr std::array<const char*, kOperationCount> kOperationNames = {"enqueue", "lease", "complete"};
 
-[[noreturn]] void fail(const std::string& why) {
-  std::fprintf(stderr, "floor: %s\n", why.c_str());
+[[noreturn]] void fail(const std::string& message) {
+  std::fprintf(stderr, "baseline: %s\n", message.c_str());
   std::exit(1);
 }
 
@@ -70,18 +71,18 @@ struct Job {
     const auto& bytes = state == kPending ? pending : state == kLeased ? leased : completed;
     return Slice(bytes.data(), bytes.size());
   }
-  Slice job_id() const { return Slice(pending.data() + kJobIdAt, kJobIdBytes); }
+  Slice job_id() const { return Slice(pending.data() + kJobIdOffset, kJobIdBytes); }
 };
 
 struct Plan {
   std::string path;
   size_t jobs = 0, batch = 1, threads = 1;
   bool sync = false, is_cycle = false;
-  size_t stride = 1;  // how far the values of two jobs are apart in the noise: 1 is a payload that all jobs share
-  std::array<size_t, kVerbs> bytes{};
+  size_t stride = 1;  // offset between consecutive values in the random buffer; 1 models a payload shared by all jobs
+  std::array<size_t, kOperationCount> bytes{};
 };
 
-// One scope, one priority, creation times a few microseconds apart: what a busy producer leaves.
+// Models a busy producer: one scope, one priority, and creation times a few microseconds apart.
 std::vector<Job> make_jobs(size_t n) {
   std::mt19937_64 random(1);
   std::vector<Job> jobs(n);
@@ -89,21 +90,21 @@ std::vector<Job> make_jobs(size_t n) {
   for (Job& job : jobs) {
     char* key = job.pending.data();
     std::memset(key, 7, kScopeBytes);
-    key[kStateAt] = kPending;
-    key[kStateAt + 1] = static_cast<char>(128);
+    key[kStateOffset] = kPending;
+    key[kStateOffset + 1] = static_cast<char>(128);
     created_at += 5;
     for (int i = 0; i < 8; ++i) key[34 + i] = static_cast<char>(created_at >> (56 - 8 * i));
-    const uint64_t milliseconds = created_at / 1000;  // a UUIDv7: it sorts as created_at does
-    for (int i = 0; i < 6; ++i) key[kJobIdAt + i] = static_cast<char>(milliseconds >> (40 - 8 * i));
-    key[kJobIdAt + 6] = static_cast<char>(0x70 | ((created_at % 1000) >> 8));
-    key[kJobIdAt + 7] = static_cast<char>(created_at % 1000);
-    const uint64_t noise = random();
-    std::memcpy(key + kJobIdAt + 8, &noise, 8);
+    const uint64_t milliseconds = created_at / 1000;  // job IDs are UUIDv7, so they sort by creation time
+    for (int i = 0; i < 6; ++i) key[kJobIdOffset + i] = static_cast<char>(milliseconds >> (40 - 8 * i));
+    key[kJobIdOffset + 6] = static_cast<char>(0x70 | ((created_at % 1000) >> 8));
+    key[kJobIdOffset + 7] = static_cast<char>(created_at % 1000);
+    const uint64_t random_bits = random();
+    std::memcpy(key + kJobIdOffset + 8, &random_bits, 8);
     job.leased = job.completed = job.pending;
-    job.leased[kStateAt] = kLeased;
-    job.completed[kStateAt] = kCompleted;
+    job.leased[kStateOffset] = kLeased;
+    job.completed[kStateOffset] = kCompleted;
     std::memcpy(job.id_row.data(), key, kScopeBytes);
-    std::memcpy(job.id_row.data() + kScopeBytes, key + kStateAt + 1, 1 + 8);
+    std::memcpy(job.id_row.data() + kScopeBytes, key + kStateOffset + 1, 1 + 8);
   }
   return jobs;
 }
@@ -119,16 +120,16 @@ class Worker {
         stride_(plan.stride) {
     options_.sync = plan.sync;
     std::mt19937_64 random(2);
-    noise_.resize(kNoiseBytes);
-    for (char& byte : noise_) byte = static_cast<char>(random());
+    random_bytes_.resize(kRandomBytes);
+    for (char& byte : random_bytes_) byte = static_cast<char>(random());
   }
 
-  void write(Verb verb, size_t first, size_t count) {
+  void write(Operation operation, size_t first, size_t count) {
     batch_.Clear();
     for (size_t i = first; i < first + count; ++i) {
       const Job& job = jobs_[i];
-      const Slice value(noise_.data() + i * stride_ % kOffsets, bytes_[verb]);
-      switch (verb) {
+      const Slice value(random_bytes_.data() + i * stride_ % kOffsets, bytes_[operation]);
+      switch (operation) {
         case kEnqueue:
           batch_.Put(jobs_family_, job.key(kPending), value);
           batch_.Put(ids_family_, job.job_id(), Slice(job.id_row.data(), job.id_row.size()));
@@ -147,11 +148,11 @@ class Worker {
   rocksdb::DB* db_;
   rocksdb::ColumnFamilyHandle *jobs_family_, *ids_family_;
   const std::vector<Job>& jobs_;
-  std::array<size_t, kVerbs> bytes_;
+  std::array<size_t, kOperationCount> bytes_;
   size_t stride_;
   rocksdb::WriteOptions options_;
   rocksdb::WriteBatch batch_;
-  std::string noise_;
+  std::string random_bytes_;
 };
 
 double thread_cpu_s() {
@@ -164,31 +165,32 @@ struct Phase {
   double wall_s = 0, cpu_s = 0;
 };
 
-// Runs `verbs` in order on every batch; batches are dealt to the threads in turn, so all write at the same place.
+// Applies `operations` in order to each batch. Threads take batches round-robin, so all write to the same key range.
 Phase run_phase(const Database& database, const Plan& plan, const std::vector<Job>& jobs,
-                const std::vector<Verb>& verbs) {
-  std::barrier<> line(static_cast<std::ptrdiff_t>(plan.threads + 1));
+                const std::vector<Operation>& operations) {
+  std::barrier<> barrier(static_cast<std::ptrdiff_t>(plan.threads + 1));
   std::vector<double> cpu_s(plan.threads);
   std::vector<std::thread> threads;
   for (size_t t = 0; t < plan.threads; ++t) {
     threads.emplace_back([&, t] {
       Worker worker(database, plan, jobs);
-      line.arrive_and_wait();
+      barrier.arrive_and_wait();
       const double started = thread_cpu_s();
       for (size_t first = t * plan.batch; first < jobs.size(); first += plan.threads * plan.batch) {
-        for (const Verb verb : verbs) worker.write(verb, first, std::min(plan.batch, jobs.size() - first));
+        for (const Operation operation : operations)
+          worker.write(operation, first, std::min(plan.batch, jobs.size() - first));
       }
       cpu_s[t] = thread_cpu_s() - started;
-      line.arrive_and_wait();
+      barrier.arrive_and_wait();
     });
   }
-  line.arrive_and_wait();
+  barrier.arrive_and_wait();
   const auto started = std::chrono::steady_clock::now();
-  line.arrive_and_wait();
+  barrier.arrive_and_wait();
   Phase phase;
   phase.wall_s = std::chrono::duration<double>(std::chrono::steady_clock::now() - started).count();
   for (auto& thread : threads) thread.join();
-  for (const double one : cpu_s) phase.cpu_s += one;
+  for (const double thread_s : cpu_s) phase.cpu_s += thread_s;
   return phase;
 }
 
@@ -197,7 +199,7 @@ void print_phase(const char* name, const Phase& phase, size_t jobs, const char* 
               static_cast<double>(jobs) / phase.wall_s, end);
 }
 
-telha::Settings settings_of(const std::string& path) {
+telha::Settings make_settings(const std::string& path) {
   telha::Settings settings;
   settings.path = path;
   return settings;
@@ -207,52 +209,52 @@ int run(const Plan& plan) {
   Database database;
   std::filesystem::create_directories(plan.path);
   telha::Dropped dropped;
-  check(database.open(settings_of(plan.path), false, &dropped));
+  check(database.open(make_settings(plan.path), false, &dropped));
   const std::vector<Job> jobs = make_jobs(plan.jobs);
   std::printf("{\"rocksdb\": \"%d.%d.%d\", ", ROCKSDB_MAJOR, ROCKSDB_MINOR, ROCKSDB_PATCH);
   if (plan.is_cycle) {
     print_phase("cycle", run_phase(database, plan, jobs, {kEnqueue, kLease, kComplete}), plan.jobs, "}\n");
   } else {
-    for (const Verb verb : {kEnqueue, kLease, kComplete}) {
-      print_phase(kVerbNames[verb], run_phase(database, plan, jobs, {verb}), plan.jobs,
-                  verb == kComplete ? "}\n" : ", ");
+    for (const Operation operation : {kEnqueue, kLease, kComplete}) {
+      print_phase(kOperationNames[operation], run_phase(database, plan, jobs, {operation}), plan.jobs,
+                  operation == kComplete ? "}\n" : ", ");
     }
   }
   check(database.close());
   return 0;
 }
 
-// A Database::Trial from two texts.
-telha::Database::Trial trial_of(const std::string& db_text, const std::string& jobs_text) {
+// Returns a callback that applies the DB and JOBS_FAMILY overrides.
+telha::Database::Trial parse_overrides(const std::string& db_options, const std::string& jobs_options) {
   return [=](rocksdb::DBOptions* db, rocksdb::ColumnFamilyOptions* jobs) {
     const rocksdb::ConfigOptions config;
-    check(rocksdb::GetDBOptionsFromString(config, rocksdb::DBOptions(*db), db_text, db));
-    if (jobs_text == "deletions") {
+    check(rocksdb::GetDBOptionsFromString(config, rocksdb::DBOptions(*db), db_options, db));
+    if (jobs_options == "deletions") {
       jobs->table_properties_collector_factories = {rocksdb::NewCompactOnDeletionCollectorFactory(1000, 500)};
     } else {
-      check(rocksdb::GetColumnFamilyOptionsFromString(config, rocksdb::ColumnFamilyOptions(*jobs), jobs_text, jobs));
+      check(rocksdb::GetColumnFamilyOptionsFromString(config, rocksdb::ColumnFamilyOptions(*jobs), jobs_options, jobs));
     }
   };
 }
 
-// A run, then what it left: how long the first seek into the pending rows takes, which are all gone, and the size of
-// the table files.
-int trial(const Plan& plan, const std::string& db_text, const std::string& jobs_text) {
+// Times a run with option overrides, then measures the total SST file size and the first seek into the pending key
+// range, whose rows have all been deleted.
+int trial(const Plan& plan, const std::string& db_options, const std::string& jobs_options) {
   Database database;
   std::filesystem::create_directories(plan.path);
   telha::Dropped dropped;
-  database.set_trial(trial_of(db_text, jobs_text));
-  check(database.open(settings_of(plan.path), false, &dropped));
+  database.set_trial(parse_overrides(db_options, jobs_options));
+  check(database.open(make_settings(plan.path), false, &dropped));
   const std::vector<Job> jobs = make_jobs(plan.jobs);
   const Phase phase = run_phase(database, plan, jobs, {kEnqueue, kLease, kComplete});
   auto* family = database.family(Family::kJobs);
   check(database.db()->Flush(rocksdb::FlushOptions(), family));
-#if ROCKSDB_MAJOR >= 9  // trials are for the bundled one
+#if ROCKSDB_MAJOR >= 9  // trials run only on the bundled RocksDB, but this must compile with older versions
   check(database.db()->WaitForCompact(rocksdb::WaitForCompactOptions()));
 #endif
   const auto started = std::chrono::steady_clock::now();
   const std::unique_ptr<rocksdb::Iterator> row(database.db()->NewIterator(rocksdb::ReadOptions(), family));
-  row->Seek(Slice(jobs[0].pending.data(), kStateAt + 1));
+  row->Seek(Slice(jobs[0].pending.data(), kStateOffset + 1));
   const std::chrono::duration<double, std::micro> seek = std::chrono::steady_clock::now() - started;
   check(row->status());
   uint64_t bytes = 0;
@@ -262,11 +264,11 @@ int trial(const Plan& plan, const std::string& db_text, const std::string& jobs_
   return 0;
 }
 
-// `writes` is how many puts and deletes the store has ever had: RocksDB numbers them.
+// `writes` is the latest sequence number, which equals the total number of puts and deletes.
 int rows(const std::string& path) {
   Database database;
   telha::Dropped dropped;
-  check(database.open(settings_of(path), false, &dropped));
+  check(database.open(make_settings(path), false, &dropped));
   std::printf("{\"writes\": %llu", static_cast<unsigned long long>(database.db()->GetLatestSequenceNumber()));
   for (size_t i = 0; i < Database::kFamilies; ++i) {
     auto* family = database.family(static_cast<Family>(i));
@@ -274,7 +276,7 @@ int rows(const std::string& path) {
     std::printf(", \"%s\": [", family->GetName().c_str());
     const char* comma = "";
     for (row->SeekToFirst(); row->Valid(); row->Next(), comma = ", ") {
-      const int state = row->key().size() == kKeyBytes ? row->key()[kStateAt] : -1;
+      const int state = row->key().size() == kKeyBytes ? row->key()[kStateOffset] : -1;
       std::printf("%s[%d, %zu, %zu]", comma, state, row->key().size(), row->value().size());
     }
     check(row->status());
@@ -285,7 +287,7 @@ int rows(const std::string& path) {
   return 0;
 }
 
-size_t number(const char* text) { return std::strtoull(text, nullptr, 10); }
+size_t parse_size(const char* text) { return std::strtoull(text, nullptr, 10); }
 
 }  // namespace
 
@@ -295,20 +297,20 @@ int main(int argc, char** argv) {
   if (command == "trial" && argc == 10) {
     Plan plan;
     plan.path = argv[2];
-    plan.jobs = number(argv[3]);
-    plan.batch = number(argv[4]);
+    plan.jobs = parse_size(argv[3]);
+    plan.batch = parse_size(argv[4]);
     plan.stride = 331;
-    for (size_t i = 0; i < kVerbs; ++i) plan.bytes[i] = number(argv[7 + i]);
+    for (size_t i = 0; i < kOperationCount; ++i) plan.bytes[i] = parse_size(argv[7 + i]);
     return trial(plan, argv[5], argv[6]);
   }
-  if (command != "run" || argc != 11) fail("see the top of floor.cc for what to say");
+  if (command != "run" || argc != 11) fail("invalid arguments; see the usage at the top of bench/baseline.cc");
   Plan plan;
   plan.path = argv[2];
-  plan.jobs = number(argv[3]);
-  plan.batch = number(argv[4]);
-  plan.threads = number(argv[5]);
+  plan.jobs = parse_size(argv[3]);
+  plan.batch = parse_size(argv[4]);
+  plan.threads = parse_size(argv[5]);
   plan.sync = std::strcmp(argv[6], "sync") == 0;
   plan.is_cycle = std::strcmp(argv[7], "cycle") == 0;
-  for (size_t i = 0; i < kVerbs; ++i) plan.bytes[i] = number(argv[8 + i]);
+  for (size_t i = 0; i < kOperationCount; ++i) plan.bytes[i] = parse_size(argv[8 + i]);
   return run(plan);
 }
