@@ -1,4 +1,4 @@
-"""Write a function; have it run in parallel, kept alive, timed out, retried, drained and observed.
+"""Worker runtime: runs task handlers concurrently, with lease renewal, timeouts, retries and graceful shutdown.
 
     from telha_queue.worker import Job, Worker, task
 
@@ -7,16 +7,16 @@
 
     Worker(queue, tasks=[ingest], concurrency=16).run()
 
-It knows a queue by its verbs alone, so it runs on every engine.
+The worker uses only the `Queue` API, so it runs on every engine. `worker.py` describes how the components fit together.
 """
 
 from telha_queue.worker.codecs import JSON, MSGPACK, BadPayload, Codec
 from telha_queue.worker.job import Job, Lost
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.periodic import periodic
-from telha_queue.worker.runtime import Worker
+from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, Retry
 from telha_queue.worker.task import BytesTask, Task, task
-from telha_queue.worker.verdict import ErrorRules, Permanent, Released, Retry
+from telha_queue.worker.worker import Worker
 
 __all__ = [
     "BadPayload",

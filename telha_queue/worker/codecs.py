@@ -1,7 +1,7 @@
-"""How the arguments of a task become the payload of a job, and come back. Knows no queue.
+"""Codecs that convert between a task's arguments and a job's payload.
 
-A payload is bytes. A codec turns keyword arguments into bytes that other languages can write and read too: one map from
-the names of a task's parameters to their values. There is none that could run code that a payload brings along.
+A payload is a map from parameter names to values, in a format that other languages can read and write. There is
+deliberately no codec, such as pickle, that could execute code from a payload.
 """
 
 from __future__ import annotations
@@ -9,15 +9,16 @@ from __future__ import annotations
 import json
 from typing import Any, Protocol, runtime_checkable
 
-from telha_queue.worker.verdict import Permanent
+from telha_queue.worker.extras import import_extra
+from telha_queue.worker.retry_classification import Permanent
 
 
 class BadPayload(Permanent):
-    """The payload is not what the task's codec and parameters ask for: no attempt can succeed."""
+    """The payload does not match the task's codec or parameters. The job is not retried."""
 
 
 class Codec(Protocol):
-    """Both ways. `decode` raises ValueError for anything that `encode` would not make."""
+    """Encodes and decodes task arguments. `decode` raises ValueError for a malformed payload."""
 
     name: str
 
@@ -28,7 +29,7 @@ class Codec(Protocol):
 
 @runtime_checkable
 class ResultCodec(Codec, Protocol):
-    """A codec for what tasks return, too, which may be anything that it has a form for."""
+    """A codec that also handles return values, which need not be maps."""
 
     def encode_result(self, value: Any) -> bytes: ...
 
@@ -36,7 +37,7 @@ class ResultCodec(Codec, Protocol):
 
 
 class JsonCodec:
-    """A JSON object in UTF-8. NaN and infinities are refused, for JSON has none."""
+    """A JSON object in UTF-8. Encoding rejects NaN and infinities, which JSON cannot represent."""
 
     name = "json"
 
@@ -44,7 +45,7 @@ class JsonCodec:
         return self.encode_result(arguments)
 
     def decode(self, payload: bytes) -> dict[str, Any]:
-        return _a_map(self.decode_result(payload))
+        return _check_arguments(self.decode_result(payload))
 
     def encode_result(self, value: Any) -> bytes:
         return json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":")).encode()
@@ -54,7 +55,7 @@ class JsonCodec:
 
 
 class MsgpackCodec:
-    """A msgpack map; bytes stay bytes. Needs the package msgpack, of the extra `worker`."""
+    """A msgpack map, which can also hold bytes. Requires the `worker` extra."""
 
     name = "msgpack"
 
@@ -62,27 +63,21 @@ class MsgpackCodec:
         return self.encode_result(arguments)
 
     def decode(self, payload: bytes) -> dict[str, Any]:
-        return _a_map(self.decode_result(payload))
+        return _check_arguments(self.decode_result(payload))
 
     def encode_result(self, value: Any) -> bytes:
-        packed: bytes = _msgpack().packb(value)
+        packed: bytes = import_extra("msgpack", "worker").packb(value)
         return packed
 
     def decode_result(self, result: bytes) -> Any:
-        return _msgpack().unpackb(result)
+        return import_extra("msgpack", "worker").unpackb(result)
 
 
 JSON = JsonCodec()
 MSGPACK = MsgpackCodec()
 
 
-def _a_map(value: Any) -> dict[str, Any]:
+def _check_arguments(value: Any) -> dict[str, Any]:
     if not isinstance(value, dict) or not all(isinstance(name, str) for name in value):
         raise ValueError(f"a map of arguments by name, not {type(value).__name__}")
     return value
-
-
-def _msgpack() -> Any:
-    from telha_queue.worker.extras import wanted
-
-    return wanted("msgpack", "worker")

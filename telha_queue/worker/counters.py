@@ -1,31 +1,33 @@
-"""What a worker counts: by kind, how jobs ended and how long they took. Knows no way of showing it.
+"""Per-kind outcome counters and duration histograms.
 
-One thread writes (the settler); readers see numbers that may be one batch old.
+Only the outcome writer's thread updates them. Readers take no lock and may lag by one batch.
 """
 
 from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING
 
 from telha_queue.errors import LeaseConflict
 from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.verdict import Done, Failed
-
-if TYPE_CHECKING:
-    from telha_queue.worker.settle import Settled
+from telha_queue.worker.outcome import Done, Failed
+from telha_queue.worker.outcome_writer import OutcomeEntry
 
 BOUNDS_SECS = (0.001, 0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800)
-"""Upper ends of a histogram's buckets; what is longer has one of its own."""
+"""Upper bounds of the histogram buckets. One more bucket holds longer durations."""
 ENDINGS = ("completed", "failed", "dead", "timeout", "crashed", "released", "cancelled", "lost", "unwritten")
-"""Ways in which a job leaves a worker's hands. `failed` is tried again; `timeout` and `crashed` are counted besides
-`failed` or `dead`; `cancelled` is one that somebody cancelled while it ran, `lost` any other outcome that was refused,
-`unwritten` one that the store did not take."""
+"""Values of the `ending` label.
+
+failed: the attempt failed and the job will be retried.
+timeout, crashed: counted in addition to `failed` or `dead`.
+cancelled: the outcome was rejected because the job was cancelled while it ran.
+lost: the outcome was rejected because the lease was lost for another reason.
+unwritten: the outcome could not be written.
+"""
 
 
 class Histogram:
-    """How often a span was how long."""
+    """A histogram of durations. Buckets are not cumulative."""
 
     __slots__ = ("buckets", "count", "sum_secs")
 
@@ -40,51 +42,51 @@ class Histogram:
         self.sum_secs += secs
 
 
-class Kind:
-    """The figures of one kind."""
+class KindCounters:
+    """The counters of one job kind."""
 
     __slots__ = ("endings", "run", "wait")
 
     def __init__(self) -> None:
         self.endings = dict.fromkeys(ENDINGS, 0)
         self.run = Histogram()
-        """From the start of the handler to its end."""
+        """Handler run time."""
         self.wait = Histogram()
-        """From enqueue to lease, of first attempts."""
+        """Time from enqueue to lease; first attempts only."""
 
 
 class Counters:
-    """The figures of one worker."""
+    """The counters of one worker."""
 
     def __init__(self, kinds: Sequence[str]) -> None:
-        self.kinds: Mapping[str, Kind] = {kind: Kind() for kind in kinds}
+        self.kinds: Mapping[str, KindCounters] = {kind: KindCounters() for kind in kinds}
 
-    def add(self, batch: Sequence[Settled]) -> None:
-        """Count outcomes that were settled."""
-        for one in batch:
-            figures = self.kinds[one.claim.task.kind]
-            endings, result = figures.endings, one.result
+    def add(self, batch: Sequence[OutcomeEntry]) -> None:
+        """Count a batch that the outcome writer has processed."""
+        for entry in batch:
+            counters = self.kinds[entry.job.task.kind]
+            endings, result = counters.endings, entry.result
             if isinstance(result, JobRecord):
-                endings[_ending(one.outcome, result)] += 1
-                if isinstance(one.outcome, Failed) and one.outcome.cause != "error":
-                    endings["timeout" if one.outcome.cause == "timeout" else "crashed"] += 1
+                endings[_written_ending(entry.outcome, result)] += 1
+                if isinstance(entry.outcome, Failed) and entry.outcome.cause != "error":
+                    endings["timeout" if entry.outcome.cause == "timeout" else "crashed"] += 1
             else:
-                endings[_loss(one) if isinstance(result, LeaseConflict) else "unwritten"] += 1
-            if one.claim.started_ns:
-                figures.run.add(one.run_ns / 1e9)
-            if one.claim.wait_us >= 0:
-                figures.wait.add(one.claim.wait_us / 1e6)
+                endings[_rejected_ending(entry) if isinstance(result, LeaseConflict) else "unwritten"] += 1
+            if entry.job.started_ns:
+                counters.run.add(entry.run_ns / 1e9)
+            if entry.job.wait_us >= 0:
+                counters.wait.add(entry.job.wait_us / 1e6)
 
     def total(self, ending: str) -> int:
-        """Over all kinds."""
+        """Return the count for one of ENDINGS, summed over all kinds."""
         return sum(kind.endings[ending] for kind in self.kinds.values())
 
 
-def _loss(one: Settled) -> str:
-    return "cancelled" if one.claim.job.lost.reason == "cancelled" else "lost"
+def _rejected_ending(entry: OutcomeEntry) -> str:
+    return "cancelled" if entry.job.handle.lost.reason == "cancelled" else "lost"
 
 
-def _ending(outcome: object, result: JobRecord) -> str:
+def _written_ending(outcome: object, result: JobRecord) -> str:
     if isinstance(outcome, Done):
         return "completed"
     if isinstance(outcome, Failed):

@@ -1,4 +1,4 @@
-"""Packages that only some programs need: imported when they are used, and named when they are missing."""
+"""Lazy import of optional dependencies."""
 
 from __future__ import annotations
 
@@ -7,13 +7,16 @@ from types import ModuleType
 
 
 class MissingExtra(ImportError):
-    """A package is not installed; the text says which extra brings it."""
+    """An optional package is not installed. The message names the extra that provides it."""
 
 
-def wanted(module: str, extra: str) -> ModuleType:
-    """Import a module, or say what to install."""
+def import_extra(module: str, extra: str) -> ModuleType:
+    """Import an optional module, or raise MissingExtra with the command that installs it."""
     try:
         return import_module(module)
     except ImportError as error:
         package = module.partition(".")[0]
-        raise MissingExtra(f"this needs the package {package}: pip install 'telha-queue[{extra}]'") from error
+        raise MissingExtra(f"package {package} is required: pip install 'telha-queue[{extra}]'") from error
+
+
+wanted = import_extra  # TEMPORARY

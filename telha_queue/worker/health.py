@@ -1,11 +1,11 @@
-"""What a worker says of itself over HTTP: for orchestrators, for Prometheus, for `telha top`. Reads only.
+"""The worker's read-only HTTP endpoint, for orchestrators, Prometheus and `telha top`.
 
-    GET /healthz   200 while the worker can go on, 503 when only a restart helps
-    GET /readyz    200 while it takes jobs, 503 when it stops or the store fails
-    GET /metrics   Prometheus text, with the extra `metrics`
-    GET /status    JSON: lanes, kinds, jobs at work
+    GET /healthz   200 while the worker is healthy, 503 if it needs a restart
+    GET /readyz    200 while it accepts jobs, 503 during shutdown or a storage failure
+    GET /metrics   Prometheus text format; requires the `metrics` extra
+    GET /status    JSON: lanes, kinds and running jobs
 
-On a loopback address or a unix socket; whoever reaches it can read kinds and ids of jobs, and no payload.
+It is unauthenticated, so it listens only on loopback or a Unix socket. It exposes job kinds and IDs but no payloads.
 """
 
 from __future__ import annotations
@@ -19,31 +19,30 @@ import stat
 import threading
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from telha_queue.errors import ConfigError
 from telha_queue.worker.extras import MissingExtra
-
-if TYPE_CHECKING:
-    from telha_queue.worker.runtime import Worker
+from telha_queue.worker.metrics import exposition
+from telha_queue.worker.status import WorkerView
 
 _TIMEOUT_SECS = 5
 
 
-class Health:
-    """A server in a thread. `address` is "unix:PATH" or "HOST:PORT" of loopback; port 0 takes a free one."""
+class HealthServer:
+    """HTTP server in a background thread. `address` is "unix:PATH" or a loopback "HOST:PORT" (port 0: any free one)."""
 
-    def __init__(self, worker: Worker, address: str) -> None:
-        self._server = _UnixServer(address[5:], worker) if address.startswith("unix:") else _tcp(address, worker)
+    def __init__(self, worker: WorkerView, address: str) -> None:
+        self._server = _UnixServer(address[5:], worker) if address.startswith("unix:") else _bind_tcp(address, worker)
         self._thread = threading.Thread(
             target=self._server.serve_forever, args=(0.2,), name="telha-health", daemon=True
         )
 
     @property
     def address(self) -> str:
-        """Where it listens."""
-        at: Any = self._server.server_address
-        return f"unix:{at}" if isinstance(at, str) else f"{at[0]}:{at[1]}"
+        """The bound address."""
+        address: Any = self._server.server_address
+        return f"unix:{address}" if isinstance(address, str) else f"{address[0]}:{address[1]}"
 
     def start(self) -> None:
         self._thread.start()
@@ -61,27 +60,29 @@ class _Handler(BaseHTTPRequestHandler):
     def do_GET(self) -> None:
         worker = self.server.worker
         if self.path == "/healthz":
-            self._say(200 if worker.is_healthy else 503, "text/plain", b"ok\n" if worker.is_healthy else b"broken\n")
+            self._respond(
+                200 if worker.is_healthy else 503, "text/plain", b"ok\n" if worker.is_healthy else b"broken\n"
+            )
         elif self.path == "/readyz":
-            self._say(200 if worker.is_ready else 503, "text/plain", b"ready\n" if worker.is_ready else b"not ready\n")
+            self._respond(
+                200 if worker.is_ready else 503, "text/plain", b"ready\n" if worker.is_ready else b"not ready\n"
+            )
         elif self.path == "/metrics":
             self._metrics(worker)
         elif self.path == "/status":
-            self._say(200, "application/json", json.dumps(worker.status()).encode())
+            self._respond(200, "application/json", json.dumps(worker.status()).encode())
         else:
-            self._say(404, "text/plain", b"not found\n")
+            self._respond(404, "text/plain", b"not found\n")
 
-    def _metrics(self, worker: Worker) -> None:
-        from telha_queue.worker.metrics import exposition
-
+    def _metrics(self, worker: WorkerView) -> None:
         try:
-            self._say(200, "text/plain; version=0.0.4; charset=utf-8", exposition(worker))
-        except MissingExtra as missing:
-            self._say(501, "text/plain", f"{missing}\n".encode())
+            self._respond(200, "text/plain; version=0.0.4; charset=utf-8", exposition(worker))
+        except MissingExtra as error:
+            self._respond(501, "text/plain", f"{error}\n".encode())
 
-    def _say(self, code: int, kind: str, body: bytes) -> None:
+    def _respond(self, code: int, content_type: str, body: bytes) -> None:
         self.send_response(code)
-        self.send_header("Content-Type", kind)
+        self.send_header("Content-Type", content_type)
         self.send_header("Content-Length", str(len(body)))
         self.send_header("Cache-Control", "no-store")
         self.end_headers()
@@ -91,13 +92,13 @@ class _Handler(BaseHTTPRequestHandler):
         return "local"
 
     def log_message(self, format: str, *args: object) -> None:
-        pass  # probes come every few seconds
+        pass  # frequent probes would flood the log
 
 
 class _TcpServer(ThreadingHTTPServer):
     daemon_threads = True
 
-    def __init__(self, address: tuple[str, int], worker: Worker) -> None:
+    def __init__(self, address: tuple[str, int], worker: WorkerView) -> None:
         self.worker = worker
         super().__init__(address, _Handler)
 
@@ -105,17 +106,17 @@ class _TcpServer(ThreadingHTTPServer):
 class _UnixServer(socketserver.ThreadingMixIn, socketserver.UnixStreamServer):
     daemon_threads = True
 
-    def __init__(self, path: str, worker: Worker) -> None:
+    def __init__(self, path: str, worker: WorkerView) -> None:
         self.worker = worker
-        self._path: str | None = None  # what is there before it is bound is not ours to remove
+        self._path: str | None = None  # set after binding, so a failed bind never unlinks an existing file
         if is_dead_socket(path):
             os.unlink(path)
         try:
             super().__init__(path, _Handler)
             self._path = path
-            os.chmod(path, 0o600)  # for its owner only
+            os.chmod(path, 0o600)
         except OSError as error:
-            raise ConfigError(f"no worker can be asked at unix:{path}: {error}") from None
+            raise ConfigError(f"health endpoint cannot listen on unix:{path}: {error}") from None
 
     def server_close(self) -> None:
         super().server_close()
@@ -124,23 +125,23 @@ class _UnixServer(socketserver.ThreadingMixIn, socketserver.UnixStreamServer):
                 os.unlink(self._path)
 
 
-def _tcp(address: str, worker: Worker) -> _TcpServer:
+def _bind_tcp(address: str, worker: WorkerView) -> _TcpServer:
     host, _, port = address.rpartition(":")
     try:
         is_local = host == "localhost" or ipaddress.ip_address(host.strip("[]")).is_loopback
-        number = int(port)
+        port_number = int(port)
     except ValueError:
-        raise ConfigError(f"an address is HOST:PORT or unix:PATH, not {address!r}") from None
+        raise ConfigError(f"address must be HOST:PORT or unix:PATH, not {address!r}") from None
     if not is_local:
-        raise ConfigError(f"{host} is not a loopback address: anybody could read there what is at work")
+        raise ConfigError(f"the health endpoint is unauthenticated: use a loopback address or unix:PATH, not {host}")
     try:
-        return _TcpServer((host.strip("[]"), number), worker)
+        return _TcpServer((host.strip("[]"), port_number), worker)
     except (OSError, OverflowError) as error:
-        raise ConfigError(f"no worker can be asked at {address}: {error}") from None
+        raise ConfigError(f"health endpoint cannot listen on {address}: {error}") from None
 
 
 def is_dead_socket(path: str) -> bool:
-    """Whether it is a socket that a killed process has left. A file of another kind is nobody's to remove."""
+    """Return True if `path` is a socket with no listener, as left by a killed process, and so is safe to remove."""
     try:
         if not stat.S_ISSOCK(os.lstat(path).st_mode):
             return False

@@ -1,39 +1,35 @@
-"""A worker without threads, for tests: every due job, one after another, in the thread that calls.
+"""A deterministic worker for tests, which runs due jobs sequentially in the calling thread.
 
-It decides by the same code as the real one what an attempt comes to, and nothing runs beside it: what happens when is
-the test's affair, and a worker can be lost at a named point of a job's life.
+It classifies outcomes with the same code as `Worker`, starts no background threads, and can simulate a worker crash.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from telha_queue.errors import ConfigError, JobError, LeaseConflict
-from telha_queue.job import Exact
+from telha_queue.job import Exact, JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
 from telha_queue.worker import handler
 from telha_queue.worker.job import Job
-from telha_queue.worker.periodic import Ticks
-from telha_queue.worker.verdict import Done, ErrorRules, Failed, Outcome, within
+from telha_queue.worker.outcome import Done, Failed, Outcome, limit_result_size
+from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.task import AnyTask
 
-if TYPE_CHECKING:
-    from telha_queue.job import JobRecord
-    from telha_queue.queue import Queue
-    from telha_queue.scope import Scope
-    from telha_queue.worker.task import AnyTask
-
-POINTS = ("leased", "handled", "settled")
-"""Where an inline worker can be lost: before the handler, between its end and the write of its outcome, after that."""
+CRASH_POINTS = ("leased", "handled", "settled")
+"""Where a crash can be simulated: before the handler, after the handler, and after the outcome is written."""
 
 
 class WorkerLost(BaseException):
-    """The worker died here, as far as the queue can tell. What it had leased stays leased until the reaper comes."""
+    """A simulated worker crash. A leased job stays leased until it is reaped."""
 
 
-class _Link:
-    """What a job's handler may do, done at once."""
+class _InlineBackend:
+    """`JobBackend` that calls the queue directly."""
 
     def __init__(self, queue: Queue, record: JobRecord) -> None:
         self.queue = queue
@@ -45,12 +41,12 @@ class _Link:
     def stats(self, detail: str) -> None:
         self.queue.stats(self._record, detail)
 
-    def progress(self, said: tuple[float, str | None] | None) -> None:
-        if said is not None:  # at once: time is the test's own
+    def progress(self, update: tuple[float, str | None] | None) -> None:
+        if update is not None:  # not throttled, so tests do not depend on wall-clock time
             with suppress(JobError):
-                self.queue.progress(self._record, *said)
+                self.queue.progress(self._record, *update)
 
-    def end_progress(self) -> None:
+    def flush_progress(self) -> None:
         pass
 
 
@@ -64,55 +60,52 @@ def run_due(
     lost_at: str | None = None,
     lost_after: int = 0,
 ) -> list[JobRecord]:
-    """Run every job of these tasks that is due, those enqueued meanwhile included, until none is left.
+    """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
-    Returns the jobs as they then are, in the order in which they ran. Recurring tasks get the job of their next tick.
-    With `lost_at`, one of POINTS, it raises WorkerLost there once `lost_after` jobs have run. Deadlines of tasks are
-    not enforced.
+    Returns the resulting records in execution order. Also schedules the next tick of each periodic task. Task timeouts
+    are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point once
+    `lost_after` jobs have run.
     """
-    if lost_at is not None and lost_at not in POINTS:
-        raise ConfigError(f"lost_at is one of {', '.join(POINTS)}, not {lost_at!r}")
+    if lost_at is not None and lost_at not in CRASH_POINTS:
+        raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
     by_kind = {task.kind: task for task in tasks}
-    ticks = Ticks(queue, list(by_kind.values()), scope)
-    ticks.see_to_it()
-    done: list[JobRecord] = []
+    scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)
+    scheduler.schedule_next()
+    results: list[JobRecord] = []
 
-    def reached(point: str) -> None:
-        if point == lost_at and len(done) >= lost_after:
+    def maybe_crash(point: str) -> None:
+        if point == lost_at and len(results) >= lost_after:
             raise WorkerLost(point)
 
-    for record in _leased(queue, scope, tuple(map(Exact, by_kind)), worker_id):
-        reached("leased")
-        outcome: Outcome = Done()
-        if ticks.begin(record):
-            outcome = _handled(queue, by_kind[record.kind], record, rules or ErrorRules(), worker_id)
-        reached("handled")
-        settled = _settled(queue, record, within(outcome, queue.config.max_payload_bytes))
-        reached("settled")
-        done.append(settled)
-    return done
-
-
-def _leased(queue: Queue, scope: Scope | None, kinds: tuple[Exact, ...], worker_id: str) -> Iterator[JobRecord]:
+    kinds = tuple(map(Exact, by_kind))
     while records := queue.lease_many(scope, 1, kinds, worker_id=worker_id):
-        yield records[0]
+        record = records[0]
+        maybe_crash("leased")
+        outcome: Outcome = Done()
+        if scheduler.advance(record):
+            outcome = _run_handler(queue, by_kind[record.kind], record, rules or ErrorRules(), worker_id)
+        maybe_crash("handled")
+        result = _write_outcome(queue, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+        maybe_crash("settled")
+        results.append(result)
+    return results
 
 
-def _handled(queue: Queue, task: AnyTask, record: JobRecord, rules: ErrorRules, worker_id: str) -> Outcome:
-    job = Job(record, _Link(queue, record))
+def _run_handler(queue: Queue, task: AnyTask, record: JobRecord, rules: ErrorRules, worker_id: str) -> Outcome:
+    job = Job(record, _InlineBackend(queue, record))
     if task.limits.is_async:
         return asyncio.run(handler.call_async(task, job, rules, worker_id))
     return handler.call(task, job, rules, worker_id)
 
 
-def _settled(queue: Queue, record: JobRecord, outcome: Outcome) -> JobRecord:
-    """The job as it is afterwards; if the handler lost its lease, as others have left it."""
+def _write_outcome(queue: Queue, record: JobRecord, outcome: Outcome) -> JobRecord:
+    """Write the outcome and return the updated record, or the current record if the lease was lost."""
     try:
         if isinstance(outcome, Done):
             return queue.complete(record, result=outcome.result)
         if isinstance(outcome, Failed):
-            how = outcome._asdict()
-            return queue.fail(record, how.pop("error"), **how)
+            arguments = outcome._asdict()
+            return queue.fail(record, arguments.pop("error"), **arguments)
         return queue.release(record, delay_secs=outcome.delay_secs)
     except LeaseConflict:
         return queue.get(record.scope, record.job_id)

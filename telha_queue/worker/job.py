@@ -1,6 +1,6 @@
-"""What a handler is given: the job, and what it may do while it holds its lease. Knows no worker.
+"""The `Job` object that a handler receives.
 
-In a task's own process the same class talks to the worker through a pipe; a handler sees no difference.
+The same class serves threads, coroutines and child processes; only its `JobBackend` differs.
 """
 
 from __future__ import annotations
@@ -10,42 +10,44 @@ import threading
 from collections.abc import Callable, Generator, Mapping
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Protocol
+from typing import Protocol
 from uuid import UUID
 
 from telha_queue._arguments import told
-from telha_queue.errors import InvalidArgument, JobError
-
-if TYPE_CHECKING:
-    from telha_queue.job import JobRecord
-    from telha_queue.queue import Queue
-    from telha_queue.scope import Scope
-    from telha_queue.transaction import Transaction
+from telha_queue.errors import InvalidArgument
+from telha_queue.job import JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.transaction import Transaction
 
 _waiters_lock = threading.Lock()
 
 
-class Link(Protocol):
-    """How a job reaches the queue that it is of."""
+class JobBackend(Protocol):
+    """Carries a `Job`'s operations to its queue."""
 
     def checkpoint(self, continuation: bytes, durable: bool) -> None: ...
 
     def stats(self, detail: str) -> None: ...
 
-    def progress(self, said: tuple[float, str | None] | None) -> None: ...
+    def progress(self, update: tuple[float, str | None] | None) -> None: ...
 
-    def end_progress(self) -> None: ...
+    def flush_progress(self) -> None: ...
 
     @property
     def queue(self) -> Queue: ...
 
 
 class Lost:
-    """Whether a handler still works for somebody. True, and awaitable, once its lease is over.
+    """A flag that becomes true when the handler's lease ends. Awaitable and thread-safe.
 
-    `reason` is then "cancelled" (by `Queue.cancel`), "lost" (the store gave the job to others, or somebody ended it),
-    "timeout" or "stalled" (its time was up), or "stopped" (the worker is going away). Its result will not be taken.
-    Safe to use from many threads.
+    Once it is set, the handler's result will be rejected, and `reason` is one of:
+
+        "cancelled"  the job was cancelled with `Queue.cancel`
+        "lost"       the job was reclaimed, or finished by another caller
+        "timeout"    the handler exceeded `timeout_secs`
+        "stalled"    the handler exceeded `progress_secs`
+        "stopped"    the worker is shutting down
     """
 
     __slots__ = ("_waiters", "reason")
@@ -58,39 +60,39 @@ class Lost:
         return self.reason is not None
 
     def wait(self, timeout_secs: float | None = None) -> bool:
-        """Sleep until it is lost, or the time is over; whether it is."""
+        """Block until the lease is lost or the timeout expires. Returns True if it is lost."""
         event = threading.Event()
         self.on_set(event.set)
         event.wait(timeout_secs)
-        self._forget(event.set)
+        self._remove_waiter(event.set)
         return self.reason is not None
 
     def __await__(self) -> Generator[object, None, None]:
         loop = asyncio.get_running_loop()
         future: asyncio.Future[None] = loop.create_future()
-        tell = partial(loop.call_soon_threadsafe, _wake, future)
-        self.on_set(tell)
-        future.add_done_callback(lambda _: self._forget(tell))
+        callback = partial(loop.call_soon_threadsafe, _wake, future)
+        self.on_set(callback)
+        future.add_done_callback(lambda _: self._remove_waiter(callback))
         return future.__await__()
 
     def set(self, reason: str) -> None:
-        """Tell it; the first reason counts. For the worker."""
+        """Set the flag and wake all waiters. Called by the worker; only the first call has an effect."""
         with _waiters_lock:
             if self.reason is not None:
                 return
             self.reason = reason
             waiters, self._waiters = self._waiters, []
-        for tell in waiters:
-            with suppress(RuntimeError):  # the loop of that waiter is closed
-                tell()
+        for callback in waiters:
+            with suppress(RuntimeError):  # the waiter's event loop is closed
+                callback()
 
-    def _forget(self, tell: Callable[[], object]) -> None:
+    def _remove_waiter(self, callback: Callable[[], object]) -> None:
         with _waiters_lock:
-            if tell in self._waiters:
-                self._waiters.remove(tell)
+            if callback in self._waiters:
+                self._waiters.remove(callback)
 
     def on_set(self, tell: Callable[[], object]) -> None:
-        """Call that when it is lost, in the thread that finds out; at once if it is lost already."""
+        """Register a callback. It runs in the thread that sets the flag, or immediately if the flag is already set."""
         with _waiters_lock:
             if self.reason is None:
                 self._waiters.append(tell)
@@ -99,23 +101,23 @@ class Lost:
 
 
 def _wake(future: asyncio.Future[None]) -> None:
-    if not future.done():  # whoever awaited it may have been cancelled
+    if not future.done():  # the awaiting task may have been cancelled
         future.set_result(None)
 
 
 class Job:
-    """A leased job in its handler's hands. Heartbeats are not its affair: the worker renews the lease."""
+    """A leased job, as seen by its handler. The worker renews the lease automatically."""
 
-    __slots__ = ("_link", "is_completed", "lost", "record")
+    __slots__ = ("_backend", "is_completed", "lost", "record")
 
-    def __init__(self, record: JobRecord, link: Link) -> None:
+    def __init__(self, record: JobRecord, backend: JobBackend) -> None:
         self.record = record
-        """The job as it was leased."""
+        """The job's record at the time of the lease."""
         self.lost = Lost()
-        """True once the lease is over: stop then, the result will be refused. `job.lost.wait(1)`, `await job.lost`."""
+        """True once the lease has ended; the handler should then stop. Also: `job.lost.wait(1)`, `await job.lost`."""
         self.is_completed = False
-        """Whether the handler has completed it, by `completing`: what it returns or raises then changes nothing."""
-        self._link = link
+        """True after `completing` has committed. The handler's return value or exception then has no effect."""
+        self._backend = backend
 
     @property
     def job_id(self) -> UUID:
@@ -135,70 +137,61 @@ class Job:
 
     @property
     def headers(self) -> Mapping[str, str]:
-        """What the job was enqueued with besides its payload, such as the context of a trace."""
+        """Metadata enqueued with the job, such as the trace context."""
         return self.record.headers
 
     @property
     def attempt(self) -> int:
-        """Which attempt this is, from 1."""
+        """The attempt number, starting at 1."""
         return self.record.attempts + 1
 
     @property
     def queue(self) -> Queue:
-        """The queue, to enqueue what follows. Not in a process of its own: JobError."""
-        return self._link.queue
+        """The job's queue, for enqueuing follow-up jobs. Raises JobError in a task with `process=True`."""
+        return self._backend.queue
 
     @contextmanager
     def completing(self, *, result: bytes | None = None) -> Generator[Transaction]:
-        """Complete this job together with all that is gathered in the block, as one write: see `Transaction`.
+        """Open a `Transaction` that completes this job atomically with the other operations in the block.
 
-        So what the handler stores with `put` and what it enqueues is there if and only if the job is completed. Raises
-        LeaseConflict at the end of the block when the lease is lost; nothing is done then. The last thing that a
-        handler does. Not in a process of its own: JobError.
+        Data stored with `put` and enqueued jobs exist if and only if the job is completed. This should be the
+        handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written.
+        Raises JobError in a task with `process=True`.
         """
         with self.queue.transaction() as tx:
             tx.complete(self.record, result=result)
             yield tx
-            self._link.end_progress()  # what was said last is with the job when it is completed
+            self._backend.flush_progress()  # progress cannot be written after the commit
         self.is_completed = True
 
     @property
     def durable_continuation(self) -> bytes | None:
-        """Where an earlier attempt was, as its last durable checkpoint says; None if there is none."""
+        """The last durable checkpoint of an earlier attempt, or None."""
         return self.record.durable_continuation
 
     def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
-        """Keep where the job is for as long as this lease lasts, or until it is completed if `durable`.
+        """Save the handler's position until this lease ends or, if `durable`, until the job is completed.
 
-        Counts as progress. Raises LeaseConflict when the lease is lost.
+        Counts as progress. Raises LeaseConflict if the lease is lost.
         """
-        self._link.checkpoint(continuation, durable)
+        self._backend.checkpoint(continuation, durable)
 
     def stats(self, detail: str) -> None:
-        """Add a line to the job's trail. Raises LeaseConflict when the lease is lost."""
-        self._link.stats(detail)
+        """Append a "stats" event to the job's event trail. Raises LeaseConflict if the lease is lost."""
+        self._backend.stats(detail)
 
     def progress(self, fraction: float | None = None, text: str | None = None) -> None:
-        """Say that the handler is getting on, for tasks with `progress_secs`; and how far it is, from 0 to 1.
+        """Reset the task's `progress_secs` timer and optionally record the completed fraction, from 0 to 1.
 
-        A fraction is written to the job, at most once a second: what is said in between is kept, the newest of it, and
-        written by the first call after that second, or when the handler returns or raises. So what was said last is
-        with the job when it is completed. Raises InvalidArgument, and nothing else: not for a lease that is lost, nor
-        for a store that fails.
+        The fraction is written at most once per second. In between, the latest value is buffered; it is written by the
+        first call after that second or when the handler finishes, so a completed job shows the last reported value.
+        Raises only InvalidArgument: a lost lease or a storage error does not raise here.
         """
         if fraction is not None:
             told(fraction, text)
         elif text is not None:
-            raise InvalidArgument("a text of progress goes with a fraction")
-        self._link.progress(None if fraction is None else (fraction, text))
+            raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
+        self._backend.progress(None if fraction is None else (fraction, text))
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.attempt}>"
-
-
-class NoQueue:
-    """The queue of a job whose handler is not in the queue's process."""
-
-    @property
-    def queue(self) -> Queue:
-        raise JobError("a task in a process of its own has no queue: return, and let a task in the worker enqueue")

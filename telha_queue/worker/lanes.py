@@ -1,9 +1,9 @@
-"""Shares of a worker's capacity: who may start how many jobs. Pure counting; knows no queue and no threads.
+"""Divides a worker's capacity among lanes.
 
-A worker has `concurrency` permits. A lane reserves some for its kinds; what nobody reserved is general, and goes to all
-kinds in the order of the queue. A permit that a job ends goes back to where it came from, so that no lane with work
-ever has less than its reservation. A lane with `borrow` lends what it does not use; what it lent comes back to it
-before anybody else gets a permit.
+A worker has `concurrency` permits, one per running job. A lane reserves some of them for its kinds. The rest form the
+"general" share, which serves all kinds in queue order. A finished job returns its permit to the share it came from, so
+a lane with work always gets its reservation. A lane with `borrow` lends idle permits to the general share, which
+repays them before it starts another job.
 """
 
 from __future__ import annotations
@@ -17,10 +17,10 @@ from telha_queue.job import Exact
 
 @dataclass(frozen=True, slots=True)
 class Lane:
-    """A reserved share of a worker: at least `reserved` permits for jobs of `kinds`.
+    """Reserves `reserved` of a worker's permits for jobs of `kinds`.
 
-    `kinds` are filters as in `Queue.lease_next`. With `borrow`, others may use what the lane does not need now; it
-    then waits, when it needs it, for the first of them that ends.
+    `kinds` are filters as in `Queue.lease_next`. With `borrow`, other jobs may use the lane's idle permits; the lane
+    may then have to wait until one of those jobs finishes.
     """
 
     name: str
@@ -29,17 +29,19 @@ class Lane:
     borrow: bool = False
 
     def covers(self, kind: str) -> bool:
-        """Whether jobs of this kind are the lane's."""
-        return any(kind == text if isinstance(text, Exact) else kind.startswith(text) for text in self.kinds)
+        """Return True if `kind` matches one of the lane's filters."""
+        return any(
+            kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in self.kinds
+        )
 
 
 @dataclass(slots=True)
 class Share:
-    """One lane's permits, or the general ones."""
+    """The permits of one lane, or the unreserved ("general") permits."""
 
     name: str
     kinds: tuple[Exact, ...]
-    """Of the worker's tasks, those that it takes."""
+    """The worker's task kinds that may use this share."""
     total: int
     lends: bool = False
     free: int = field(init=False)
@@ -50,26 +52,26 @@ class Share:
 
 
 class Permits:
-    """All shares of one worker. Not safe for threads: its owner has a lock."""
+    """Permit accounting for all shares of a worker. Not thread-safe: requires the `Slots` lock."""
 
     def __init__(self, concurrency: int, lanes: Iterable[Lane], kinds: Sequence[str]) -> None:
-        listed = list(lanes)
-        _check(concurrency, listed, kinds)
+        lanes = list(lanes)
+        _validate(concurrency, lanes, kinds)
         self.lanes = [
             Share(lane.name, tuple(Exact(kind) for kind in kinds if lane.covers(kind)), lane.reserved, lane.borrow)
-            for lane in listed
+            for lane in lanes
         ]
-        reserved = sum(lane.reserved for lane in listed)
+        reserved = sum(lane.reserved for lane in lanes)
         self.general = Share("general", tuple(map(Exact, kinds)), concurrency - reserved)
         self.shares = [*self.lanes, self.general]
-        """In the order in which they are filled."""
+        """In fill order."""
 
-    def room(self, share: Share) -> int:
-        """How many jobs the share may start now."""
+    def available(self, share: Share) -> int:
+        """Return how many jobs the share may start now, counting permits that it can borrow."""
         return share.free + (sum(lane.free for lane in self.lanes if lane.lends) if share is self.general else 0)
 
-    def take(self, share: Share) -> None:
-        """Spend a permit of the share. There must be room."""
+    def acquire(self, share: Share) -> None:
+        """Take a permit, borrowing it if necessary. Requires `available(share) > 0`."""
         if share.free:
             share.free -= 1
             return
@@ -77,11 +79,11 @@ class Permits:
         lender.free -= 1
         lender.lent += 1
 
-    def give(self, share: Share) -> Share:
-        """Take back a permit that a job of this share has ended; returns the share that has it now."""
+    def release(self, share: Share) -> Share:
+        """Free the permit of a finished job. Returns the share that receives it."""
         if share is self.general:
             for lane in self.lanes:
-                if lane.lent:  # what was borrowed goes back first
+                if lane.lent:  # repay borrowed permits first
                     lane.lent -= 1
                     lane.free += 1
                     return lane
@@ -89,18 +91,18 @@ class Permits:
         return share
 
 
-def _check(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> None:
+def _validate(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> None:
     if type(concurrency) is not int or not 1 <= concurrency <= 10_000:
-        raise ConfigError(f"concurrency is from 1 to 10,000, not {concurrency!r}")
+        raise ConfigError(f"concurrency must be an integer from 1 to 10,000, not {concurrency!r}")
     names = [lane.name for lane in lanes]
     if len(set(names)) != len(names) or "general" in names:
-        raise ConfigError("lanes have names of their own, and none is called general")
+        raise ConfigError(f"lane names must be unique and must not be 'general': {names}")
     for lane in lanes:
         if isinstance(lane.kinds, str):
-            raise ConfigError(f"lane {lane.name}: kinds is a list of kinds, not one of them")
+            raise ConfigError(f"lane {lane.name}: kinds must be a list, not a string; use [{lane.kinds!r}]")
         if type(lane.reserved) is not int or lane.reserved < 1:
-            raise ConfigError(f"lane {lane.name}: it reserves at least one permit, not {lane.reserved!r}")
+            raise ConfigError(f"lane {lane.name}: reserved must be a positive integer, not {lane.reserved!r}")
         if not any(lane.covers(kind) for kind in kinds):
-            raise ConfigError(f"lane {lane.name}: no task is of its kinds")
+            raise ConfigError(f"lane {lane.name}: kinds {lane.kinds!r} must match at least one of the worker's tasks")
     if (reserved := sum(lane.reserved for lane in lanes)) > concurrency:
-        raise ConfigError(f"lanes reserve {reserved} permits together, and there are {concurrency}")
+        raise ConfigError(f"lanes reserve {reserved} permits in total, which exceeds concurrency={concurrency}")

@@ -1,8 +1,8 @@
-"""Log lines that say which job they are about: key=value for people, JSON for machines. Uses `logging` alone.
+"""Structured `logging` formatters, key=value and JSON, that add the current job to each line.
 
     handler.setFormatter(JsonFormatter())      # or KeyValueFormatter()
 
-Whatever a handler logs while it runs, through any logger, carries job, kind, scope and attempt. No payload is logged.
+Every line that a task handler logs, through any logger, includes job, kind, scope and attempt, but never the payload.
 """
 
 from __future__ import annotations
@@ -11,46 +11,44 @@ import json
 import logging
 from contextvars import ContextVar
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
 
-if TYPE_CHECKING:
-    from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord
 
-current: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None)
-"""The job whose handler is running here: in this thread, or this task of the event loop."""
+current_job: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None)
+"""The job whose handler is running in this thread or asyncio task."""
 
 
-def _facts(record: logging.LogRecord) -> dict[str, object]:
-    facts: dict[str, object] = {
+def _fields(record: logging.LogRecord) -> dict[str, object]:
+    fields: dict[str, object] = {
         "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
         "level": record.levelname.lower(),
         "logger": record.name,
         "text": record.getMessage(),
     }
-    job = current.get()
+    job = current_job.get()
     if job is not None:
-        facts |= {"job": str(job.job_id), "kind": job.kind, "scope": str(job.scope), "attempt": job.attempts + 1}
+        fields |= {"job": str(job.job_id), "kind": job.kind, "scope": str(job.scope), "attempt": job.attempts + 1}
     if record.exc_info:
-        facts["error"] = logging.Formatter().formatException(record.exc_info)
+        fields["error"] = logging.Formatter().formatException(record.exc_info)
     elif record.exc_text:
-        facts["error"] = record.exc_text
-    return facts
+        fields["error"] = record.exc_text
+    return fields
 
 
 class JsonFormatter(logging.Formatter):
-    """One JSON object a line."""
+    """Formats each record as a single-line JSON object."""
 
     def format(self, record: logging.LogRecord) -> str:
-        return json.dumps(_facts(record), ensure_ascii=True, default=str)
+        return json.dumps(_fields(record), ensure_ascii=True, default=str)
 
 
 class KeyValueFormatter(logging.Formatter):
-    """key=value, quoted where it has to be."""
+    """Formats each record as key=value pairs, quoting values where necessary."""
 
     def format(self, record: logging.LogRecord) -> str:
-        return " ".join(f"{name}={_quoted(str(value))}" for name, value in _facts(record).items())
+        return " ".join(f"{name}={_quote(str(value))}" for name, value in _fields(record).items())
 
 
-def _quoted(text: str) -> str:
+def _quote(text: str) -> str:
     plain = text.isprintable() and text and not set(' "=') & set(text)
     return text if plain else json.dumps(text)

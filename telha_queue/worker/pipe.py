@@ -1,7 +1,7 @@
-"""What a worker and a process of its tasks say to each other: bytes, with a letter in front. Knows no process.
+"""Message format of the pipe between a worker and its child processes.
 
-Behind the letter is the number of the job that it is about, for a process runs many jobs, and what is said late is not
-of the job in hand. A job travels as key, value and payload, as it is stored; outcomes as JSON. Nothing here is pickled.
+A message is a one-byte tag, a 32-bit job number and a body. The number identifies late messages about an earlier job.
+Jobs are sent in their stored form (key, value, payload) and failures as JSON. Nothing is pickled.
 """
 
 from __future__ import annotations
@@ -10,46 +10,45 @@ import json
 import logging
 import struct
 from importlib import import_module
-from typing import TYPE_CHECKING
 from uuid import UUID
 
 from telha_queue import errors
 from telha_queue.errors import ConfigError, JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
-from telha_queue.worker.verdict import Done, Failed, GivenBack, Outcome
+from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued
+from telha_queue.worker.task import AnyTask
 
-if TYPE_CHECKING:
-    from telha_queue.worker.task import AnyTask
-
+# Worker to child.
 JOB, REPLY, LOST = b"j", b"r", b"l"
+# Child to worker.
 HELLO, CHECKPOINT, STATS, PROGRESS, LOG = b"h", b"c", b"s", b"p", b"o"
-DONE, FAILED, GIVEN_BACK = b"d", b"f", b"g"
+DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 
 NO_JOB = 0
-"""The number in messages about none. Those of jobs begin with 1, in each process."""
+"""Job number of messages that concern no job. Jobs are numbered from 1 in each child."""
 MAX_MESSAGE_BYTES = 256 << 20
-"""Whoever announces more does not speak this language: text begins with a byte that makes it twice as long."""
+"""Also detects stray output on the pipe: printable text read as a length prefix is at least twice this large."""
 
-_HEAD = struct.Struct(">cI")
+_HEADER = struct.Struct(">cI")
 _SIZES = struct.Struct(">III")
 
 
-def message(letter: bytes, number: int, body: bytes = b"") -> bytes:
-    """One message. Raises ValueError when it is too long to be sent."""
-    if len(body) > MAX_MESSAGE_BYTES - _HEAD.size:
-        raise ValueError(f"{len(body)} bytes are too many to send; at most {MAX_MESSAGE_BYTES >> 20} MiB")
-    return _HEAD.pack(letter, number) + body
+def encode_message(tag: bytes, number: int, body: bytes = b"") -> bytes:
+    """Build a message. Raises ValueError if it would exceed MAX_MESSAGE_BYTES."""
+    if len(body) > MAX_MESSAGE_BYTES - _HEADER.size:
+        raise ValueError(f"message of {len(body)} bytes exceeds the pipe limit of {MAX_MESSAGE_BYTES >> 20} MiB")
+    return _HEADER.pack(tag, number) + body
 
 
-def parts(message: bytes) -> tuple[bytes, int, bytes]:
-    """Letter, number and body of a message. Raises struct.error when it is none."""
-    letter, number = _HEAD.unpack_from(message)
-    return letter, number, message[_HEAD.size :]
+def decode_message(data: bytes) -> tuple[bytes, int, bytes]:
+    """Split a message into tag, job number and body. Raises struct.error if it is truncated."""
+    tag, number = _HEADER.unpack_from(data)
+    return tag, number, data[_HEADER.size :]
 
 
-class _Source:
-    """Where a record finds what it does not hold: here it came along."""
+class _RecordSource:
+    """Supplies a `JobRecord`'s lazily loaded fields from the message instead of the store."""
 
     def __init__(self, payload: bytes, scope_name: str | None) -> None:
         self._payload = payload
@@ -59,119 +58,121 @@ class _Source:
         return self._payload
 
     def load_result(self, job_id: bytes) -> bytes:
-        raise StorageError("a job that a process works on has no result yet")
+        raise StorageError("the job is still running and has no result yet")
 
     def scope_of(self, scope: bytes) -> Scope:
         return Scope(scope, self._scope_name)
 
 
-def job_body(record: JobRecord) -> bytes:
-    """A job on its way to a process: how long key, value and the scope's name are, then these, then the payload.
+def encode_job(record: JobRecord) -> bytes:
+    """Encode the lengths of the key, value and scope name, then those three fields, then the payload.
 
-    Raises StorageError when the payload cannot be read.
+    Raises StorageError if the payload cannot be read.
     """
     key, value, name = record.key, record.value, (record.scope.name or "").encode()
     return b"".join((_SIZES.pack(len(key), len(value), len(name)), key, value, name, record.payload))
 
 
-def record_of(body: bytes) -> JobRecord:
-    """The job in a body."""
-    parts, at = [], _SIZES.size
+def decode_job(body: bytes) -> JobRecord:
+    """Decode the body of a JOB message."""
+    parts, offset = [], _SIZES.size
     for size_bytes in _SIZES.unpack_from(body):
-        parts.append(body[at : at + size_bytes])
-        at += size_bytes
+        parts.append(body[offset : offset + size_bytes])
+        offset += size_bytes
     key, value, name = parts
-    return JobRecord(key, value, _Source(body[at:], name.decode() or None))
+    return JobRecord(key, value, _RecordSource(body[offset:], name.decode() or None))
 
 
-def checkpoint_body(continuation: bytes, durable: bool) -> bytes:
-    """A checkpoint on its way to the worker: whether it is to last, and then its bytes."""
+def encode_checkpoint(continuation: bytes, durable: bool) -> bytes:
+    """Encode a one-byte durable flag followed by the continuation."""
     return (b"\1" if durable else b"\0") + continuation
 
 
-def checkpoint_in(body: bytes) -> tuple[bytes, bool]:
-    """The checkpoint in a body."""
+def decode_checkpoint(body: bytes) -> tuple[bytes, bool]:
+    """Return the continuation and the durable flag."""
     return body[1:], body[:1] == b"\1"
 
 
-def progress_body(said: tuple[float, str | None] | None) -> bytes:
-    """What a handler says of its progress; nothing if only that there is some."""
-    return b"" if said is None else json.dumps(said).encode()
+def encode_progress(update: tuple[float, str | None] | None) -> bytes:
+    """Encode (fraction, text) as JSON. An empty body only resets the progress timer."""
+    return b"" if update is None else json.dumps(update).encode()
 
 
-def progress_in(body: bytes) -> tuple[float, str | None] | None:
-    """What it said. Raises ValueError when that is not to be read."""
+def decode_progress(body: bytes) -> tuple[float, str | None] | None:
+    """Decode the body of a PROGRESS message. Raises ValueError if it is malformed."""
     if not body:
         return None
     fraction, text = json.loads(body)
     return fraction, text
 
 
-def outcome_message(number: int, outcome: Outcome) -> bytes:
-    """An outcome on its way back."""
+def encode_outcome(number: int, outcome: Outcome) -> bytes:
+    """Build a complete DONE, FAILED or REQUEUED message."""
     if isinstance(outcome, Done):
-        return message(DONE, number, b"" if outcome.result is None else b"\1" + outcome.result)
+        return encode_message(DONE, number, b"" if outcome.result is None else b"\1" + outcome.result)
     try:
         body = json.dumps(outcome._asdict())
-    except (TypeError, ValueError) as unsaid:  # the delay that a handler asked for may be anything
-        text = f"{unsaid}: {outcome.error}" if isinstance(outcome, Failed) else str(unsaid)
+    except (TypeError, ValueError) as error:  # the handler may have set delay_secs to any object
+        text = f"{error}: {outcome.error}" if isinstance(outcome, Failed) else str(error)
         outcome = Failed(f"the outcome cannot be sent: {text}")
         body = json.dumps(outcome._asdict())
-    return message(FAILED if isinstance(outcome, Failed) else GIVEN_BACK, number, body.encode())
+    return encode_message(FAILED if isinstance(outcome, Failed) else REQUEUED, number, body.encode())
 
 
-def outcome_in(letter: bytes, body: bytes) -> Outcome | None:
-    """The outcome in a message; None if it is another message."""
-    if letter == DONE:
+def decode_outcome(tag: bytes, body: bytes) -> Outcome | None:
+    """Return the outcome in a message, or None if the tag is not an outcome tag."""
+    if tag == DONE:
         return Done(body[1:] if body else None)
-    if letter == FAILED:
+    if tag == FAILED:
         return Failed(**json.loads(body))
-    if letter == GIVEN_BACK:
-        return GivenBack(**json.loads(body))
+    if tag == REQUEUED:
+        return Requeued(**json.loads(body))
     return None
 
 
-def error_body(error: JobError) -> bytes:
-    """An error by which the queue has refused what a handler asks for, on its way to that handler."""
+def encode_error(error: JobError) -> bytes:
+    """Encode a queue error for the REPLY to a handler's request."""
     return json.dumps([type(error).__name__, str(error), vars(error)], default=str).encode()
 
 
-def error_in(body: bytes) -> JobError:
-    """The error in a body: of the class that it was, for handlers and rules go by that."""
-    name, text, facts = json.loads(body)
-    kind = getattr(errors, name, JobError)
-    error: JobError = kind.__new__(kind, text)
-    error.__dict__.update(facts)
-    if "job_id" in facts:
-        error.__dict__["job_id"] = UUID(facts["job_id"])
+def decode_error(body: bytes) -> JobError:
+    """Rebuild an error with its original class, which handlers and `ErrorRules` match on."""
+    name, text, fields = json.loads(body)
+    error_class = getattr(errors, name, JobError)
+    error: JobError = error_class.__new__(error_class, text)
+    error.__dict__.update(fields)
+    if "job_id" in fields:
+        error.__dict__["job_id"] = UUID(fields["job_id"])
     return error
 
 
-def log_body(record: logging.LogRecord) -> bytes:
-    """A line that a handler logs, on its way to the worker's log."""
-    facts = {"name": record.name, "levelno": record.levelno, "levelname": record.levelname, "msg": record.getMessage()}
-    facts |= {name: getattr(record, name) for name in ("created", "msecs", "pathname", "lineno", "funcName", "process")}
+def encode_log(record: logging.LogRecord) -> bytes:
+    """Encode a log record with its message and traceback already formatted."""
+    fields = {"name": record.name, "levelno": record.levelno, "levelname": record.levelname, "msg": record.getMessage()}
+    fields |= {
+        name: getattr(record, name) for name in ("created", "msecs", "pathname", "lineno", "funcName", "process")
+    }
     if record.exc_info:
-        facts["exc_text"] = logging.Formatter().formatException(record.exc_info)
-    return json.dumps(facts).encode()
+        fields["exc_text"] = logging.Formatter().formatException(record.exc_info)
+    return json.dumps(fields).encode()
 
 
-def log_in(body: bytes) -> logging.LogRecord:
-    """The line in a body."""
+def decode_log(body: bytes) -> logging.LogRecord:
+    """Decode the body of a LOG message."""
     return logging.makeLogRecord(json.loads(body))
 
 
-def name_of(task: AnyTask) -> tuple[str, str]:
-    """By what module and name a process finds a task. Raises ConfigError when it cannot."""
+def task_path(task: AnyTask) -> tuple[str, str]:
+    """Return the module and qualified name by which a child imports the task. Raises ConfigError for a local task."""
     module, name = task.__module__, task.__qualname__
     if "<" in name:
-        raise ConfigError(f"{task!r}: a task that runs in a process stands at the top of a module")
+        raise ConfigError(f"{task!r}: a task with process=True must be defined at module level")
     return module, name
 
 
-def find(module: str, name: str) -> AnyTask:
-    """The task of that name."""
-    found: object = import_module(module)
+def import_task(module: str, name: str) -> AnyTask:
+    """Import the task identified by `task_path`."""
+    target: object = import_module(module)
     for part in name.split("."):
-        found = getattr(found, part)
-    return found  # type: ignore[return-value]
+        target = getattr(target, part)
+    return target  # type: ignore[return-value]

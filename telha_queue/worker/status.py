@@ -1,27 +1,72 @@
-"""A worker as plain values, for JSON: how it is, its lanes, its kinds, the jobs at work. No payloads."""
+"""Worker status reports: the JSON document served at `/status` and the terminal status line."""
 
 from __future__ import annotations
 
+import sys
 import time
 from collections import Counter
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
-from telha_queue.errors import JobError
+from telha_queue.errors import JobError, StorageError
+from telha_queue.queue import Queue
+from telha_queue.worker.counters import Counters, Histogram
+from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.slots import Load
 
-if TYPE_CHECKING:
-    from telha_queue.queue import Queue
-    from telha_queue.worker.claim import Claim
-    from telha_queue.worker.counters import Histogram
-    from telha_queue.worker.runtime import Worker
-
-MAX_SHOWN = 100
-"""Jobs at work that are listed, the oldest first, scopes, those with most jobs at work first, and pauses."""
+MAX_LIST_ITEMS = 100
+"""Limit on each list in the status: running jobs (oldest first), scopes (busiest first) and pauses."""
 
 
-def status_of(worker: Worker, running: Sequence[Claim]) -> dict[str, Any]:
-    """What `/status` answers. Fields are added in later releases, never changed."""
-    oldest = sorted((claim for claim in running if claim.started_ns), key=lambda claim: claim.started_ns)
+class WorkerView(Protocol):
+    """The part of `Worker` that status reports, metrics and the health endpoint read."""
+
+    worker_id: str
+    queue: Queue
+    counters: Counters
+    store_error: StorageError | None
+
+    @property
+    def abandoned(self) -> int: ...
+
+    @property
+    def is_healthy(self) -> bool: ...
+
+    @property
+    def is_ready(self) -> bool: ...
+
+    def load(self) -> dict[str, Load]: ...
+
+    def status(self) -> dict[str, Any]: ...
+
+
+class StatusLine:
+    """A one-line summary on stderr, redrawn in place."""
+
+    def __init__(self, worker: WorkerView) -> None:
+        self._worker = worker
+        self._width = 0
+
+    def refresh(self) -> None:
+        counters, load = self._worker.counters, self._worker.load().values()
+        used, permits = sum(share.used for share in load), sum(share.permits for share in load)
+        text = f"{used}/{permits} running, {counters.total('completed'):,} completed"
+        for ending in ("failed", "dead", "lost"):
+            if count := counters.total(ending):
+                text += f", {count:,} {ending}"
+        if self._worker.store_error is not None:
+            text += ", storage error"
+        sys.stderr.write(f"\r{text.ljust(self._width)}")
+        sys.stderr.flush()
+        self._width = len(text)
+
+    def close(self) -> None:
+        sys.stderr.write("\n")
+
+
+def build_status(worker: WorkerView, running: Sequence[RunningJob]) -> dict[str, Any]:
+    """Build the `/status` document. It contains no payloads. Releases may add fields but never change them."""
+    oldest = sorted((job for job in running if job.started_ns), key=lambda job: job.started_ns)
     return {
         "worker": worker.worker_id,
         "ready": worker.is_ready,
@@ -29,39 +74,43 @@ def status_of(worker: Worker, running: Sequence[Claim]) -> dict[str, Any]:
         "threads_abandoned": worker.abandoned,
         "lanes": {name: load._asdict() for name, load in worker.load().items()},
         "kinds": {
-            kind: {**figures.endings, "run": _spans(figures.run), "wait": _spans(figures.wait)}
-            for kind, figures in worker.counters.kinds.items()
+            kind: {
+                **counters.endings,
+                "run": _describe_histogram(counters.run),
+                "wait": _describe_histogram(counters.wait),
+            }
+            for kind, counters in worker.counters.kinds.items()
         },
-        "scopes": dict(Counter(str(claim.record.scope) for claim in running).most_common(MAX_SHOWN)),
-        "running": [_job(claim) for claim in oldest[:MAX_SHOWN]],
-        "paused": _paused(worker.queue),
+        "scopes": dict(Counter(str(job.record.scope) for job in running).most_common(MAX_LIST_ITEMS)),
+        "running": [_describe_job(job) for job in oldest[:MAX_LIST_ITEMS]],
+        "paused": _list_pauses(worker.queue),
     }
 
 
-def _paused(queue: Queue) -> list[dict[str, Any]]:
-    """What is paused in its queue, the first of it; nothing when the store fails or this worker may not look."""
+def _list_pauses(queue: Queue) -> list[dict[str, Any]]:
+    """List the queue's pauses; empty on a storage error or if the worker lacks permission."""
     try:
         paused = queue.paused()
     except JobError:
         return []
     return [
         {"scope": None if scope is None else str(scope), "kind": kind, "at": at, "actor": actor}
-        for scope, kind, at, actor in paused[:MAX_SHOWN]
+        for scope, kind, at, actor in paused[:MAX_LIST_ITEMS]
     ]
 
 
-def _job(claim: Claim) -> dict[str, Any]:
-    record = claim.record
+def _describe_job(job: RunningJob) -> dict[str, Any]:
+    record = job.record
     return {
         "job": str(record.job_id),
         "kind": record.kind,
         "scope": str(record.scope),
         "attempt": record.attempts + 1,
-        "lane": claim.share.name,
-        "secs": (time.monotonic_ns() - claim.started_ns) / 1e9,
+        "lane": job.share.name,
+        "secs": (time.monotonic_ns() - job.started_ns) / 1e9,
     }
 
 
-def _spans(histogram: Histogram) -> dict[str, Any]:
+def _describe_histogram(histogram: Histogram) -> dict[str, Any]:
     mean = histogram.sum_secs / histogram.count if histogram.count else 0.0
     return {"count": histogram.count, "mean_secs": mean, "buckets": list(histogram.buckets)}

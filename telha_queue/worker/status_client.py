@@ -1,4 +1,4 @@
-"""What workers say of themselves, from another process: `/status` at the address that each was given for its health."""
+"""Fetches `/status` from the health endpoint of a worker in another process."""
 
 from __future__ import annotations
 
@@ -12,30 +12,30 @@ from telha_queue.errors import ConfigError
 TIMEOUT_SECS = 5.0
 
 
-class WorkerSilent(OSError):
-    """No worker answers at an address."""
+class WorkerUnreachable(OSError):
+    """The worker did not return a valid status."""
 
 
-def checked_address(address: str) -> str:
-    """HOST:PORT or unix:PATH. Raises ConfigError."""
+def check_address(address: str) -> str:
+    """Return `address`, or raise ConfigError unless it has the form HOST:PORT or unix:PATH."""
     if ":" not in address:
-        raise ConfigError(f"an address is HOST:PORT or unix:PATH, not {address!r}")
+        raise ConfigError(f"address must be HOST:PORT or unix:PATH, not {address!r}")
     return address
 
 
-def status_at(address: str, timeout_secs: float = TIMEOUT_SECS) -> dict[str, Any]:
-    """What the worker at that address says, see `telha_queue.worker.status`. Raises WorkerSilent and ConfigError."""
-    where = checked_address(address).removeprefix("unix:")
-    kind = http.client.HTTPConnection if where == address else _UnixConnection
-    connection = kind(where, timeout=timeout_secs)
+def fetch_status(address: str, timeout_secs: float = TIMEOUT_SECS) -> dict[str, Any]:
+    """Return the result of `Worker.status` for the worker at `address`. Raises WorkerUnreachable or ConfigError."""
+    target = check_address(address).removeprefix("unix:")
+    connection_class = http.client.HTTPConnection if target == address else _UnixConnection
+    connection = connection_class(target, timeout=timeout_secs)
     try:
         connection.request("GET", "/status")
-        answer: dict[str, Any] = json.loads(connection.getresponse().read())
+        status: dict[str, Any] = json.loads(connection.getresponse().read())
     except (OSError, http.client.HTTPException, ValueError) as error:
-        raise WorkerSilent(f"no worker answers at {address}: {error}") from None
+        raise WorkerUnreachable(f"no worker answers at {address}: {error}") from None
     finally:
         connection.close()
-    return answer
+    return status
 
 
 class _UnixConnection(http.client.HTTPConnection):
@@ -47,3 +47,8 @@ class _UnixConnection(http.client.HTTPConnection):
         self.sock = socket.socket(socket.AF_UNIX)
         self.sock.settimeout(self.timeout)
         self.sock.connect(self._path)
+
+
+WorkerSilent = WorkerUnreachable  # TEMPORARY
+checked_address = check_address  # TEMPORARY
+status_at = fetch_status  # TEMPORARY

@@ -1,4 +1,4 @@
-"""Tasks: a kind of job, the function that does it, and what is to be known of it. Knows no worker.
+"""The `@task` decorator, which binds a job kind to a handler function and its settings.
 
     @task("ingest:pdf", timeout_secs=600, max_attempts=4)
     def ingest(job: Job) -> None: ...                       # job.payload is bytes
@@ -9,7 +9,7 @@
     ingest.enqueue(queue, scope, b"reports/q3.pdf")
     resize.enqueue(queue, scope, "cat.png", width=300)
 
-The function stays what it is: call it, and it is called. Type checkers see its parameters in `enqueue` too.
+A task can still be called like the original function. Type checkers check `enqueue` against its parameters.
 """
 
 from __future__ import annotations
@@ -17,40 +17,35 @@ from __future__ import annotations
 import inspect
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
-from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar, overload
+from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar, overload
+from uuid import UUID
 
 from telha_queue import _arguments as check
 from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
-from telha_queue.job import JobRecord, JobSpec
+from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
 from telha_queue.worker import tracing
 from telha_queue.worker.codecs import BadPayload, Codec, ResultCodec
+from telha_queue.worker.cron import Recurrence
 from telha_queue.worker.job import Job
-
-if TYPE_CHECKING:
-    from typing import Self
-    from uuid import UUID
-
-    from telha_queue.job import Unique
-    from telha_queue.queue import Queue
-    from telha_queue.scope import Scope
-    from telha_queue.worker.periodic import Recurrence
 
 P = ParamSpec("P")
 R = TypeVar("R")
 
 
-class _Same(Enum):
-    """Stands for an argument that was not given, where None means something."""
+class _Unset(Enum):
+    """Sentinel for an omitted argument, where None is a meaningful value."""
 
-    SAME = 0
+    UNSET = 0
 
 
-_SAME = _Same.SAME
+_UNSET = _Unset.UNSET
 
 
 class Limits:
-    """How long, how many, and where: what a worker asks of a task."""
+    """A task's timeouts, concurrency limit and execution mode."""
 
     __slots__ = ("concurrency", "is_async", "is_process", "progress_secs", "retries_timeout", "timeout_secs")
 
@@ -66,11 +61,11 @@ class Limits:
     ) -> None:
         for name, secs in (("timeout_secs", timeout_secs), ("progress_secs", progress_secs)):
             if secs is not None and not 0 < secs <= 365 * 86400:
-                raise ConfigError(f"{name} is more than 0 and at most a year, not {secs!r}")
+                raise ConfigError(f"{name} must be positive and at most 365 days, not {secs!r}")
         if concurrency is not None and (type(concurrency) is not int or concurrency < 1):
-            raise ConfigError(f"concurrency of a task is at least 1, not {concurrency!r}")
+            raise ConfigError(f"task concurrency must be a positive integer, not {concurrency!r}")
         if is_async and is_process:
-            raise ConfigError("a task is async or in a process, not both")
+            raise ConfigError("an async task cannot use process=True; remove one of the two")
         self.timeout_secs = timeout_secs
         self.progress_secs = progress_secs
         self.retries_timeout = retries_timeout
@@ -80,7 +75,7 @@ class Limits:
 
 
 class _Task(Generic[R]):
-    """What both kinds of task have."""
+    """Base class of `BytesTask` and `Task`."""
 
     def __init__(
         self, kind: str, function: Callable[..., R], limits: Limits, defaults: dict[str, Any], keeps_result: bool
@@ -91,9 +86,9 @@ class _Task(Generic[R]):
         self.defaults = defaults
         """Keyword arguments of `Queue.enqueue`."""
         self.keeps_result = keeps_result
-        """Whether what the function returns is kept with the job."""
+        """Whether the handler's return value is stored as the job's result."""
         self.recurrence: Recurrence | None = None
-        """When it recurs, if it does: see `periodic.py`."""
+        """The schedule set by `@periodic`, if any."""
         self.__name__ = getattr(function, "__name__", kind)
         self.__qualname__ = getattr(function, "__qualname__", kind)
         self.__module__ = getattr(function, "__module__", __name__)
@@ -103,20 +98,20 @@ class _Task(Generic[R]):
     def options(
         self,
         *,
-        priority: int | _Same = _SAME,
-        not_before: int | _Same | None = _SAME,
-        delay_secs: float | _Same | None = _SAME,
-        idempotency_key: str | _Same | None = _SAME,
-        max_attempts: int | _Same | None = _SAME,
-        headers: Mapping[str, str] | _Same | None = _SAME,
-        expires_at: int | _Same | None = _SAME,
-        expires_secs: float | _Same | None = _SAME,
-        unique: Unique | _Same | None = _SAME,
-        depends_on: Iterable[UUID | JobRecord | JobSpec] | _Same | None = _SAME,
-        dependency_policy: str | _Same = _SAME,
+        priority: int | _Unset = _UNSET,
+        not_before: int | _Unset | None = _UNSET,
+        delay_secs: float | _Unset | None = _UNSET,
+        idempotency_key: str | _Unset | None = _UNSET,
+        max_attempts: int | _Unset | None = _UNSET,
+        headers: Mapping[str, str] | _Unset | None = _UNSET,
+        expires_at: int | _Unset | None = _UNSET,
+        expires_secs: float | _Unset | None = _UNSET,
+        unique: Unique | _Unset | None = _UNSET,
+        depends_on: Iterable[UUID | JobRecord | JobSpec] | _Unset | None = _UNSET,
+        dependency_policy: str | _Unset = _UNSET,
     ) -> Self:
-        """The same task with other arguments for `Queue.enqueue`; what is not given stays."""
-        given = {
+        """Return a copy of the task with these `Queue.enqueue` arguments overridden."""
+        overrides = {
             "priority": priority,
             "not_before": not_before,
             "delay_secs": delay_secs,
@@ -131,13 +126,13 @@ class _Task(Generic[R]):
         }
         copy = object.__new__(type(self))
         copy.__dict__.update(self.__dict__)
-        copy.defaults = {**self.defaults, **{name: value for name, value in given.items() if value is not _SAME}}
+        copy.defaults = {**self.defaults, **{name: value for name, value in overrides.items() if value is not _UNSET}}
         return copy
 
     def _spec(self, payload: bytes) -> JobSpec:
-        """One job of it; the trace under way goes along."""
+        """Build a `JobSpec`, adding the current trace context to its headers."""
         spec = JobSpec(self.kind, payload, **self.defaults)
-        context = tracing.carried()
+        context = tracing.current_headers()
         return spec if context is None else spec._replace(headers={**(spec.headers or {}), **context})
 
     def _enqueue(self, queue: Queue, scope: Scope, payload: bytes) -> JobRecord:
@@ -148,32 +143,32 @@ class _Task(Generic[R]):
 
 
 class BytesTask(_Task[R]):
-    """A task whose function reads `job.payload` by itself."""
+    """A task without a codec. Its handler reads the raw `job.payload`."""
 
     def __call__(self, job: Job) -> R:
         return self.function(job)
 
     def run(self, job: Job) -> R:
-        """Call the function for a job."""
+        """Call the handler."""
         return self.function(job)
 
     def encoded(self, returned: object) -> bytes | None:
-        """The result that is kept. Raises TypeError for what is not bytes, nor None for none."""
+        """Convert a return value to the stored result. Raises TypeError unless it is bytes-like or None."""
         if returned is not None and not isinstance(returned, (bytes, bytearray, memoryview)):
             raise TypeError(f"a task without a codec returns bytes or None, not {type(returned).__name__}")
         return None if returned is None else bytes(returned)
 
     def spec(self, payload: bytes = b"") -> JobSpec:
-        """One job of it for `Queue.enqueue_many`."""
+        """Build a `JobSpec` for `Queue.enqueue_many`."""
         return self._spec(payload)
 
     def enqueue(self, queue: Queue, scope: Scope, payload: bytes = b"") -> JobRecord:
-        """Enqueue a job of it; see `Queue.enqueue`."""
+        """Enqueue a job for this task; see `Queue.enqueue`."""
         return self._enqueue(queue, scope, payload)
 
 
 class Task(_Task[R], Generic[P, R]):
-    """A task whose arguments travel in the payload, by its codec."""
+    """A task whose arguments are encoded in the payload by a codec."""
 
     def __init__(
         self,
@@ -187,17 +182,17 @@ class Task(_Task[R], Generic[P, R]):
         super().__init__(kind, function, limits, defaults, keeps_result)
         self.codec = codec
         if keeps_result and not isinstance(codec, ResultCodec):
-            raise ConfigError(f"the codec {codec.name} has no encode_result and decode_result, for keeps_result")
-        self._signature = _parameters(function)
+            raise ConfigError(f"codec {codec.name} must define encode_result and decode_result to use keeps_result")
+        self._signature = _payload_signature(function)
 
     def __call__(self, job: Job, *args: P.args, **kwargs: P.kwargs) -> R:
         return self.function(job, *args, **kwargs)
 
     def run(self, job: Job) -> R:
-        """Call the function for a job. Raises BadPayload when the payload is not a call of it."""
+        """Decode the payload and call the handler. Raises BadPayload if it is malformed or has the wrong arguments."""
         try:
             arguments = self.codec.decode(job.payload)
-        except Exception as error:  # a codec is somebody's; what it cannot read is no payload of ours
+        except Exception as error:  # a custom codec can raise anything
             raise BadPayload(f"not {self.codec.name}: {error}") from error
         try:
             self._signature.bind(**arguments)
@@ -206,25 +201,25 @@ class Task(_Task[R], Generic[P, R]):
         return self.function(job, **arguments)
 
     def encoded(self, returned: object) -> bytes:
-        """The result that is kept; whatever the codec raises for what it has no form for."""
+        """Encode a return value as the stored result. Codec errors propagate."""
         assert isinstance(self.codec, ResultCodec)
         return self.codec.encode_result(returned)
 
     def result_of(self, record: JobRecord) -> Any:
-        """What the function returned for that job, as the codec gives it back. Raises InvalidArgument if it has none.
+        """Decode the handler's return value from a record returned by `Queue.wait` or `Queue.get`.
 
-        For records of `Queue.wait` and `Queue.get`.
+        Raises InvalidArgument if the job has no result.
         """
         if record.result is None or not isinstance(self.codec, ResultCodec):
-            raise InvalidArgument(f"job {record.job_id} is {record.state.name.lower()} and has no result of {self!r}")
+            raise InvalidArgument(f"job {record.job_id} is {record.state.name.lower()} and has no result for {self!r}")
         return self.codec.decode_result(record.result)
 
     def spec(self, *args: P.args, **kwargs: P.kwargs) -> JobSpec:
-        """One job of it for `Queue.enqueue_many`. Raises TypeError for arguments that the function does not take."""
+        """Build a `JobSpec` for `Queue.enqueue_many`. Raises TypeError if the arguments do not match the handler."""
         return self._spec(self._payload(args, kwargs))
 
     def enqueue(self, queue: Queue, scope: Scope, *args: P.args, **kwargs: P.kwargs) -> JobRecord:
-        """Enqueue a call of it; see `Queue.enqueue`. Raises TypeError for arguments that it does not take."""
+        """Enqueue a job; see `Queue.enqueue`. Raises TypeError if the arguments do not match the handler."""
         return self._enqueue(queue, scope, self._payload(args, kwargs))
 
     def _payload(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
@@ -279,22 +274,27 @@ def task(
     max_attempts: int | None = None,
     keeps_result: bool = False,
 ) -> Any:
-    """Make a function the handler of a kind of job.
+    """Declare a function as the handler for jobs of `kind`.
 
-    A plain function runs in a thread, an `async def` on the worker's event loop, and with `process=True` in a process
-    of its own, started with spawn. `timeout_secs` bounds one attempt, `progress_secs` the time between two calls of
-    `job.progress()`; an attempt that goes beyond either is stopped and failed with cause timeout, and is the job's last
-    one unless `retries_timeout`. At most `concurrency` jobs of it run in one worker. `priority` and `max_attempts` are
-    those of its jobs. With `keeps_result`, what it returns is kept as the result of its job: by the codec, or as the
-    bytes that it is. Raises ConfigError.
+    A plain function runs in a thread, or in a spawned child process with `process=True`. An `async def` runs on the
+    worker's event loop.
+
+    timeout_secs: time limit for one attempt. Exceeding it stops the attempt and fails it with cause "timeout".
+    progress_secs: time limit between calls to `job.progress()`, enforced in the same way.
+    retries_timeout: whether the job is retried after either timeout.
+    concurrency: maximum number of running jobs of this kind per worker.
+    priority, max_attempts: defaults for jobs enqueued through the task.
+    keeps_result: store the return value as the job's result. Without a codec it must be bytes or None.
+
+    Raises ConfigError for invalid settings.
     """
 
     def decorate(function: Callable[..., Any]) -> Any:
         if not callable(function):
-            raise ConfigError("@task stands before a function; give it the kind: @task('ingest:pdf')")
+            raise ConfigError(f"@task must decorate a callable, not {function!r}")
         call = type(function).__call__ if not inspect.isroutine(function) else function
         if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise ConfigError(f"{function!r} is a generator: calling it does nothing")
+            raise ConfigError(f"{function!r} is a generator, so its body would never run; remove the yield")
         limits = Limits(
             timeout_secs=timeout_secs,
             progress_secs=progress_secs,
@@ -309,7 +309,7 @@ def task(
         return Task(kind, function, limits, defaults, keeps_result, codec)
 
     if not isinstance(kind, str):
-        raise ConfigError("@task takes the kind of its jobs: @task('ingest:pdf')")
+        raise ConfigError(f"@task requires a job kind, as in @task('ingest:pdf'), not {kind!r}")
     try:
         check.name("kind", kind, MAX_KIND_BYTES)
     except InvalidArgument as error:
@@ -317,11 +317,11 @@ def task(
     return decorate
 
 
-def _parameters(function: Callable[..., Any]) -> inspect.Signature:
-    """Those behind the job; each must have a name that a payload can give."""
+def _payload_signature(function: Callable[..., Any]) -> inspect.Signature:
+    """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
     signature = inspect.signature(function)
-    behind = list(signature.parameters.values())[1:]
-    for parameter in behind:
+    parameters = list(signature.parameters.values())[1:]
+    for parameter in parameters:
         if parameter.kind in (parameter.POSITIONAL_ONLY, parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
-            raise ConfigError(f"{function.__qualname__}: {parameter} has no name of its own to travel under")
-    return signature.replace(parameters=behind)
+            raise ConfigError(f"{function.__qualname__}: parameter {parameter} must not be positional-only or variadic")
+    return signature.replace(parameters=parameters)

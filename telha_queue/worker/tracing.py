@@ -1,46 +1,49 @@
-"""Spans, and the context of a trace that travels with a job. Needs opentelemetry-api, of the extra `otel`.
+"""OpenTelemetry spans for handlers, and trace propagation through job headers. Requires the `otel` extra.
 
-Nothing happens unless the program has set up OpenTelemetry: without it in `sys.modules` not even an import does.
-Names follow the messaging conventions of semconv 1.45, which may still change: they stand here and nowhere else.
+Tracing is active only if the application has already imported OpenTelemetry. Attribute names follow the messaging
+conventions of semconv 1.45, which are not yet stable, so they appear only in this file.
 """
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from contextlib import AbstractContextManager, contextmanager, nullcontext
+from typing import Any
 
-if TYPE_CHECKING:
-    from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord
 
 SYSTEM = "telha_queue"
-_NAMES = ("traceparent", "tracestate")
+_HEADER_NAMES = ("traceparent", "tracestate")
 
 
-def carried() -> dict[str, str] | None:
-    """The context of the span under way, as headers of a job that is enqueued in it; None if there is none."""
-    if "opentelemetry.trace" not in sys.modules:
+def current_headers() -> dict[str, str] | None:
+    """Return the current trace context as job headers, or None if there is none."""
+    if not _is_enabled():
         return None
     from opentelemetry import propagate
 
     headers: dict[str, str] = {}
     propagate.inject(headers)
-    return {name: headers[name] for name in _NAMES if name in headers} or None
+    return _trace_headers(headers) or None
 
 
-def is_on() -> bool:
-    """Whether the program uses OpenTelemetry."""
+def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[None]:
+    """Return a span to wrap a handler in, or a no-op if tracing is inactive or `worker_id` is None."""
+    return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else nullcontext()
+
+
+def _is_enabled() -> bool:
     return "opentelemetry.trace" in sys.modules
 
 
 @contextmanager
-def processing(record: JobRecord, worker_id: str) -> Iterator[None]:
-    """A span around a handler, child of the one in which the job was enqueued. An exception marks and passes it."""
+def _consumer_span(record: JobRecord, worker_id: str) -> Iterator[None]:
+    """Open a child of the span that enqueued the job. Exceptions are recorded and propagate."""
     from opentelemetry import propagate, trace
 
     tracer = trace.get_tracer("telha_queue.worker")
-    context = propagate.extract(_plain(record.headers))
+    context = propagate.extract(_trace_headers(record.headers))
     attributes: dict[str, Any] = {
         "messaging.system": SYSTEM,
         "messaging.operation.type": "process",
@@ -56,5 +59,5 @@ def processing(record: JobRecord, worker_id: str) -> Iterator[None]:
         yield
 
 
-def _plain(headers: Mapping[str, str]) -> dict[str, str]:
-    return {name: headers[name] for name in _NAMES if name in headers}
+def _trace_headers(headers: Mapping[str, str]) -> dict[str, str]:
+    return {name: headers[name] for name in _HEADER_NAMES if name in headers}

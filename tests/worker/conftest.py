@@ -1,4 +1,4 @@
-"""Workers for tests: started on the queue under test, stopped after it."""
+"""Fixtures for starting workers and waiting for their effects."""
 
 from __future__ import annotations
 
@@ -13,36 +13,36 @@ import pytest
 from telha_queue import Queue
 from telha_queue.worker import Worker
 
-sys.path.append(str(Path(__file__).parent))  # where the tasks are that processes of their own have to import
-PATIENCE_SECS = 20
+sys.path.append(str(Path(__file__).parent))  # lets child processes import worker_tasks
+TIMEOUT_SECS = 20
 
 
 @pytest.fixture
-def work(queue: Queue) -> Iterator[Callable[..., Worker]]:
-    """work(task, ..., concurrency=2): a worker on the queue under test, at work."""
-    started: list[Worker] = []
+def start_worker(queue: Queue) -> Iterator[Callable[..., Worker]]:
+    """start_worker(*tasks, **settings) starts a worker on the test queue. It is stopped at teardown."""
+    workers: list[Worker] = []
 
     def start(*tasks: Any, **settings: Any) -> Worker:
         worker = Worker(settings.pop("queue", queue), tasks=tasks, **settings)
-        started.append(worker)
+        workers.append(worker)
         worker.start()
         return worker
 
     yield start
-    for worker in started:
-        worker.stop(grace_secs=PATIENCE_SECS)
+    for worker in workers:
+        worker.stop(grace_secs=TIMEOUT_SECS)
 
 
 @pytest.fixture
-def until() -> Callable[[Callable[[], object]], None]:
-    """until(condition): wait for what should happen soon, looking again and again."""
+def wait_until() -> Callable[[Callable[[], object]], None]:
+    """wait_until(condition) polls until the condition is true, and fails the test on timeout."""
 
     def wait(condition: Callable[[], object]) -> None:
         pause = threading.Event()
-        for _ in range(PATIENCE_SECS * 200):
+        for _ in range(TIMEOUT_SECS * 200):
             if condition():
                 return
             pause.wait(0.005)
-        pytest.fail("it did not happen")
+        pytest.fail(f"condition not met within {TIMEOUT_SECS} s")
 
     return wait

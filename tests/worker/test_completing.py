@@ -1,4 +1,4 @@
-"""A handler that completes its job together with what it stores and enqueues, as one write."""
+"""Job.completing: completing a job atomically with application data and follow-up jobs."""
 
 from __future__ import annotations
 
@@ -14,49 +14,49 @@ from telha_queue.worker import Job, task
 ACME = Scope.named("acme")
 
 
-def store(job: Job) -> None:
+def store_and_complete(job: Job) -> None:
     with job.completing(result=b"2 pages") as tx:
         tx.put("pages", job.payload, b"text")
         tx.enqueue(job.scope, "index", job.payload)
 
 
-split = task("split")(store)
+split = task("split")(store_and_complete)
 
 
 @task("split")
 async def split_on_loop(job: Job) -> None:
-    store(job)
+    store_and_complete(job)
 
 
-def completed(queue):
+def completed_jobs(queue):
     return queue.list(ACME, state=JobState.COMPLETED)
 
 
-@pytest.mark.parametrize("one", [split, split_on_loop], ids=["thread", "loop"])
-def test_all_of_it_is_there_once_and_the_worker_adds_nothing(queue, work, until, one):
-    worker = work(one)
+@pytest.mark.parametrize("handler", [split, split_on_loop], ids=["thread", "loop"])
+def test_completing_commits_everything_exactly_once(queue, start_worker, wait_until, handler):
+    worker = start_worker(handler)
     jobs = [queue.enqueue(ACME, "split", bytes([n])) for n in range(20)]
-    until(lambda: len(completed(queue)) == len(jobs))
+    wait_until(lambda: len(completed_jobs(queue)) == len(jobs))
     worker.stop()
-    assert {job.result for job in completed(queue)} == {b"2 pages"}
+    assert {job.result for job in completed_jobs(queue)} == {b"2 pages"}
     assert len(queue.data("pages").scan()) == len(queue.list(ACME, kinds="index")) == len(jobs)
-    for job in completed(queue):
+    for job in completed_jobs(queue):
         assert [event.transition for event in job.events] == ["enqueued", "leased", "completed"]
 
 
 @pytest.mark.parametrize("lost_at", ["handled", "settled"])
-def test_a_worker_that_dies_after_it_leaves_a_job_that_is_over(queue, clock, lost_at):
+def test_crash_after_commit_leaves_job_completed(queue, clock, lost_at):
     queue.enqueue(ACME, "split", b"a")
     with pytest.raises(WorkerLost):
         run_due(queue, [split], lost_at=lost_at)
     clock.advance(secs=1000)
     assert queue.reap_expired()[:2] == (0, 0)
-    [job] = completed(queue)
+    [job] = completed_jobs(queue)
     assert (job.result, job.attempts) == (b"2 pages", 0)
     assert len(queue.list(ACME, kinds="index")) == 1
 
 
-def test_a_worker_that_dies_before_it_leaves_nothing_and_the_next_does_it_all(queue, clock):
+def test_crash_before_commit_writes_nothing_until_retry(queue, clock):
     queue.enqueue(ACME, "split", b"a")
     with pytest.raises(WorkerLost):
         run_due(queue, [split], lost_at="leased")
@@ -68,63 +68,63 @@ def test_a_worker_that_dies_before_it_leaves_nothing_and_the_next_does_it_all(qu
     assert len(queue.data("pages").scan()) == len(queue.list(ACME, kinds="index")) == 1
 
 
-def test_a_handler_whose_lease_is_lost_stores_nothing(queue):
-    refusals = []
+def test_completing_with_lost_lease_writes_nothing(queue):
+    conflicts = []
 
     @task("split")
     def late(job: Job) -> None:
         queue.release(job.record, delay_secs=60)
         try:
-            store(job)
-        except LeaseConflict as refusal:
-            refusals.append(refusal)
+            store_and_complete(job)
+        except LeaseConflict as conflict:
+            conflicts.append(conflict)
             raise
 
     queue.enqueue(ACME, "split", b"a")
     [job] = run_due(queue, [late])
-    assert (job.state, len(refusals)) == (JobState.PENDING, 1)
+    assert (job.state, len(conflicts)) == (JobState.PENDING, 1)
     assert queue.data("pages").scan() == []
     assert queue.list(ACME, kinds="index") == []
 
 
-def test_what_it_raises_after_it_is_logged_and_changes_nothing(queue, work, until, caplog):
+def test_exception_after_commit_is_only_logged(queue, start_worker, wait_until, caplog):
     @task("split")
-    def goes_on(job: Job) -> None:
-        store(job)
+    def raise_after_commit(job: Job) -> None:
+        store_and_complete(job)
         raise ValueError("too late")
 
-    worker = work(goes_on)
+    worker = start_worker(raise_after_commit)
     queue.enqueue(ACME, "split", b"a")
     with caplog.at_level(logging.ERROR, "telha_queue.worker"):
-        until(lambda: completed(queue))
+        wait_until(lambda: completed_jobs(queue))
         worker.stop()
     assert "too late" in caplog.text
-    [job] = completed(queue)
+    [job] = completed_jobs(queue)
     assert job.attempts == 0
 
 
-def test_what_was_said_last_of_its_progress_is_with_it(queue, work, until):
+def test_completing_flushes_last_progress(queue, start_worker, wait_until):
     @task("split")
-    def talks(job: Job) -> None:
+    def report_progress(job: Job) -> None:
         job.progress(0.1, "first")
         job.progress(0.9, "last")
-        store(job)
+        store_and_complete(job)
 
-    work(talks)
+    start_worker(report_progress)
     queue.enqueue(ACME, "split", b"a")
-    until(lambda: completed(queue))
-    assert (completed(queue)[0].progress, completed(queue)[0].progress_text) == (0.9, "last")
+    wait_until(lambda: completed_jobs(queue))
+    assert (completed_jobs(queue)[0].progress, completed_jobs(queue)[0].progress_text) == (0.9, "last")
 
 
-def test_one_that_hangs_after_it_counts_as_completed(queue, clock, work, until):
+def test_timeout_after_commit_counts_as_completed(queue, clock, start_worker, wait_until):
     @task("split", timeout_secs=5)
     async def hangs(job: Job) -> None:
-        store(job)
+        store_and_complete(job)
         await job.lost
 
-    worker = work(hangs)
+    worker = start_worker(hangs)
     queue.enqueue(ACME, "split", b"a")
-    until(lambda: completed(queue))
+    wait_until(lambda: completed_jobs(queue))
     clock.advance(secs=6)
-    until(lambda: worker.counters.total("completed") == 1)
-    assert completed(queue)[0].attempts == 0
+    wait_until(lambda: worker.counters.total("completed") == 1)
+    assert completed_jobs(queue)[0].attempts == 0

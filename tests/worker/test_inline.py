@@ -1,4 +1,4 @@
-"""The testing kit: due jobs run one after another, and a worker is lost at a named point."""
+"""run_due: sequential execution and simulated worker crashes."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ async def part(job: Job) -> None:
     job.checkpoint(b"half")
 
 
-def test_everything_that_is_due_runs_in_order_jobs_enqueued_meanwhile_included(queue):
+def test_run_due_runs_jobs_in_order_including_follow_ups(queue):
     split.enqueue(queue, ACME)
     done = run_due(queue, [split, part])
     assert [(job.kind, job.state) for job in done] == [
@@ -32,13 +32,13 @@ def test_everything_that_is_due_runs_in_order_jobs_enqueued_meanwhile_included(q
     assert run_due(queue, [split, part]) == []
 
 
-def test_kinds_without_a_task_stay(queue):
+def test_run_due_skips_kinds_without_task(queue):
     part.enqueue(queue, ACME)
     assert run_due(queue, [split]) == []
     assert queue.counts()[JobState.PENDING] == 1
 
 
-def test_a_failed_job_runs_again_when_the_clock_is_turned(queue, clock):
+def test_run_due_retries_after_backoff(queue, clock):
     @task("x", max_attempts=2)
     def x(job: Job) -> None:
         raise ValueError(job.attempt)
@@ -53,9 +53,9 @@ def test_a_failed_job_runs_again_when_the_clock_is_turned(queue, clock):
 
 
 @pytest.mark.parametrize(
-    ("point", "ran", "first", "leased"), [("leased", 1, 1, 1), ("handled", 2, 1, 1), ("settled", 2, 2, 0)]
+    ("point", "call_count", "completed", "leased"), [("leased", 1, 1, 1), ("handled", 2, 1, 1), ("settled", 2, 2, 0)]
 )
-def test_a_worker_is_lost_at_a_named_point(queue, clock, point, ran, first, leased):
+def test_run_due_simulates_crash_at_named_point(queue, clock, point, call_count, completed, leased):
     calls = []
 
     @task("x")
@@ -65,9 +65,9 @@ def test_a_worker_is_lost_at_a_named_point(queue, clock, point, ran, first, leas
     jobs = [x.enqueue(queue, ACME) for _ in range(3)]
     with pytest.raises(WorkerLost, match=point):
         run_due(queue, [x], lost_at=point, lost_after=1)
-    assert len(calls) == ran
+    assert len(calls) == call_count
     counts = queue.counts()
-    assert (counts[JobState.COMPLETED], counts[JobState.LEASED]) == (first, leased)
+    assert (counts[JobState.COMPLETED], counts[JobState.LEASED]) == (completed, leased)
     clock.advance(secs=300)
     assert queue.reap_expired().reclaimed == leased
     clock.advance(secs=10)
@@ -77,6 +77,6 @@ def test_a_worker_is_lost_at_a_named_point(queue, clock, point, ran, first, leas
     assert sum(job.crashes for job in after) == leased
 
 
-def test_a_point_that_there_is_not_is_refused(queue):
+def test_run_due_rejects_unknown_crash_point(queue):
     with pytest.raises(ConfigError, match="leased, handled, settled"):
         run_due(queue, [split], lost_at="nowhere")

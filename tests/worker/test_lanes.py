@@ -1,4 +1,4 @@
-"""Lanes: reserved shares of a worker, over random loads."""
+"""Lane reservations and borrowing, including under random workloads."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ KINDS = ("a", "b", "c")
 
 
 @st.composite
-def workers(draw):
+def lane_settings(draw):
     lanes = [
         Lane(kind, [kind], draw(st.integers(1, 4)), borrow=draw(st.booleans()))
         for kind in draw(st.sets(st.sampled_from(KINDS[:2])))
@@ -26,8 +26,8 @@ def workers(draw):
     return lanes, sum(lane.reserved for lane in lanes) + draw(st.integers(0 if lanes else 1, 4))
 
 
-class Load:
-    """A queue and what runs of it: jobs wait by kind, and are filled in as a worker does."""
+class Simulation:
+    """Models a queue of job kinds and assigns permits in the same order as the poller."""
 
     def __init__(self, permits):
         self.permits = permits
@@ -36,88 +36,88 @@ class Load:
 
     def fill(self):
         for share in self.permits.shares:
-            while self.permits.room(share) and (kind := next((k for k in self.waiting if k in share.kinds), None)):
+            while self.permits.available(share) and (kind := next((k for k in self.waiting if k in share.kinds), None)):
                 self.waiting.remove(kind)
-                self.permits.take(share)
+                self.permits.acquire(share)
                 self.running.append((share, kind))
 
-    def end(self, number):
+    def finish(self, number):
         share, _ = self.running.pop(number % len(self.running))
-        self.permits.give(share)
+        self.permits.release(share)
 
 
 @given(
-    workers(),
+    lane_settings(),
     st.lists(st.one_of(st.sampled_from(KINDS), st.integers(0, 99)), max_size=60),
 )
-def test_no_lane_with_work_has_less_than_its_reservation(worker, steps):
+def test_busy_lane_gets_its_reservation(worker, steps):
     lanes, concurrency = worker
-    load = Load(Permits(concurrency, lanes, KINDS))
+    model = Simulation(Permits(concurrency, lanes, KINDS))
     for step in steps:
         if isinstance(step, str):
-            load.waiting.append(step)
-        elif load.running:
-            load.end(step)
-        load.fill()
-        assert len(load.running) <= concurrency
-        at_work, waiting = Counter(kind for _, kind in load.running), Counter(load.waiting)
-        lent = any(lane.lends for lane in load.permits.lanes)
+            model.waiting.append(step)
+        elif model.running:
+            model.finish(step)
+        model.fill()
+        assert len(model.running) <= concurrency
+        running, waiting = Counter(kind for _, kind in model.running), Counter(model.waiting)
+        lent = any(lane.lends for lane in model.permits.lanes)
         for lane in lanes:
             if waiting[lane.name] and not lane.borrow:
-                assert at_work[lane.name] >= lane.reserved
-            if waiting[lane.name]:  # a permit that was lent may be out, but none lies idle
-                assert load.permits.room(load.permits.general) == 0
-                assert next(s for s in load.permits.lanes if s.name == lane.name).free == 0
-        idle = concurrency - len(load.running)
-        if waiting["c"] and not lent:  # what lanes do not use stays unused
-            assert idle == sum(share.free for share in load.permits.lanes)
+                assert running[lane.name] >= lane.reserved
+            if waiting[lane.name]:  # a permit may still be on loan, but none is idle
+                assert model.permits.available(model.permits.general) == 0
+                assert next(s for s in model.permits.lanes if s.name == lane.name).free == 0
+        idle = concurrency - len(model.running)
+        if waiting["c"] and not lent:  # only reserved permits are idle
+            assert idle == sum(share.free for share in model.permits.lanes)
         if waiting["c"] and all(lane.borrow for lane in lanes):
             assert idle == 0
 
 
 @given(st.lists(st.integers(0, 99), min_size=2, max_size=2))
-def test_what_was_borrowed_goes_back_to_its_lane_first(ends):
-    load = Load(Permits(4, [Lane("a", ["a"], 2, borrow=True)], KINDS))
-    load.waiting = ["b"] * 50
-    load.fill()
-    assert [kind for _, kind in load.running] == ["b"] * 4
-    load.waiting += ["a", "a"]  # behind all the others
-    for at_work, number in enumerate(ends, start=1):
-        load.end(number % (5 - at_work))  # one of those that borrow
-        load.fill()
-        assert [kind for _, kind in load.running].count("a") == at_work
+def test_borrowed_permits_are_repaid_first(choices):
+    model = Simulation(Permits(4, [Lane("a", ["a"], 2, borrow=True)], KINDS))
+    model.waiting = ["b"] * 50
+    model.fill()
+    assert [kind for _, kind in model.running] == ["b"] * 4
+    model.waiting += ["a", "a"]  # last in queue order
+    for running, number in enumerate(choices, start=1):
+        model.finish(number % (5 - running))  # one of the "b" jobs
+        model.fill()
+        assert [kind for _, kind in model.running].count("a") == running
 
 
-def test_what_was_leased_ahead_is_not_overtaken_through_a_lent_permit(queue, work):
-    """Of general jobs that wait in line the first starts in a permit that a lane lends."""
-    go, order = threading.Event(), []
+def test_borrowed_permit_preserves_prefetch_order(queue, start_worker):
+    """A borrowed permit goes to the oldest prefetched job, not to a newly leased one."""
+    proceed, order = threading.Event(), []
 
     @task("hang")
     def hang(job: Job) -> None:
-        go.wait(20)
+        proceed.wait(20)
 
     @task("b")
     def b(job: Job) -> None:
         order.append(int(job.payload))
         if len(order) == 6:
-            go.set()
+            proceed.set()
 
     @task("a")
     def a(job: Job) -> None: ...
 
     hang.enqueue(queue, Scope.SYSTEM)
     queue.enqueue_many(Scope.SYSTEM, [b.spec(b"%d" % n) for n in range(6)])
-    worker = work(hang, b, a, concurrency=2, prefetch=2, lanes=[Lane("a", ["a"], 1, borrow=True)])
+    worker = start_worker(hang, b, a, concurrency=2, prefetch=2, lanes=[Lane("a", ["a"], 1, borrow=True)])
     assert worker.wait_idle()
     assert order == sorted(order)
 
 
-def test_a_lane_takes_the_kinds_of_its_filters_and_the_rest_is_filled_in_order():
+def test_lane_matches_filters_and_general_share_takes_all_kinds():
     permits = Permits(3, [Lane("extraction", ["ext", Exact("b")], 2)], ["extract", "ext", "b", "bb", "c"])
     [lane] = permits.lanes
     assert lane.kinds == ("extract", "ext", "b")
     assert permits.general.kinds == ("extract", "ext", "b", "bb", "c")
-    assert [permits.room(share) for share in permits.shares] == [2, 1]
+    assert [permits.available(share) for share in permits.shares] == [2, 1]
 
 
 @pytest.mark.parametrize(
@@ -131,10 +131,10 @@ def test_a_lane_takes_the_kinds_of_its_filters_and_the_rest_is_filled_in_order()
         (4, [Lane("a", ["a"], 1), Lane("a", ["b"], 1)]),
         (4, [Lane("general", ["a"], 1)]),
         (4, [Lane("a", ["a"], 0)]),
-        (4, [Lane("a", ["nobody's"], 1)]),
+        (4, [Lane("a", ["unknown"], 1)]),
         (4, [Lane("a", "a", 1)]),
     ],
 )
-def test_a_division_that_does_not_come_out_is_refused(concurrency, lanes):
+def test_invalid_lane_settings_are_rejected(concurrency, lanes):
     with pytest.raises(ConfigError):
         Permits(concurrency, lanes, KINDS)

@@ -1,4 +1,4 @@
-"""Work that recurs: exactly one job a tick, whatever number of workers, and what becomes of ticks that were missed."""
+"""Periodic tasks: schedules, one job per tick, and misfire policies."""
 
 from __future__ import annotations
 
@@ -11,102 +11,102 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.testing import ManualClock
 from telha_queue.worker import JSON, Job, periodic, task
+from telha_queue.worker.cron import Cron, Interval
 from telha_queue.worker.inline import run_due
-from telha_queue.worker.periodic import Cron, Every
 
 ACME = Scope.named("acme")
 MINUTE_US = 60_000_000
 
 
-def us(text: str) -> int:
+def parse_us(text: str) -> int:
     return int(datetime.fromisoformat(text).timestamp()) * 1_000_000
 
 
-def told(schedule, after: str, n: int = 4) -> list[str]:
-    ticks = islice(schedule.after(us(after)), n)
+def next_ticks(schedule, after: str, n: int = 4) -> list[str]:
+    ticks = islice(schedule.after(parse_us(after)), n)
     return [datetime.fromtimestamp(tick / 1e6, UTC).isoformat()[:16] for tick in ticks]
 
 
-def every_five(misfire: str = "one"):
-    ran = []
+def five_minute_task(misfire: str = "one"):
+    runs = []
 
     @periodic("*/5 * * * *", misfire=misfire)
     @task("tidy")
     def tidy(job: Job) -> None:
-        ran.append(int(job.headers["telha-tick"]))
+        runs.append(int(job.headers["telha-tick"]))
 
-    return tidy, ran
+    return tidy, runs
 
 
-def test_each_tick_is_one_job_however_many_workers_there_are(queue, clock, work, until):
-    clock.set_us(us("2026-06-01T12:02:00+00:00"))
-    tidy, ran = every_five()
+def test_multiple_workers_create_one_job_per_tick(queue, clock, start_worker, wait_until):
+    clock.set_us(parse_us("2026-06-01T12:02:00+00:00"))
+    tidy, runs = five_minute_task()
     for _ in range(3):
-        work(tidy)
+        start_worker(tidy)
     for tick in range(1, 11):
-        until(lambda tick=tick: queue.counts()[JobState.PENDING] == 1)
+        wait_until(lambda tick=tick: queue.counts()[JobState.PENDING] == 1)
         clock.advance(secs=300)
-        until(lambda tick=tick: queue.counts()[JobState.COMPLETED] == tick)
-    assert ran == [us("2026-06-01T12:05:00+00:00") + n * 5 * MINUTE_US for n in range(10)]
+        wait_until(lambda tick=tick: queue.counts()[JobState.COMPLETED] == tick)
+    assert runs == [parse_us("2026-06-01T12:05:00+00:00") + n * 5 * MINUTE_US for n in range(10)]
 
 
 @pytest.mark.parametrize(
     ("misfire", "first_run"),
     [("one", [0]), ("all", [0, 1, 2, 3]), ("none", [])],
 )
-def test_ticks_that_nobody_was_there_for(queue, clock, misfire, first_run):
-    start = us("2026-06-01T12:00:00+00:00")
+def test_misfire_policy_handles_missed_ticks(queue, clock, misfire, first_run):
+    start = parse_us("2026-06-01T12:00:00+00:00")
     clock.set_us(start)
-    tidy, ran = every_five(misfire)
+    tidy, runs = five_minute_task(misfire)
     run_due(queue, [tidy])
-    assert ran == []
+    assert runs == []
     clock.set_us(start + 21 * MINUTE_US)  # ticks of 12:05, 12:10, 12:15 and 12:20 have passed
     run_due(queue, [tidy])
-    assert ran == [start + (5 + 5 * n) * MINUTE_US for n in first_run]
+    assert runs == [start + (5 + 5 * n) * MINUTE_US for n in first_run]
     clock.set_us(start + 26 * MINUTE_US)
     run_due(queue, [tidy])
-    assert ran[len(first_run) :] == [start + 25 * MINUTE_US]
+    assert runs[len(first_run) :] == [start + 25 * MINUTE_US]
 
 
-def test_a_tick_that_comes_a_minute_late_is_missed(queue, clock):
-    start = us("2026-06-01T12:00:00+00:00")
+def test_tick_over_a_minute_late_is_missed(queue, clock):
+    start = parse_us("2026-06-01T12:00:00+00:00")
     clock.set_us(start)
-    tidy, ran = every_five("none")
+    tidy, runs = five_minute_task("none")
     run_due(queue, [tidy])
     clock.set_us(start + 7 * MINUTE_US)
     run_due(queue, [tidy])
-    assert ran == []
+    assert runs == []
 
 
-def test_a_tick_survives_a_restart(queue, clock, reopen):
-    clock.set_us(us("2026-06-01T12:02:00+00:00"))
-    tidy, ran = every_five()
+def test_tick_survives_restart(queue, clock, reopen):
+    clock.set_us(parse_us("2026-06-01T12:02:00+00:00"))
+    tidy, runs = five_minute_task()
     run_due(queue, [tidy])
     queue = reopen(queue)
     clock.advance(secs=180)
     run_due(queue, [tidy])
-    assert len(ran) == 1
+    assert len(runs) == 1
 
 
-def test_a_tick_of_a_schedule_that_was_changed_does_not_run(queue, clock):
-    clock.set_us(us("2026-06-01T12:02:00+00:00"))
-    tidy, ran = every_five()
+def test_tick_of_changed_schedule_is_skipped(queue, clock):
+    clock.set_us(parse_us("2026-06-01T12:02:00+00:00"))
+    tidy, runs = five_minute_task()
     run_due(queue, [tidy])
-    hourly = periodic("0 * * * *")(task("tidy")(lambda job: ran.append(job.headers["telha-schedule"])))
-    clock.set_us(us("2026-06-01T13:00:00+00:00"))
-    run_due(queue, [hourly])  # the old tick of 12:05, which brings about the one of 14:00
-    clock.set_us(us("2026-06-01T14:00:00+00:00"))
+    hourly = periodic("0 * * * *")(task("tidy")(lambda job: runs.append(job.headers["telha-schedule"])))
+    clock.set_us(parse_us("2026-06-01T13:00:00+00:00"))
+    run_due(queue, [hourly])  # skips the old 12:05 tick and schedules 14:00
+    clock.set_us(parse_us("2026-06-01T14:00:00+00:00"))
     run_due(queue, [hourly])
-    assert ran == ["0 * * * * UTC"]
+    assert runs == ["0 * * * * UTC"]
 
 
-def test_a_tick_that_fails_is_retried_like_any_job_and_the_next_comes_nevertheless(queue, clock):
-    ran = []
+def test_failed_tick_is_retried_and_next_tick_runs(queue, clock):
+    runs = []
 
     @periodic(every_secs=60)
     @task("x", max_attempts=2)
     def x(job: Job) -> None:
-        ran.append((job.headers["telha-tick"], job.attempt))
+        runs.append((job.headers["telha-tick"], job.attempt))
         raise ValueError
 
     run_due(queue, [x])
@@ -114,12 +114,12 @@ def test_a_tick_that_fails_is_retried_like_any_job_and_the_next_comes_neverthele
     run_due(queue, [x])
     clock.advance(secs=60)
     run_due(queue, [x])
-    first, second, third = sorted(ran)
+    first, second, third = sorted(runs)
     assert first[0] == second[0] != third[0]
     assert (first[1], second[1], third[1]) == (1, 2, 1)
 
 
-def test_a_job_enqueued_by_hand_runs_at_once_and_is_no_tick(queue, clock):
+def test_manually_enqueued_job_runs_immediately(queue, clock):
     seen = []
 
     @periodic(every_secs=3600)
@@ -132,23 +132,31 @@ def test_a_job_enqueued_by_hand_runs_at_once_and_is_no_tick(queue, clock):
     assert seen == [{}]
 
 
-def test_cron_across_changes_of_the_clocks():
+def test_cron_across_daylight_saving_changes():
     berlin = Cron("30 2 * * *", "Europe/Berlin")
-    assert told(berlin, "2026-03-28T00:00:00+00:00", 3) == ["2026-03-28T01:30", "2026-03-29T01:00", "2026-03-30T00:30"]
-    assert told(berlin, "2026-10-24T00:00:00+00:00", 3) == ["2026-10-24T00:30", "2026-10-25T00:30", "2026-10-26T01:30"]
-    often = Cron("*/30 * * * *", "Europe/Berlin")
-    assert told(often, "2026-10-25T00:00:00+00:00") == [
+    assert next_ticks(berlin, "2026-03-28T00:00:00+00:00", 3) == [
+        "2026-03-28T01:30",
+        "2026-03-29T01:00",
+        "2026-03-30T00:30",
+    ]
+    assert next_ticks(berlin, "2026-10-24T00:00:00+00:00", 3) == [
+        "2026-10-24T00:30",
+        "2026-10-25T00:30",
+        "2026-10-26T01:30",
+    ]
+    half_hourly = Cron("*/30 * * * *", "Europe/Berlin")
+    assert next_ticks(half_hourly, "2026-10-25T00:00:00+00:00") == [
         "2026-10-25T00:30", "2026-10-25T01:00", "2026-10-25T01:30", "2026-10-25T02:00",
     ]  # fmt: skip
 
 
-def test_intervals_are_the_same_for_everybody():
-    assert list(islice(Every(60).after(59 * 1_000_000), 2)) == [60_000_000, 120_000_000]
-    assert next(Every(60).after(60_000_000)) == 120_000_000
+def test_interval_is_aligned_to_epoch():
+    assert list(islice(Interval(60).after(59 * 1_000_000), 2)) == [60_000_000, 120_000_000]
+    assert next(Interval(60).after(60_000_000)) == 120_000_000
 
 
 @pytest.mark.parametrize(
-    "how",
+    "settings",
     [
         {},
         {"cron": "* * *"},
@@ -161,12 +169,12 @@ def test_intervals_are_the_same_for_everybody():
     ],
     ids=str,
 )
-def test_a_schedule_that_is_none_is_refused(how):
+def test_invalid_schedule_is_rejected(settings):
     with pytest.raises(ConfigError):
-        periodic(**how)
+        periodic(**settings)
 
 
-def test_a_task_with_arguments_recurs_with_its_defaults(queue, clock):
+def test_periodic_task_uses_default_arguments(queue, clock):
     seen = []
 
     @periodic(every_secs=60)
@@ -182,19 +190,19 @@ def test_a_task_with_arguments_recurs_with_its_defaults(queue, clock):
         periodic(every_secs=60)(task("y", codec=JSON)(lambda job, days: None))
 
 
-def test_periodic_stands_above_task():
+def test_periodic_requires_task_decorator():
     with pytest.raises(ConfigError, match="above"):
         periodic("* * * * *")(lambda job: None)
 
 
-def test_a_clock_set_back_repeats_no_tick(queue, clock: ManualClock):
-    clock.set_us(us("2026-06-01T12:04:00+00:00"))
-    tidy, ran = every_five()
+def test_clock_rollback_does_not_repeat_tick(queue, clock: ManualClock):
+    clock.set_us(parse_us("2026-06-01T12:04:00+00:00"))
+    tidy, runs = five_minute_task()
     run_due(queue, [tidy])
-    clock.set_us(us("2026-06-01T12:05:00+00:00"))
+    clock.set_us(parse_us("2026-06-01T12:05:00+00:00"))
     run_due(queue, [tidy])
-    clock.set_us(us("2026-06-01T11:00:00+00:00"))
+    clock.set_us(parse_us("2026-06-01T11:00:00+00:00"))
     run_due(queue, [tidy])
-    clock.set_us(us("2026-06-01T12:10:00+00:00"))
+    clock.set_us(parse_us("2026-06-01T12:10:00+00:00"))
     run_due(queue, [tidy])
-    assert ran == [us("2026-06-01T12:05:00+00:00"), us("2026-06-01T12:10:00+00:00")]
+    assert runs == [parse_us("2026-06-01T12:05:00+00:00"), parse_us("2026-06-01T12:10:00+00:00")]

@@ -1,4 +1,4 @@
-"""Traces: a handler's span is a child of the span in which its job was enqueued, on whatever thread it runs."""
+"""A handler's span is a child of the span that enqueued its job, regardless of the thread it runs in."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ ACME = Scope.named("acme")
 sdk = pytest.importorskip("opentelemetry.sdk.trace")
 
 
-@pytest.fixture(scope="session")  # a process takes one provider, and the tests of a module may come in pieces
+@pytest.fixture(scope="session")  # the provider can be set once per process, and test modules may be interleaved
 def spans():
     from opentelemetry import trace
     from opentelemetry.sdk.trace.export import SimpleSpanProcessor
@@ -25,33 +25,33 @@ def spans():
 
 
 @pytest.mark.parametrize("is_async", [False, True])
-def test_the_context_travels_with_the_job(queue, work, until, spans, is_async):
+def test_trace_context_propagates_to_handler(queue, start_worker, wait_until, spans, is_async):
     from opentelemetry import trace
 
     spans.clear()
-    inside = []
+    trace_ids = []
 
     def plain(job: Job) -> None:
-        inside.append(trace.get_current_span().get_span_context().trace_id)
+        trace_ids.append(trace.get_current_span().get_span_context().trace_id)
 
     async def coroutine(job: Job) -> None:
         plain(job)
 
-    told = task("x")(coroutine if is_async else plain)
+    handler = task("x")(coroutine if is_async else plain)
     with trace.get_tracer("test").start_as_current_span("request") as request:
-        job = told.enqueue(queue, ACME)
-        queue.enqueue_many(ACME, [told.spec()])
-    work(told)
-    until(lambda: queue.counts()[JobState.COMPLETED] == 2)
-    until(lambda: len(spans.get_finished_spans()) == 3)
-    assert inside == [request.get_span_context().trace_id] * 2
+        job = handler.enqueue(queue, ACME)
+        queue.enqueue_many(ACME, [handler.spec()])
+    start_worker(handler)
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 2)
+    wait_until(lambda: len(spans.get_finished_spans()) == 3)
+    assert trace_ids == [request.get_span_context().trace_id] * 2
     process = [span for span in spans.get_finished_spans() if span.name == "process x"]
     assert [span.parent.span_id for span in process] == [request.get_span_context().span_id] * 2
     assert process[0].attributes["messaging.destination.name"] == "x"
     assert str(job.job_id) in {span.attributes["messaging.message.id"] for span in process}
 
 
-def test_a_span_says_that_its_handler_failed(queue, work, until, spans):
+def test_span_records_handler_exception(queue, start_worker, wait_until, spans):
     spans.clear()
 
     @task("bad")
@@ -59,8 +59,8 @@ def test_a_span_says_that_its_handler_failed(queue, work, until, spans):
         raise Permanent("no")
 
     bad.enqueue(queue, ACME)
-    work(bad)
-    until(lambda: len(spans.get_finished_spans()) == 1)
+    start_worker(bad)
+    wait_until(lambda: len(spans.get_finished_spans()) == 1)
     [span] = spans.get_finished_spans()
     assert not span.status.is_ok
     assert span.events[0].name == "exception"

@@ -1,4 +1,4 @@
-"""Tasks that run in processes of their own: those have to stand at the top of a module."""
+"""Tasks with process=True. They are defined at module level so that child processes can import them."""
 
 from __future__ import annotations
 
@@ -15,63 +15,63 @@ from pathlib import Path
 from telha_queue.errors import JobError, LeaseConflict
 from telha_queue.worker import JSON, Job, Permanent, Released, Retry, task
 
-left_behind: list[tuple[threading.Event, threading.Thread]] = []
-told: list[str] = []
+leaked_threads: list[tuple[threading.Event, threading.Thread]] = []
+leaked_thread_errors: list[str] = []
 
 
-@task("whereabouts", process=True, codec=JSON)
-def whereabouts(job: Job, word: str) -> None:
+@task("report_pid", process=True, codec=JSON)
+def report_pid(job: Job, word: str) -> None:
     logging.getLogger("mine").warning("read %s", word)
     job.checkpoint(b"half")
     job.progress()
     job.stats(f"{word} {os.getpid()} {job.scope.name} {len(job.headers)}")
 
 
-@task("resumes", process=True, codec=JSON, keeps_result=True, max_attempts=2)
-def resumes(job: Job, word: str) -> dict[str, object]:
-    """Fails at first, and goes on from where it was."""
-    job.progress(0.25, "begun")
+@task("resume_from_checkpoint", process=True, codec=JSON, keeps_result=True, max_attempts=2)
+def resume_from_checkpoint(job: Job, word: str) -> dict[str, object]:
+    """Fail the first attempt after a durable checkpoint, and resume from it in the second."""
+    job.progress(0.25, "started")
     if job.durable_continuation is None:
         job.checkpoint(b"\0 half", durable=True)
         raise Retry("again", delay_secs=0)
-    job.progress(1, "all of it")
+    job.progress(1, "finished")
     return {"word": word, "from": job.durable_continuation.decode()}
 
 
-@task("ends", process=True, codec=JSON, max_attempts=2)
-def ends(job: Job, how: str) -> None:
-    if how == "dies":
+@task("fail_with", process=True, codec=JSON, max_attempts=2)
+def fail_with(job: Job, mode: str) -> None:
+    if mode == "sigkill":
         os.kill(os.getpid(), signal.SIGKILL)
-    if how == "dies by a signal without a name":
+    if mode == "realtime_signal":
         os.kill(os.getpid(), signal.SIGRTMIN + 3)
-    if how == "writes into the pipe":
+    if mode == "corrupt_pipe":
         for number in map(int, os.listdir("/proc/self/fd")):
             with suppress(OSError):
                 if stat.S_ISSOCK(os.fstat(number).st_mode):
                     os.write(number, b"\0\0\0\x05?????")
         threading.Event().wait(60)
-    if how == "closes the pipe":
+    if mode == "close_pipe":
         os.closerange(3, 200)
-    if how == "exits":
+    if mode == "exit":
         sys.exit(0)
-    if how == "is interrupted":
-        raise KeyboardInterrupt("by itself")
-    if how == "retries after nonsense":
+    if mode == "interrupt":
+        raise KeyboardInterrupt("from handler")
+    if mode == "invalid_retry_delay":
         raise Retry("later", delay_secs=job)  # type: ignore[arg-type]
-    if how == "gives back after nonsense":
+    if mode == "invalid_release_delay":
         raise Released("later", delay_secs=job)  # type: ignore[arg-type]
     raise Permanent("no")
 
 
-@task("sleeps", process=True, timeout_secs=3600, max_attempts=5)
-def sleeps(job: Job) -> None:
+@task("sleep", process=True, timeout_secs=3600, max_attempts=5)
+def sleep(job: Job) -> None:
     job.stats("asleep")
     threading.Event().wait(60)
 
 
-@task("forks", process=True, timeout_secs=3600, max_attempts=1)
-def forks(job: Job) -> None:
-    """Leaves a process behind that holds all that this one holds; it lives until the file in the payload is there."""
+@task("fork_and_sleep", process=True, timeout_secs=3600, max_attempts=1)
+def fork_and_sleep(job: Job) -> None:
+    """Fork a process that keeps all descriptors open until the file named in the payload exists."""
     if os.fork() == 0:
         while not Path(job.payload.decode()).exists():
             threading.Event().wait(0.02)
@@ -80,59 +80,58 @@ def forks(job: Job) -> None:
     threading.Event().wait(60)
 
 
-@task("leaves", process=True)
-def leaves(job: Job) -> None:
-    """Leaves a thread behind that goes on for this job when the next one has begun."""
-    go = threading.Event()
+@task("leak_thread", process=True)
+def leak_thread(job: Job) -> None:
+    """Start a thread that uses this job after the next job has started."""
+    proceed = threading.Event()
 
     def later() -> None:
-        go.wait(60)
-        for verb in (lambda: job.checkpoint(b"of another"), lambda: job.stats("of another")):
+        proceed.wait(60)
+        for operation in (lambda: job.checkpoint(b"stale"), lambda: job.stats("stale")):
             try:
-                verb()
+                operation()
             except JobError as error:
-                told.append(str(error))
+                leaked_thread_errors.append(str(error))
         job.progress()
 
     thread = threading.Thread(target=later)
-    left_behind.append((go, thread))
+    leaked_threads.append((proceed, thread))
     thread.start()
 
 
-@task("follows", process=True)
-def follows(job: Job) -> None:
-    """Lets the thread that the job before has left behind go on, and tells what became of it."""
-    for go, thread in left_behind:
-        go.set()
+@task("join_leaked_threads", process=True)
+def join_leaked_threads(job: Job) -> None:
+    """Wake the threads started by `leak_thread` and report the errors that they got."""
+    for proceed, thread in leaked_threads:
+        proceed.set()
         thread.join()
-    job.stats("; ".join(told))
+    job.stats("; ".join(leaked_thread_errors))
 
 
-@task("watches", process=True)
-def watches(job: Job) -> None:
-    """Says whether its lease is lost, once the file in its payload is there and all that was said before is heard."""
+@task("report_lease_loss", process=True)
+def report_lease_loss(job: Job) -> None:
+    """Wait for the file named in the payload, then report whether the lease is lost."""
     job.stats("asleep")
     while not Path(job.payload.decode()).exists():
         threading.Event().wait(0.02)
-    job.stats("the answer comes last")
+    job.stats("barrier")  # the reply arrives after any earlier LOST message
     job.stats(f"lost: {job.lost.reason}")
 
 
-@task("many", process=True, max_attempts=1)
-def many(job: Job) -> None:
-    """Asks from many threads at a time."""
+@task("concurrent_requests", process=True, max_attempts=1)
+def concurrent_requests(job: Job) -> None:
     errors = []
 
-    def ask(number: int) -> None:
+    def send_requests(number: int) -> None:
         try:
             for _ in range(20):
                 job.checkpoint(bytes(60_000))
-                job.stats(f"of {number}")
+                job.stats(f"thread {number}")
                 job.progress()
         except BaseException as error:  # noqa: BLE001
             errors.append(error)
 
-    threads = [threading.Thread(target=ask, args=(number,)) for number in range(6)]
+    threads = [threading.Thread(target=send_requests, args=(number,)) for number in range(6)]
     for thread in threads:
         thread.start()
     for thread in threads:
@@ -141,26 +140,26 @@ def many(job: Job) -> None:
         raise errors[0]
 
 
-@task("pool", process=True, max_attempts=1)
-def pool(job: Job) -> None:
-    """Has processes of its own, which are ended by a signal."""
+@task("use_fork_pool", process=True, max_attempts=1)
+def use_fork_pool(job: Job) -> None:
+    """Use a multiprocessing pool, which terminates its workers with SIGTERM."""
     with get_context("fork").Pool(1) as workers:
         job.stats(f"pool {workers.apply(os.getpid) != os.getpid()}")
 
 
-@task("signalled", process=True, max_attempts=1)
-def signalled(job: Job) -> None:
-    """Bears the signals that a whole group gets; what it starts does not."""
+@task("signal_self", process=True, max_attempts=1)
+def signal_self(job: Job) -> None:
+    """Send termination signals to this process, which survives, and to a subprocess, which must not."""
     for number in (signal.SIGTERM, signal.SIGINT):
         os.kill(os.getpid(), number)
     job.stats("alive")
-    left = os.spawnlp(os.P_WAIT, "sh", "sh", "-c", "kill -TERM $$")
-    job.stats(f"what it starts ends by signal {-left}")
+    status = os.spawnlp(os.P_WAIT, "sh", "sh", "-c", "kill -TERM $$")
+    job.stats(f"subprocess killed by signal {-status}")
 
 
-@task("clings", process=True, max_attempts=1)
-def clings(job: Job) -> None:
-    """Goes on though its lease is lost."""
+@task("checkpoint_stale_lease", process=True, max_attempts=1)
+def checkpoint_stale_lease(job: Job) -> None:
+    """Report the fields of the LeaseConflict raised for a lost lease."""
     try:
         job.checkpoint(b"late")
     except LeaseConflict as conflict:

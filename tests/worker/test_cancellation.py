@@ -1,4 +1,4 @@
-"""A job that is cancelled while its handler runs: the handler is told at the next heartbeat, and so is the operator."""
+"""Cancelling a job while its handler is running."""
 
 from __future__ import annotations
 
@@ -16,26 +16,26 @@ ACME = Scope.named("acme")
 
 
 @pytest.mark.parametrize("is_async", [False, True])
-def test_its_handler_learns_of_it_at_the_next_heartbeat(queue, clock, work, until, caplog, is_async):
-    begun, told = threading.Event(), []
+def test_handler_sees_cancellation_at_next_heartbeat(queue, clock, start_worker, wait_until, caplog, is_async):
+    started, observations = threading.Event(), []
 
     def plain(job: Job) -> None:
-        begun.set()
-        told.append((job.lost.wait(20), job.lost.reason))
+        started.set()
+        observations.append((job.lost.wait(20), job.lost.reason))
 
     async def coroutine(job: Job) -> None:
-        begun.set()
+        started.set()
         await asyncio.wait_for(job.lost, 20)
-        told.append((bool(job.lost), job.lost.reason))
+        observations.append((bool(job.lost), job.lost.reason))
 
     x = task("x")(coroutine if is_async else plain)
     job = x.enqueue(queue, ACME)
-    worker = work(x, lease_ttl_secs=60, reaper=False)
-    begun.wait(20)
+    worker = start_worker(x, lease_ttl_secs=60, reaper=False)
+    started.wait(20)
     queue.cancel(ACME, job.job_id, "enough")
     clock.advance(secs=20)
-    until(lambda: worker.counters.total("cancelled") == 1)
-    assert told == [(True, "cancelled")]
+    wait_until(lambda: worker.counters.total("cancelled") == 1)
+    assert observations == [(True, "cancelled")]
     assert worker.counters.total("lost") == 0
     assert [record.getMessage() for record in caplog.records if record.levelname == "WARNING"] == [
         f"job {job.job_id} (x) was cancelled while it ran"
@@ -43,48 +43,48 @@ def test_its_handler_learns_of_it_at_the_next_heartbeat(queue, clock, work, unti
     assert queue.get(ACME, job.job_id).dead_reason == "cancelled"
 
 
-def test_a_handler_that_ends_before_the_heartbeat_has_its_result_refused_as_cancelled(queue, work, until):
-    begun, go = threading.Event(), threading.Event()
+def test_result_before_next_heartbeat_counts_as_cancelled(queue, start_worker, wait_until):
+    started, proceed = threading.Event(), threading.Event()
 
     @task("x")
     def x(job: Job) -> None:
-        begun.set()
-        go.wait(20)
+        started.set()
+        proceed.wait(20)
 
     job = x.enqueue(queue, ACME)
-    worker = work(x)
-    begun.wait(20)
+    worker = start_worker(x)
+    started.wait(20)
     queue.cancel(ACME, job.job_id)
-    go.set()
-    until(lambda: worker.counters.total("cancelled") == 1)
+    proceed.set()
+    wait_until(lambda: worker.counters.total("cancelled") == 1)
     assert queue.get(ACME, job.job_id).state is JobState.DEAD
     assert worker.status()["kinds"]["x"]["cancelled"] == 1
 
 
-def test_a_job_that_was_cancelled_and_retried_is_another_workers_affair(queue, clock, work, until):
-    begun, told = threading.Event(), []
+def test_cancelled_then_retried_job_counts_as_lost(queue, clock, start_worker, wait_until):
+    started, observations = threading.Event(), []
 
     @task("x")
     def x(job: Job) -> None:
-        if begun.is_set():
+        if started.is_set():
             return
-        begun.set()
+        started.set()
         job.lost.wait(20)
-        told.append(job.lost.reason)
+        observations.append(job.lost.reason)
 
     job = x.enqueue(queue, ACME)
-    worker = work(x, lease_ttl_secs=60, reaper=False)
-    begun.wait(20)
+    worker = start_worker(x, lease_ttl_secs=60, reaper=False)
+    started.wait(20)
     queue.cancel(ACME, job.job_id)
     queue.retry(ACME, job.job_id)
-    until(lambda: queue.get(ACME, job.job_id).state is JobState.COMPLETED)
+    wait_until(lambda: queue.get(ACME, job.job_id).state is JobState.COMPLETED)
     clock.advance(secs=20)
-    until(lambda: worker.counters.total("lost") == 1)
-    assert told == ["lost"]
+    wait_until(lambda: worker.counters.total("lost") == 1)
+    assert observations == ["lost"]
     assert (worker.counters.total("completed"), worker.counters.total("cancelled")) == (1, 0)
 
 
-def test_a_handler_without_threads_meets_it_at_its_next_call(queue):
+def test_inline_handler_gets_lease_conflict_after_cancel(queue):
     @task("x")
     def x(job: Job) -> None:
         job.queue.cancel(job.scope, job.job_id, "by itself")

@@ -1,0 +1,81 @@
+"""Schedules for periodic tasks: cron expressions (parsed with `cronsim`) and fixed intervals."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import UTC, datetime, timedelta
+from typing import Protocol
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+from telha_queue.errors import ConfigError
+from telha_queue.scope import Scope
+from telha_queue.worker.extras import import_extra
+
+MISFIRE_POLICIES = ("one", "all", "none")
+_EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+
+
+class Schedule(Protocol):
+    """A sequence of ticks, the times at which a task runs."""
+
+    text: str
+    """Identifies the schedule. Stored in job headers to detect schedule changes."""
+
+    def after(self, at_us: int) -> Iterator[int]:
+        """Yield the ticks after `at_us` in order, indefinitely. Times are microseconds since the epoch."""
+
+
+class Cron:
+    """A five-field cron expression (minute, hour, day, month, weekday) in a time zone.
+
+    Daylight saving time is handled as in Debian's cron: a tick in the skipped hour runs right after it, a tick in the
+    repeated hour runs once, and schedules that fire at least hourly continue at their normal rate.
+    """
+
+    def __init__(self, expression: str, zone: str = "UTC") -> None:
+        self._cronsim = import_extra("cronsim", "worker")
+        try:
+            self._zone = ZoneInfo(zone)
+        except (ZoneInfoNotFoundError, ValueError, OSError):
+            raise ConfigError(f"unknown time zone {zone!r}; use an IANA name such as 'Europe/Berlin'") from None
+        self._expression = expression
+        self.text = f"{expression} {zone}"
+        try:
+            self._cronsim.CronSim(expression, datetime.now(UTC))
+        except self._cronsim.CronSimError as error:
+            raise ConfigError(f"invalid cron expression {expression!r}: {error}") from None
+
+    def after(self, at_us: int) -> Iterator[int]:
+        start = (_EPOCH + timedelta(microseconds=at_us)).astimezone(self._zone)
+        for tick in self._cronsim.CronSim(self._expression, start):
+            if (tick_us := (tick - _EPOCH) // timedelta(microseconds=1)) > at_us:
+                yield tick_us
+
+
+class Interval:
+    """A fixed interval, aligned to the epoch so that all workers compute the same ticks."""
+
+    def __init__(self, secs: float) -> None:
+        if not 1 <= secs <= 366 * 86_400:
+            raise ConfigError(f"every_secs must be from 1 second to 366 days, not {secs!r}")
+        self._interval_us = round(secs * 1_000_000)
+        self.text = f"every {secs} s"
+
+    def after(self, at_us: int) -> Iterator[int]:
+        tick_us = at_us - at_us % self._interval_us
+        while True:
+            tick_us += self._interval_us
+            yield tick_us
+
+
+class Recurrence:
+    """The settings that `@periodic` attaches to a task."""
+
+    __slots__ = ("misfire", "schedule", "scope")
+
+    def __init__(self, schedule: Schedule, misfire: str, scope: Scope | None) -> None:
+        if misfire not in MISFIRE_POLICIES:
+            raise ConfigError(f"misfire must be one of {', '.join(MISFIRE_POLICIES)}, not {misfire!r}")
+        self.schedule = schedule
+        self.misfire = misfire
+        self.scope = scope

@@ -1,0 +1,241 @@
+"""Runs handlers in threads, on the event loop or in child processes, and submits exactly one outcome per attempt."""
+
+from __future__ import annotations
+
+import logging
+import random
+import secrets
+import threading
+import time
+from collections.abc import Callable, Sequence
+
+from telha_queue.config import QueueConfig
+from telha_queue.job import Exact
+from telha_queue.model.transitions import backoff_us, policy_for
+from telha_queue.worker import handler, tracing
+from telha_queue.worker.event_loop import EventLoop
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued, format_error, limit_result_size
+from telha_queue.worker.outcome_writer import OutcomeWriter
+from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.process_pool import ProcessPool
+from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.slots import Slots
+from telha_queue.worker.task import AnyTask
+from telha_queue.worker.thread_pool import ThreadPool
+
+log = logging.getLogger("telha_queue.worker")
+
+_CANCELLED = Failed("the handler was cancelled")
+
+
+class Executor:
+    """Dispatches leased jobs to their handlers and enforces timeouts. Thread-safe."""
+
+    def __init__(
+        self,
+        tasks: Sequence[AnyTask],
+        config: QueueConfig,
+        slots: Slots,
+        monitor: LeaseMonitor,
+        writer: OutcomeWriter,
+        scheduler: PeriodicScheduler,
+        *,
+        concurrency: int,
+        rules: ErrorRules,
+        jitter: float,
+        worker_id: str,
+        on_capacity: Callable[[], None],
+        lease_one: Callable[[Share, Sequence[Exact]], RunningJob | None],
+    ) -> None:
+        self._config = config
+        self._slots = slots
+        self._monitor = monitor
+        self._writer = writer
+        self._scheduler = scheduler
+        self._rules = rules
+        self._jitter = jitter
+        self._random = random.Random(secrets.randbits(64))
+        self._worker_id = worker_id
+        self._on_capacity = on_capacity
+        self._lease_one = lease_one
+        self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
+        self._loop = EventLoop()
+        self._hung_coroutines = 0
+        self._processes = ProcessPool(tasks, rules)
+
+    @property
+    def abandoned(self) -> int:
+        """Number of hung handlers: abandoned threads plus coroutines that ignored cancellation."""
+        return self._threads.abandoned + self._hung_coroutines
+
+    @property
+    def is_stuck(self) -> bool:
+        """True if the limit on abandoned threads has been reached."""
+        return not self._threads.may_abandon()
+
+    def start(self, job: RunningJob) -> None:
+        """Start a job that already holds a slot."""
+        if job.task.limits.is_async:
+            self._start_on_loop(job)
+        else:
+            self._threads.submit(job)
+
+    def on_lease_ended(self, job: RunningJob, reason: str) -> None:
+        """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
+        if reason == "lost":
+            job.mark_lost()
+            return
+        if not self._slots.claim_outcome(job):
+            return
+        limits = job.task.limits
+        if reason == "timeout":
+            detail = f"ran longer than {limits.timeout_secs} s"
+        else:
+            detail = f"made no progress for {limits.progress_secs} s"
+        failed = Failed(f"timeout: the handler {detail}", retryable=limits.retries_timeout, cause="timeout")
+        self._writer.put(job, self._add_jitter(job, failed))
+        job.handle.lost.set(reason)
+        if job.stop is not None:
+            job.stop()
+        elif job.thread_id:
+            self._abandon_thread(job)
+
+    def requeue(self, job: RunningJob) -> None:
+        """Release an unfinished job during shutdown, then stop its handler if possible."""
+        if self._slots.claim_outcome(job):
+            job.handle.lost.set("stopped")
+            self._writer.put(job, Requeued())
+            if job.stop is not None:
+                job.stop()
+
+    def stop(self) -> None:
+        """Shut down the threads, the event loop and the child processes without waiting for handlers."""
+        self._threads.stop()
+        self._loop.stop()
+        self._processes.stop()
+
+    def _run_in_thread(self, job: RunningJob) -> None:
+        next_job: RunningJob | None = job
+        while next_job is not None:
+            job = next_job
+            outcome = self._prepare(job)
+            if outcome is None:
+                job.thread_id = threading.get_ident()
+                outcome = self._call(job)
+            next_job = self._finish_in_thread(job, outcome)
+            if next_job is not None and next_job.task.limits.is_async:
+                self._start_on_loop(next_job)
+                next_job = None
+
+    def _call(self, job: RunningJob) -> Outcome:
+        if job.task.limits.is_process:
+            with tracing.span(job.record, self._worker_id):
+                return self._processes.run(job)
+        return handler.call(job.task, job.handle, self._rules, self._worker_id)
+
+    def _start_on_loop(self, job: RunningJob) -> None:
+        outcome = self._prepare(job)
+        if outcome is not None:
+            self._finish_on_loop(job, outcome)
+            return
+        job.stop = self._loop.start(
+            lambda: handler.call_async(job.task, job.handle, self._rules, self._worker_id),
+            lambda outcome: self._finish_on_loop(job, _CANCELLED if outcome is None else outcome),
+            lambda: self._abandon_coroutine(job),
+        )
+        if job.has_outcome:  # a timeout or shutdown decided the outcome before `stop` was set
+            job.stop()
+
+    def _prepare(self, job: RunningJob) -> Outcome | None:
+        """Start the job's timers. Returns an outcome if the handler must be skipped, otherwise None."""
+        job.started_ns = time.monotonic_ns()
+        if job.held.over is not None:  # the lease was lost while the job waited for a slot
+            job.mark_lost()
+            return Requeued()  # the queue rejects the release, so the job is counted as lost
+        try:
+            if not self._scheduler.advance(job.record):
+                return Done()
+            limits = job.task.limits
+            if limits.timeout_secs is not None or limits.progress_secs is not None:
+                self._monitor.set_timeouts(job, limits.timeout_secs, limits.progress_secs)
+        except Exception as error:  # noqa: BLE001  # a storage error or malformed tick header fails the attempt
+            return Failed(format_error(error))
+        return None
+
+    def _finish_on_loop(self, job: RunningJob, outcome: Outcome) -> None:
+        if job.is_hung:
+            job.is_hung = False
+            self._hung_coroutines -= 1
+        self._submit_outcome(job, outcome)
+        next_job = self._release_slot(job)
+        if next_job is not None:
+            self.start(next_job)
+
+    def _finish_in_thread(self, job: RunningJob, outcome: Outcome) -> RunningJob | None:
+        """Finish a job and return the next one for this thread, leasing it directly to avoid a thread handoff."""
+        kinds = self._slots.direct_lease_kinds(job)
+        self._submit_outcome(job, outcome)
+        next_job = self._lease_one(job.share, kinds) if kinds else None
+        if next_job is not None:
+            if self._slots.replace(job, next_job):
+                return next_job
+            self._submit_outcome(next_job, Requeued())  # the worker is stopping, or the slot was reassigned
+        return self._release_slot(job)
+
+    def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
+        if job.handle.is_completed and not isinstance(outcome, Done):
+            log.error("job %s (%s): handler raised after completing the job: %s",
+                      job.record.job_id, job.task.kind, getattr(outcome, "error", "Released"))  # fmt: skip
+            outcome = Done()
+        if self._slots.claim_outcome(job):
+            job.flush_progress()
+            self._writer.put(job, self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes)))
+
+    def _release_slot(self, job: RunningJob) -> RunningJob | None:
+        """Free the job's slot. Returns the prefetched job that takes it over, if any."""
+        next_job = self._slots.release(job)
+        limits = job.task.limits
+        # Even if the slot is taken again, capacity may have been freed under a per-kind or process limit.
+        if next_job is None or limits.is_process or limits.concurrency is not None:
+            self._on_capacity()
+        return next_job
+
+    def _add_jitter(self, job: RunningJob, outcome: Outcome) -> Outcome:
+        """Lengthen the backoff of a retryable failure by a random fraction of at most `jitter`."""
+        has_backoff = isinstance(outcome, Failed) and outcome.retryable and outcome.delay_secs is None
+        if not self._jitter or not isinstance(outcome, Failed) or not has_backoff:
+            return outcome
+        policy = policy_for(self._config, job.record.kind)
+        backoff_secs = backoff_us(policy, job.record.attempts + 1) / 1_000_000
+        return outcome._replace(delay_secs=backoff_secs * (1 + self._random.uniform(0, self._jitter)))
+
+    def _abandon_coroutine(self, job: RunningJob) -> None:
+        """Reassign the slot of a coroutine that ignored cancellation."""
+        had_slot, next_job = self._slots.evict(job)
+        if not had_slot:
+            return
+        self._hung_coroutines += 1
+        job.is_hung = True
+        log.error("job %s (%s): handler ignored cancellation", job.record.job_id, job.task.kind)
+        self._refill_slot(next_job)
+
+    def _refill_slot(self, next_job: RunningJob | None) -> None:
+        if next_job is None:
+            self._on_capacity()
+        else:
+            self.start(next_job)
+
+    def _abandon_thread(self, job: RunningJob) -> None:
+        """Replace a hung thread, which cannot be killed. At most `concurrency` threads can be abandoned at a time."""
+        if self.is_stuck:
+            log.error("job %s (%s): handler is hung and still occupies its slot", job.record.job_id, job.task.kind)
+            return
+        had_slot, next_job = self._slots.evict(job)
+        if not had_slot:
+            return  # the handler returned in the meantime
+        self._threads.abandon(job.thread_id)
+        log.error("job %s (%s): handler is hung; abandoning its thread", job.record.job_id, job.task.kind)
+        self._refill_slot(next_job)

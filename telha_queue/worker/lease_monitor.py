@@ -1,0 +1,74 @@
+"""Reports leases that are lost or time out while their handlers are still running."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterable
+
+from telha_queue.errors import StoreClosed
+from telha_queue.keeper import Held, LeaseKeeper
+from telha_queue.worker.running_job import RunningJob
+
+UNBOUNDED_SECS = 366 * 86_400
+"""How long the keeper renews the lease of a job that has no timeout."""
+_WAIT_SECS = 5.0
+
+
+class LeaseMonitor:
+    """A thread that maps the lease keeper's notifications to jobs. It exits when the keeper is closed."""
+
+    def __init__(self, keeper: LeaseKeeper, on_lease_ended: Callable[[RunningJob, str], None]) -> None:
+        self._keeper = keeper
+        self._on_lease_ended = on_lease_ended
+        self._lock = threading.Lock()
+        self._jobs: dict[Held, RunningJob] = {}
+        self._ended_early: set[Held] = set()  # leases that ended before their job was registered
+        self._thread = threading.Thread(target=self._run, name="telha-monitor", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    @property
+    def is_alive(self) -> bool:
+        return self._thread.is_alive()
+
+    def register(self, jobs: Iterable[RunningJob]) -> None:
+        """Start monitoring jobs. Must be called before their handlers start."""
+        with self._lock:
+            for job in jobs:
+                self._jobs[job.held] = job
+
+    def set_timeouts(self, job: RunningJob, timeout_secs: float | None, progress_secs: float | None) -> None:
+        """Replace the job's unbounded lease renewal with one whose timeouts count from now."""
+        limit_secs = UNBOUNDED_SECS if timeout_secs is None else timeout_secs
+        [held] = self._keeper.hold([job.record], timeout_secs=limit_secs, progress_secs=progress_secs)
+        with self._lock:
+            previous, job.held = job.held, held
+            self._jobs.pop(previous, None)
+            self._jobs[held] = job
+            ended_early = held in self._ended_early
+            self._ended_early.discard(held)
+        self._keeper.end([previous])
+        if ended_early and held.over is not None:
+            self._on_lease_ended(job, held.over)
+
+    def unregister(self, jobs: Iterable[RunningJob]) -> None:
+        """Stop monitoring jobs whose outcomes have been processed."""
+        with self._lock:
+            for job in jobs:
+                self._jobs.pop(job.held, None)
+                self._ended_early.discard(job.held)
+
+    def _run(self) -> None:
+        while True:
+            try:
+                ended_leases = self._keeper.wait(_WAIT_SECS)
+            except StoreClosed:
+                return
+            for held in ended_leases:
+                with self._lock:
+                    job = self._jobs.pop(held, None)
+                    if job is None:
+                        self._ended_early.add(held)
+                if job is not None and held.over is not None:
+                    self._on_lease_ended(job, held.over)

@@ -1,0 +1,203 @@
+"""Leases jobs into free slots, reserved lanes first. Sleeps while there are no jobs or no free slots."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from collections.abc import Callable, Mapping, Sequence
+
+from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, StoreClosed, Unauthenticated
+from telha_queue.job import Exact
+from telha_queue.keeper import LeaseKeeper
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
+from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.slots import Slots
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+POLL_INTERVAL_SECS = 30.0
+"""Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
+_ERROR_RETRY_SECS = 1.0
+
+
+class Poller:
+    """The worker's leasing thread."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        keeper: LeaseKeeper,
+        monitor: LeaseMonitor,
+        slots: Slots,
+        scheduler: PeriodicScheduler,
+        tasks: Mapping[str, AnyTask],
+        *,
+        scope: Scope | None,
+        worker_id: str,
+        lease_ttl_secs: float | None,
+        reaps: bool,
+        start: Callable[[RunningJob], None],
+        on_error: Callable[[StorageError | None], None],
+    ) -> None:
+        self._queue = queue
+        self._keeper = keeper
+        self._monitor = monitor
+        self._slots = slots
+        self._tasks = tasks
+        self._scope = scope
+        self._worker_id = worker_id
+        self._ttl_secs = lease_ttl_secs
+        self._reaps = reaps
+        self._scheduler = scheduler
+        self._scheduled_at = float("-inf")
+        self._start_job = start
+        self._on_error = on_error
+        self._stopping = threading.Event()
+        self._is_asleep = False
+        self._poll_finished = threading.Condition()
+        self._polls_started = 0
+        self._polls_finished = 0
+        self._found_jobs = False
+        self._poll_requested = False
+        self._is_store_up = True
+        self.rejection: JobError | None = None
+        """The server's permanent rejection that ended the thread, if any."""
+        self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
+
+    def start(self) -> None:
+        self._thread.start()
+
+    def stop(self) -> None:
+        """Stop leasing and wait for the thread to exit."""
+        self._stopping.set()
+        self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
+        self.wake()
+        if self._thread.is_alive():
+            self._thread.join()
+
+    @property
+    def is_alive(self) -> bool:
+        return self._thread.is_alive()
+
+    def wake(self) -> None:
+        """Interrupt the wait for jobs, for example because a slot became free."""
+        if self._is_asleep:
+            self._queue.wake()
+
+    def poll_now(self, timeout_secs: float) -> bool:
+        """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time."""
+        with self._poll_finished:
+            target = self._polls_started + 1
+            self._poll_requested = True
+            self._slots.notify()
+            self.wake()
+            is_finished = self._poll_finished.wait_for(
+                lambda: self._polls_finished >= target or not self.is_alive, timeout_secs
+            )
+            return self._found_jobs or not is_finished
+
+    def _run(self) -> None:
+        while not self._stopping.is_set():
+            try:
+                self._poll()
+            except StoreClosed:
+                return
+            except (Unauthenticated, PermissionDenied, InvalidArgument) as error:  # retrying cannot help
+                log.error("worker cannot continue: %s", error)
+                self.rejection = error
+                return
+            except (JobError, MemoryError) as error:
+                if self._is_store_up:
+                    log.error("cannot lease jobs; retrying every second: %s", error)
+                self._is_store_up = False
+                self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
+                self._stopping.wait(_ERROR_RETRY_SECS)
+
+    def _poll(self) -> None:
+        """Fill the free slots. If nothing was leased, sleep until a job or a slot may be available."""
+        with self._poll_finished:
+            self._polls_started += 1
+            self._poll_requested = False
+        ticket = self._queue.ready_ticket(self._scope)
+        version = self._slots.version
+        found_jobs, unfilled_kinds = self._fill_slots()
+        if not self._is_store_up:
+            self._is_store_up = True
+            self._on_error(None)
+        with self._poll_finished:
+            self._polls_finished, self._found_jobs = self._polls_started, found_jobs
+            self._poll_finished.notify_all()
+        if not found_jobs:
+            self._sleep(unfilled_kinds, ticket, version)
+
+    def _fill_slots(self) -> tuple[bool, list[Exact]]:
+        """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
+        if self._reaps:
+            self._queue.reap_expired()
+        if self._scheduler and time.monotonic() - self._scheduled_at >= POLL_INTERVAL_SECS:
+            self._scheduler.schedule_next()
+            self._scheduled_at = time.monotonic()
+        unfilled_kinds: list[Exact] = []
+        found_jobs = False
+        for share in self._slots.shares:
+            self._admit(share, [])  # start prefetched jobs first
+            limit, kinds = self._slots.lease_capacity(share)
+            while limit and not self._stopping.is_set():
+                jobs = self._lease(share, limit, kinds)
+                self._admit(share, jobs)
+                found_jobs = found_jobs or bool(jobs)
+                if len(jobs) < limit:
+                    unfilled_kinds += [kind for kind in kinds if kind not in unfilled_kinds]
+                    break
+                limit, kinds = self._slots.lease_capacity(share)
+        return found_jobs, unfilled_kinds
+
+    def _sleep(self, unfilled_kinds: list[Exact], ticket: int, version: int) -> None:
+        if not unfilled_kinds:
+            if not self._must_stay_awake():
+                self._slots.wait_for_capacity(version, POLL_INTERVAL_SECS)
+            return
+        self._is_asleep = True
+        try:
+            if self._slots.version == version and not self._must_stay_awake():
+                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, POLL_INTERVAL_SECS)
+        finally:
+            self._is_asleep = False
+
+    def _must_stay_awake(self) -> bool:
+        return self._stopping.is_set() or self._poll_requested
+
+    def lease_one(self, share: Share, kinds: Sequence[Exact]) -> RunningJob | None:
+        """Lease one job for a handler thread, without assigning a slot. Returns None if there is no job or on error."""
+        if self._stopping.is_set():
+            return None
+        try:
+            jobs = self._lease(share, 1, kinds)
+        except JobError:
+            return None  # the next poll hits the same error and reports it
+        return jobs[0] if jobs else None
+
+    def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
+        for job in self._slots.add(share, jobs):
+            self._start_job(job)
+
+    def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
+        records = self._queue.lease_many(
+            self._scope, limit, kinds, worker_id=self._worker_id, lease_ttl_secs=self._ttl_secs
+        )
+        if not records:
+            return []
+        now_ns, now_us = time.monotonic_ns(), self._queue.now_us()
+        leases = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
+        jobs = [
+            RunningJob(self._queue, record, self._tasks[record.kind], held, share, now_ns, now_us)
+            for record, held in zip(records, leases, strict=True)
+        ]
+        self._monitor.register(jobs)
+        return jobs

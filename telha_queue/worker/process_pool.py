@@ -1,0 +1,320 @@
+"""Process pool for handlers that would otherwise hold the GIL. Each child runs one job at a time.
+
+Children are spawned because forking is unsafe while RocksDB is open. A child that dies costs its job one attempt and
+one crash; one that is killed on timeout costs only the attempt. Either is replaced when the next job arrives.
+"""
+
+from __future__ import annotations
+
+import atexit
+import logging
+import multiprocessing
+import multiprocessing.util  # registers its atexit hook (which joins children) first, so that ours runs before it
+import os
+import signal
+import socket
+import threading
+from collections.abc import Sequence
+from contextlib import suppress
+from multiprocessing import resource_tracker
+from multiprocessing.connection import Connection, wait
+from multiprocessing.process import BaseProcess
+from multiprocessing.reduction import ForkingPickler
+from queue import SimpleQueue
+from weakref import WeakSet
+
+from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker import pipe
+from telha_queue.worker.child_process import SIGNALS, serve
+from telha_queue.worker.logs import current_job
+from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
+from telha_queue.worker.retry_classification import ErrorRules, classify_exception
+from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.task import AnyTask
+
+_EXIT_TIMEOUT_SECS = 2.0
+_MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__":`'
+
+
+class ProcessPool:
+    """The child processes of one worker, started on demand. `Slots` limits how many run at once. Thread-safe."""
+
+    def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules) -> None:
+        self._task_paths = {task.kind: pipe.task_path(task) for task in tasks if task.limits.is_process}
+        self._rules = rules
+        self._lock = threading.Lock()
+        self._idle: list[_Child] = []
+        self._all: set[_Child] = set()
+        self._is_stopped = False
+        self._pid = os.getpid()
+        if self._task_paths:
+            try:
+                ForkingPickler.dumps(rules)
+            except Exception as error:
+                raise ConfigError(
+                    f"with process=True, exception classes in rules must be defined at module level: {error}"
+                ) from error
+            _live_pools.add(self)
+
+    def run(self, job: RunningJob) -> Outcome:
+        """Run the job in a child process. Blocks until the handler finishes or the child dies."""
+        try:
+            body = pipe.encode_job(job.record)
+        except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
+            return classify_exception(error, self._rules)
+        try:
+            child = self._acquire()
+        except Exception as error:  # noqa: BLE001  # resource limit or missing permission
+            return Failed(f"no process could be started: {format_error(error)}")
+        try:
+            outcome = child.run(job, body)
+        except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
+            outcome = child.failure_outcome(error)
+        self._release(child)
+        return outcome
+
+    @property
+    def pids(self) -> list[int]:
+        with self._lock:
+            return [child.pid for child in self._all]
+
+    def stop(self) -> None:
+        """Kill all children, including those that are running a job."""
+        if os.getpid() != self._pid:
+            return  # we are in a fork; the children belong to the original process
+        with self._lock:
+            self._is_stopped = True
+            children, idle = list(self._all), list(self._idle)
+            self._all.clear()
+            self._idle.clear()
+        for child in children:
+            child.kill()
+        for child in idle:
+            child.close()
+        for child in children:
+            child.closed.wait(_EXIT_TIMEOUT_SECS)  # a busy child is closed by the thread that runs its job
+
+    def _acquire(self) -> _Child:
+        with self._lock:
+            if self._is_stopped:
+                raise OSError("the worker has stopped")
+            while self._idle:
+                child = self._idle.pop()
+                if child.is_alive():
+                    return child
+                self._all.discard(child)
+                child.close()
+            child = _Child(self._task_paths, self._rules)
+            self._all.add(child)
+            return child
+
+    def _release(self, child: _Child) -> None:
+        with self._lock:
+            discard = child.is_killed or self._is_stopped
+            if discard:
+                self._all.discard(child)
+            else:
+                self._idle.append(child)
+        if discard:
+            child.kill()
+            child.close()
+
+
+_live_pools: WeakSet[ProcessPool] = WeakSet()
+
+
+@atexit.register
+def _stop_all() -> None:
+    """Kill the children of workers that were not stopped before the program exits."""
+    for pool in list(_live_pools):
+        pool.stop()
+
+
+class _Child:
+    """One child process and its pipe. A dedicated thread writes to the pipe, so senders never block.
+
+    Owned by the thread that acquired it from the pool. Other threads may only call `kill`.
+    """
+
+    def __init__(self, task_paths: dict[str, tuple[str, str]], rules: ErrorRules) -> None:
+        context = multiprocessing.get_context("spawn")
+        self._connection, child_end = context.Pipe()
+        self._process = context.Process(
+            target=serve,
+            args=(child_end, task_paths, rules, logging.getLogger().getEffectiveLevel()),
+            daemon=False,  # daemonic processes cannot have children
+            name="telha-task",
+        )
+        self._outbox: SimpleQueue[bytes | None] = SimpleQueue()
+        self._lock = threading.RLock()
+        self._job: RunningJob | None = None
+        self._job_number = pipe.NO_JOB
+        self._has_started = False
+        self._exit_reason = ""
+        self.is_killed = False
+        self.closed = threading.Event()
+        self._writer = threading.Thread(target=self._write, daemon=True, name="telha-pipe")
+        try:
+            self._writer.start()
+            _start(self._process)
+        except BaseException:
+            self._outbox.put(None)
+            self._connection.close()
+            raise
+        finally:
+            child_end.close()
+        assert self._process.pid is not None
+        self.pid = self._process.pid
+        self._exit_fd = _open_exit_fd(self._process)
+
+    def run(self, job: RunningJob, body: bytes) -> Outcome:
+        """Run one job. Raises an exception of any type if the child dies or sends malformed data."""
+        with self._lock:
+            self._job = job
+        job.stop = lambda: self._stop(job)
+        try:
+            # A timeout or shutdown may have decided the outcome before `stop` was set.
+            return Requeued() if job.has_outcome else self._communicate(job, body)
+        finally:
+            with self._lock:
+                self._job = None
+
+    def kill(self) -> None:
+        """Send SIGKILL and shut down the pipe. Does not wait for the child or for other holders of the pipe."""
+        self.is_killed = True
+        with self._lock:  # `close` must not free the descriptor for reuse in the meantime
+            self._process.kill()
+            with suppress(OSError):
+                _shutdown(self._connection)
+
+    def is_alive(self) -> bool:
+        return self._process.is_alive()
+
+    def close(self) -> str:
+        """Wait for the child to exit, killing it if necessary, and free its resources. Returns the exit reason."""
+        if not self.closed.is_set():
+            wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
+            code = self._process.exitcode
+            self._exit_reason = "its pipe was closed" if code is None else _describe_exit(code)
+            self.kill()
+            wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
+            self._outbox.put(None)
+            self._writer.join()
+            with self._lock:
+                self._connection.close()
+            if self._exit_fd != self._process.sentinel:
+                os.close(self._exit_fd)
+            self._process.join(0)
+            self.closed.set()
+        return self._exit_reason
+
+    def failure_outcome(self, error: Exception) -> Failed:
+        """Close the child after `run` raised `error`, and return the job's outcome."""
+        if isinstance(error, (EOFError, ConnectionError)):
+            reason = self.close()
+        else:
+            self.kill()
+            self.close()
+            reason = f"what it sent cannot be read: {format_error(error)}"
+        if self._has_started:
+            return Failed(f"the process of the handler died: {reason}", cause="crash")
+        return Failed(f"the process could not start: {reason}; {_MAIN_GUARD_HINT}")
+
+    def _stop(self, job: RunningJob) -> None:
+        """Kill the child unless it has already finished this job."""
+        with self._lock:
+            if self._job is job:
+                self.kill()
+
+    def _communicate(self, job: RunningJob, body: bytes) -> Outcome:
+        self._job_number += 1
+        self._outbox.put(pipe.encode_message(pipe.JOB, self._job_number, body))
+        number = self._job_number
+        job.handle.lost.on_set(lambda: self._send_lost(job, number))
+        while True:
+            if self._connection not in wait([self._connection, self._exit_fd]):
+                raise EOFError  # the child is dead, although a grandchild may keep the pipe open
+            tag, message_number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+            if tag == pipe.HELLO:
+                self._has_started = True
+            elif tag == pipe.LOG:
+                _log(job if message_number == number else None, content)
+            elif message_number > number:
+                raise ValueError(f"there is no job {message_number} yet")
+            elif message_number == number:  # ignore messages from leftover threads of earlier handlers
+                outcome = pipe.decode_outcome(tag, content)
+                if outcome is not None:
+                    return outcome
+                self._handle_request(job, tag, content)
+
+    def _handle_request(self, job: RunningJob, tag: bytes, content: bytes) -> None:
+        if tag == pipe.PROGRESS:
+            job.progress(pipe.decode_progress(content))
+            return
+        if tag not in (pipe.CHECKPOINT, pipe.STATS):
+            raise ValueError(f"no message begins with {tag!r}")
+        error = b""
+        try:
+            if tag == pipe.CHECKPOINT:
+                job.checkpoint(*pipe.decode_checkpoint(content))
+            else:
+                job.stats(content.decode())
+        except JobError as rejection:
+            error = pipe.encode_error(rejection)
+        self._outbox.put(pipe.encode_message(pipe.REPLY, self._job_number, error))
+
+    def _send_lost(self, job: RunningJob, number: int) -> None:
+        self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.handle.lost.reason or "lost").encode()))
+
+    def _write(self) -> None:
+        while (message := self._outbox.get()) is not None:
+            try:
+                self._connection.send_bytes(message)
+            except Exception:  # noqa: BLE001  # wake the reader, which reports the failure
+                with suppress(OSError):
+                    _shutdown(self._connection)
+
+
+def _start(process: BaseProcess) -> None:
+    """Start the process with SIGNALS blocked, so that a signal to the process group cannot kill it during startup."""
+    old_mask = signal.pthread_sigmask(signal.SIG_BLOCK, ())
+    resource_tracker.ensure_running()  # otherwise start() launches the tracker, which unblocks the signals
+    signal.pthread_sigmask(signal.SIG_BLOCK, SIGNALS)
+    try:
+        process.start()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, old_mask)
+
+
+def _open_exit_fd(process: BaseProcess) -> int:
+    """Return a descriptor that becomes readable on exit. Prefers a pidfd: forks of the child keep the sentinel open."""
+    assert process.pid is not None
+    try:
+        return os.pidfd_open(process.pid)
+    except (AttributeError, OSError):  # no pidfd support, or the process has already exited
+        return process.sentinel
+
+
+def _shutdown(connection: Connection) -> None:
+    """Wake blocked readers and writers, even if other processes hold the far end."""
+    with socket.socket(fileno=os.dup(connection.fileno())) as sock:
+        sock.shutdown(socket.SHUT_RDWR)
+
+
+def _describe_exit(code: int) -> str:
+    if code >= 0:
+        return f"exit code {code}"
+    try:
+        return f"signal {signal.Signals(-code).name}"
+    except ValueError:  # a real-time signal
+        return f"signal {-code}"
+
+
+def _log(job: RunningJob | None, content: bytes) -> None:
+    record = pipe.decode_log(content)
+    token = current_job.set(None if job is None else job.record)
+    try:
+        with suppress(Exception):  # an error in an application's log filter is not a failure of the child
+            logging.getLogger(record.name).handle(record)
+    finally:
+        current_job.reset(token)

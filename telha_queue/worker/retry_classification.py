@@ -1,0 +1,116 @@
+"""Decides from a handler's exception whether its job is retried.
+
+Permanent       the job becomes dead immediately
+Retry           the job is retried if it has attempts left
+Released        the job returns to the queue without using up an attempt
+anything else   `ErrorRules` decides
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, replace
+
+from telha_queue.config import MAX_SECS
+from telha_queue.errors import ConfigError, LeaseConflict, StorageError
+from telha_queue.worker.outcome import Failed, Outcome, Requeued, error_message, format_error
+
+
+class Permanent(Exception):
+    """Raise in a handler to fail the job without retries. It becomes dead with reason `not_retryable`."""
+
+
+class Retry(Exception):
+    """Raise in a handler to retry after `delay_secs`, or after the normal backoff. Uses up an attempt."""
+
+    def __init__(self, message: str = "", *, delay_secs: float | None = None) -> None:
+        super().__init__(message or "asked for another attempt")
+        self.delay_secs = None if delay_secs is None else _check_delay(delay_secs)
+
+
+class Released(Exception):
+    """Raise in a handler to return the job to the queue, due after `delay_secs`. Does not use up an attempt."""
+
+    def __init__(self, message: str = "", *, delay_secs: float = 0) -> None:
+        super().__init__(message or "given back")
+        self.delay_secs = _check_delay(delay_secs)
+
+
+def _check_delay(secs: float) -> float:
+    """Raise ValueError for an invalid delay now, before it can fail a whole batch of outcomes."""
+    if isinstance(secs, bool) or not isinstance(secs, (int, float)) or not 0 <= secs <= MAX_SECS:
+        raise ValueError(f"delay_secs must be a number from 0 to {MAX_SECS}, not {secs!r}")
+    return secs
+
+
+TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)
+TRANSIENT_TEXTS = (
+    "read or write conflict",
+    "transaction can be retried",
+    "temporarily unavailable",
+    "timeout",
+    "timed out",
+    "rate limit",
+    "too many requests",
+    "connection reset",
+    "broken pipe",
+)
+
+
+@dataclass(frozen=True, slots=True)
+class ErrorRules:
+    """Rules that classify exceptions as retryable or permanent. Immutable.
+
+    The most specific matching class in `permanent` or `transient` wins. If no class matches, the error is retryable if
+    its message contains one of `transient_texts`, which must be lower case. Otherwise `unknown` applies: "retry" or
+    "dead". Use `extended` to add to the default rules.
+    """
+
+    permanent: tuple[type[BaseException], ...] = ()
+    transient: tuple[type[BaseException], ...] = TRANSIENT
+    transient_texts: tuple[str, ...] = TRANSIENT_TEXTS
+    unknown: str = "retry"
+
+    def __post_init__(self) -> None:
+        if self.unknown not in ("retry", "dead"):
+            raise ConfigError(f"unknown must be 'retry' or 'dead', not {self.unknown!r}")
+        for error_class in (*self.permanent, *self.transient):
+            if not (isinstance(error_class, type) and issubclass(error_class, BaseException)):
+                raise ConfigError(f"permanent and transient must contain exception classes, not {error_class!r}")
+
+    def extended(
+        self,
+        *,
+        permanent: tuple[type[BaseException], ...] = (),
+        transient: tuple[type[BaseException], ...] = (),
+        transient_texts: tuple[str, ...] = (),
+        unknown: str | None = None,
+    ) -> ErrorRules:
+        """Return a copy with these rules added."""
+        return replace(
+            self,
+            permanent=self.permanent + permanent,
+            transient=self.transient + transient,
+            transient_texts=self.transient_texts + tuple(text.lower() for text in transient_texts),
+            unknown=self.unknown if unknown is None else unknown,
+        )
+
+    def passes(self, error: BaseException) -> bool:
+        """Return True if the error is retryable."""
+        for error_class in type(error).__mro__:
+            if error_class in self.permanent:
+                return False
+            if error_class in self.transient:
+                return True
+        text = error_message(error).lower()
+        return self.unknown == "retry" or any(part in text for part in self.transient_texts)
+
+
+def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:
+    """Convert a handler's exception into the outcome of its attempt."""
+    if isinstance(error, Released):
+        return Requeued(error.delay_secs)
+    if isinstance(error, Permanent):
+        return Failed(format_error(error), retryable=False)
+    if isinstance(error, Retry):
+        return Failed(format_error(error), delay_secs=error.delay_secs)
+    return Failed(format_error(error), retryable=rules.passes(error))

@@ -1,0 +1,76 @@
+"""The worker's state for one job, from the lease until the outcome is written."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from telha_queue.errors import JobError
+from telha_queue.job import JobRecord
+from telha_queue.keeper import Held
+from telha_queue.queue import Queue
+from telha_queue.worker.job import Job
+from telha_queue.worker.lanes import Share
+from telha_queue.worker.progress_throttle import ProgressThrottle
+from telha_queue.worker.task import AnyTask
+
+
+class RunningJob:
+    """A leased job with its task and execution state. Also implements `JobBackend` for the handler's `Job`."""
+
+    __slots__ = (
+        "_throttle", "handle", "has_outcome", "held", "is_hung", "leased_ns", "queue", "record", "share", "started_ns",
+        "stop", "task", "thread_id", "wait_us",
+    )  # fmt: skip
+
+    def __init__(
+        self, queue: Queue, record: JobRecord, task: AnyTask, held: Held, share: Share, now_ns: int, now_us: int
+    ) -> None:
+        self.queue = queue
+        self.record = record
+        self.task = task
+        self.held = held
+        self.share = share
+        self.leased_ns = now_ns
+        """Monotonic clock, like `started_ns`."""
+        self.wait_us = max(now_us - record.created_at, 0) if record.attempts == 0 else -1
+        """Time from enqueue to lease on the first attempt; -1 on retries."""
+        self.started_ns = 0
+        self.has_outcome = False
+        """True once the handler, a timeout or shutdown has decided the outcome."""
+        self.stop: Callable[[], object] | None = None
+        """Cancels the coroutine or kills the process. None for thread handlers, which cannot be stopped."""
+        self.is_hung = False
+        """True while a cancelled coroutine keeps running past the cancellation timeout."""
+        self.thread_id = 0
+        """ID of the thread that runs the handler, or 0."""
+        self._throttle: ProgressThrottle | None = None
+        self.handle = Job(record, self)
+        """The public object passed to the handler."""
+
+    def mark_lost(self) -> None:
+        """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
+        try:
+            stored = self.queue.get(self.record.scope, self.record.job_id)
+        except JobError:
+            is_cancelled = False
+        else:
+            is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
+        self.handle.lost.set("cancelled" if is_cancelled else "lost")
+
+    def checkpoint(self, continuation: bytes, durable: bool) -> None:
+        self.queue.checkpoint(self.record, continuation, durable=durable)
+        self.held.progress()
+
+    def stats(self, detail: str) -> None:
+        self.queue.stats(self.record, detail)
+
+    def progress(self, update: tuple[float, str | None] | None) -> None:
+        self.held.progress()
+        if update is not None:
+            if self._throttle is None:
+                self._throttle = ProgressThrottle(self.queue, self.record)
+            self._throttle.report(*update)
+
+    def flush_progress(self) -> None:
+        if self._throttle is not None:
+            self._throttle.flush()

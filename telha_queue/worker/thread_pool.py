@@ -1,0 +1,81 @@
+"""A thread pool that starts threads on demand and can replace hung ones.
+
+The threads are daemons, so a hung handler cannot prevent the process from exiting. An *abandoned* thread no longer
+counts toward the pool size, and exits if its handler ever returns.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable
+from queue import SimpleQueue
+from typing import Generic, TypeVar
+
+T = TypeVar("T")
+
+
+class ThreadPool(Generic[T]):
+    """Calls `run` on submitted items in up to `max_threads` threads. Thread-safe."""
+
+    def __init__(self, name: str, max_threads: int, run: Callable[[T], None]) -> None:
+        self._name = name
+        self._max_threads = max_threads
+        self._run = run
+        self._work: SimpleQueue[T | None] = SimpleQueue()
+        self._lock = threading.Lock()
+        self._idle = 0
+        self._count = 0
+        self._last_number = 0
+        self._abandoned_ids: set[int] = set()
+
+    def submit(self, item: T) -> None:
+        """Run the item in an idle or new thread, or queue it if the pool is full."""
+        with self._lock:
+            if self._idle > 0:
+                self._idle -= 1  # reserve the thread before it wakes
+                start = False
+            else:
+                start = self._count < self._max_threads
+            if start:
+                self._count += 1
+                self._last_number += 1
+                number = self._last_number
+        if start:
+            threading.Thread(target=self._thread_main, args=(item,), name=f"{self._name}-{number}", daemon=True).start()
+        else:
+            self._work.put(item)
+
+    def may_abandon(self) -> bool:
+        """Return True while fewer than `max_threads` threads are abandoned."""
+        return len(self._abandoned_ids) < self._max_threads
+
+    def abandon(self, ident: int) -> None:
+        """Remove a hung thread from the pool so that a new one can replace it."""
+        with self._lock:
+            self._abandoned_ids.add(ident)
+            self._count -= 1
+
+    @property
+    def abandoned(self) -> int:
+        """Number of abandoned threads that are still running."""
+        return len(self._abandoned_ids)
+
+    def stop(self) -> None:
+        """Ask each thread to exit once it is idle. Does not wait."""
+        with self._lock:
+            count = self._count
+        for _ in range(count):
+            self._work.put(None)
+
+    def _thread_main(self, item: T | None) -> None:
+        ident = threading.get_ident()
+        while item is not None:
+            self._run(item)
+            with self._lock:
+                if ident in self._abandoned_ids:
+                    self._abandoned_ids.discard(ident)
+                    return
+                self._idle += 1
+            item = self._work.get()
+        with self._lock:
+            self._count -= 1

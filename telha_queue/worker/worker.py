@@ -1,0 +1,381 @@
+"""The `Worker` class, which connects the components of the runtime.
+
+A job passes through these components:
+
+    Poller          leases it when `Slots` reports free capacity
+    Executor        runs its handler in the `ThreadPool`, on the `EventLoop` or in the `ProcessPool`
+    OutcomeWriter   completes, fails or releases it
+
+Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
+to the executor.
+"""
+
+from __future__ import annotations
+
+import logging
+import os
+import secrets
+import select
+import signal
+import socket
+import sys
+import threading
+import time
+from collections.abc import Iterable, Sequence
+from types import FrameType
+from typing import Any, Self
+
+from telha_queue import _arguments as check
+from telha_queue.errors import (
+    ConfigError,
+    InvalidArgument,
+    JobError,
+    PermissionDenied,
+    StorageError,
+    StoreClosed,
+    TooBusy,
+    Unauthenticated,
+)
+from telha_queue.job import JobRecord, JobState
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.counters import Counters
+from telha_queue.worker.executor import Executor
+from telha_queue.worker.health import HealthServer
+from telha_queue.worker.lanes import Lane
+from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.outcome import Failed, Requeued
+from telha_queue.worker.outcome_writer import OutcomeEntry, OutcomeWriter
+from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.poller import Poller
+from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.slots import Load, Slots
+from telha_queue.worker.status import StatusLine, build_status
+from telha_queue.worker.task import AnyTask, BytesTask, Task
+
+log = logging.getLogger("telha_queue.worker")
+
+MAX_TASKS = 64
+"""The maximum number of kinds in one lease request."""
+GRACE_SECS = 30.0
+EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
+_HEALTH_CHECK_SECS = 0.5
+
+
+class Worker:
+    """Runs jobs of the given tasks until it is stopped. Any number of workers may share a queue.
+
+    scope: the scope to lease from; None means all scopes.
+    concurrency: maximum number of running jobs. `lanes` reserve part of it for particular kinds.
+    prefetch: number of extra jobs to lease in advance; useful when a job takes less time than a write.
+    processes: maximum number of child processes; defaults to the CPU count.
+    rules: which exceptions are retried.
+    jitter: each backoff is lengthened by a random fraction of at most this value.
+    late: passed to `Queue.complete`.
+    health: address of the HTTP health endpoint, "unix:PATH" or a loopback "HOST:PORT".
+
+    Raises ConfigError for invalid settings. All methods except `run` may be called from any thread.
+    """
+
+    def __init__(
+        self,
+        queue: Queue,
+        *,
+        tasks: Iterable[AnyTask],
+        scope: Scope | None = None,
+        concurrency: int = 16,
+        lanes: Iterable[Lane] = (),
+        prefetch: int = 0,
+        processes: int | None = None,
+        rules: ErrorRules | None = None,
+        jitter: float = 0.0,
+        worker_id: str | None = None,
+        lease_ttl_secs: float | None = None,
+        grace_secs: float = GRACE_SECS,
+        reaper: bool = True,
+        late: str = "refuse",
+        health: str | None = None,
+    ) -> None:
+        tasks = _validate_tasks(tasks)
+        try:
+            self.worker_id = check.worker(_generate_worker_id() if worker_id is None else worker_id)
+            check.late(late)
+            if scope is not None:
+                check.scope_key(scope)
+            if lease_ttl_secs is not None:
+                check.ttl_us(lease_ttl_secs)
+        except InvalidArgument as error:
+            raise ConfigError(str(error)) from None
+        if not 0 <= jitter <= 10:
+            raise ConfigError(f"jitter must be from 0 to 10 (a multiple of the backoff), not {jitter!r}")
+        if not 0 <= grace_secs <= 86_400:
+            raise ConfigError(f"grace_secs must be from 0 to 86400, not {grace_secs!r}")
+        self.queue = queue
+        self._scope = scope
+        self.grace_secs = grace_secs
+        self._reaper = reaper and not getattr(queue, "is_reaped", False)  # a server runs its own reaper
+        self.counters = Counters([task.kind for task in tasks])
+        self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or os.cpu_count() or 1)
+        self._keeper = queue.keeper()
+        self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
+        self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
+        scheduler = PeriodicScheduler(queue, tasks, scope)
+        self._executor = Executor(
+            tasks,
+            queue.config,
+            self._slots,
+            self._monitor,
+            self._writer,
+            scheduler,
+            concurrency=concurrency,
+            rules=ErrorRules() if rules is None else rules,
+            jitter=jitter,
+            worker_id=self.worker_id,
+            on_capacity=lambda: self._poller.wake(),
+            lease_one=lambda share, kinds: self._poller.lease_one(share, kinds),
+        )
+        self._poller = Poller(
+            queue,
+            self._keeper,
+            self._monitor,
+            self._slots,
+            scheduler,
+            {task.kind: task for task in tasks},
+            scope=scope,
+            worker_id=self.worker_id,
+            lease_ttl_secs=lease_ttl_secs,
+            reaps=self._reaper and queue.config.lease_grace_secs > 0,
+            start=self._executor.start,
+            on_error=self._set_store_error,
+        )
+        self._state_lock = threading.Lock()
+        self._is_started = False
+        self._is_stopped = False
+        self._is_hurried = False
+        self._is_drained = True
+        self._has_stopped = threading.Event()
+        self._health = None if health is None else HealthServer(self, health)
+        self.store_error: StorageError | None = None
+        """The error that currently prevents leasing, or None."""
+
+    def start(self) -> None:
+        """Start processing jobs in background threads.
+
+        Raises ConfigError if the worker was already started or stopped, or if the server does not allow it to lease.
+        """
+        with self._state_lock:
+            if self._is_started or self._is_stopped:
+                raise ConfigError("this worker was already started or stopped; create a new Worker")
+            try:
+                self.queue.ready_ticket(self._scope)
+            except (PermissionDenied, Unauthenticated, InvalidArgument) as error:
+                raise ConfigError(str(error)) from None
+            except StoreClosed:
+                raise
+            except (StorageError, TooBusy):  # the poller retries while the server is unavailable
+                pass
+            if self._reaper:
+                self.queue.start_reaper()
+            for component in (self._writer, self._monitor, self._poller):
+                component.start()
+            if self._health is not None:
+                self._health.start()
+            self._is_started = True
+        log.info("worker %s started for kinds %s", self.worker_id, ", ".join(self.counters.kinds))
+
+    def stop(self, grace_secs: float | None = None) -> bool:
+        """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
+
+        Returns True if every handler finished and every outcome was written. A released job does not use up an
+        attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
+        """
+        with self._state_lock:
+            is_first, self._is_stopped = not self._is_stopped, True
+        if not self._is_started:
+            return True
+        if not is_first:
+            self._has_stopped.wait()
+            return self._is_drained
+        try:
+            self._is_drained = self._stop(self.grace_secs if grace_secs is None else grace_secs)
+        finally:
+            self._has_stopped.set()
+        return self._is_drained
+
+    def _stop(self, grace_secs: float) -> bool:
+        deadline = time.monotonic() + grace_secs
+        log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
+        self._poller.stop()
+        prefetched = self._slots.stop()
+        for job in prefetched:
+            self._writer.put(job, Requeued())
+        is_drained = self._slots.wait_drained(deadline, should_abort=self._should_abort)
+        unfinished = [] if is_drained else self._slots.running()
+        for job in unfinished:
+            self._executor.requeue(job)
+        self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
+        all_written = not self._writer.is_alive and self.counters.total("unwritten") == 0
+        self._keeper.close()
+        self._executor.stop()
+        if self._health is not None:
+            self._health.stop()
+        log.info("worker %s stopped; released %d jobs", self.worker_id, len(unfinished) + len(prefetched))
+        return not unfinished and all_written
+
+    def wait_idle(self, timeout_secs: float = 60) -> bool:
+        """Block until no job is running and a new poll finds no due job for this worker.
+
+        Jobs in backoff are not due. Returns False on timeout or if the worker is not running.
+        """
+        deadline = time.monotonic() + timeout_secs
+        while self._poller.is_alive and self._slots.wait_drained(deadline, should_abort=self._should_abort):
+            jobs_added, remaining_secs = self._slots.jobs_added, deadline - time.monotonic()
+            if remaining_secs <= 0:
+                return False
+            found_jobs = self._poller.poll_now(remaining_secs)
+            if (
+                not found_jobs and self._slots.jobs_added == jobs_added
+            ):  # the count catches a poll that was already in progress
+                return self._poller.is_alive
+        return False
+
+    def hurry(self) -> None:
+        """Make `stop` skip the rest of its grace period. Takes no lock, so it is safe in a signal handler."""
+        self._is_hurried = True
+
+    def _should_abort(self) -> bool:
+        return self._is_hurried
+
+    def __enter__(self) -> Self:
+        self.start()
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.stop()
+
+    def run(self) -> int:
+        """Process jobs until SIGTERM or SIGINT, then shut down gracefully. A second signal ends the grace period.
+
+        Must be called from the main thread. Shows a status line if stderr is a terminal. Returns an exit code:
+
+            0  all handlers finished
+            2  the server no longer allows this worker to lease
+            6  running jobs had to be released, or outcomes could not be written
+            7  the worker became unhealthy
+        """
+        signals: list[int] = []
+
+        def on_signal(number: int, frame: FrameType | None) -> None:
+            # Must not take a lock: the interrupted main thread may be holding it.
+            if signals:
+                self.hurry()
+            signals.append(number)
+
+        old_handlers = {number: signal.signal(number, on_signal) for number in (signal.SIGTERM, signal.SIGINT)}
+        wakeup_reader, wakeup_writer = socket.socketpair()
+        wakeup_reader.setblocking(False)
+        wakeup_writer.setblocking(False)
+        old_wakeup_fd = signal.set_wakeup_fd(wakeup_writer.fileno(), warn_on_full_buffer=False)
+        status_line = StatusLine(self) if sys.stderr.isatty() else None
+        try:
+            self.start()
+            while not signals and self.is_healthy:
+                if status_line is not None:
+                    status_line.refresh()
+                select.select([wakeup_reader], [], [], _HEALTH_CHECK_SECS)
+            is_unhealthy = not signals
+            is_drained = self.stop()
+        finally:
+            signal.set_wakeup_fd(old_wakeup_fd)
+            for number, handler in old_handlers.items():
+                signal.signal(number, handler)
+            wakeup_reader.close()
+            wakeup_writer.close()
+            if status_line is not None:
+                status_line.close()
+        if is_unhealthy:
+            return EXIT_UNHEALTHY if self.refusal is None else EXIT_REJECTED
+        return EXIT_DRAINED if is_drained else EXIT_NOT_DRAINED
+
+    # Monitoring
+
+    def load(self) -> dict[str, Load]:
+        """Return total permits, used permits and prefetched jobs per lane. Unreserved capacity is named "general"."""
+        return self._slots.load()
+
+    @property
+    def abandoned(self) -> int:
+        """Number of hung handlers that the worker no longer waits for."""
+        return self._executor.abandoned
+
+    @property
+    def refusal(self) -> JobError | None:
+        """The error with which the server permanently rejected leasing, or None. A restart does not fix it."""
+        return self._poller.rejection
+
+    @property
+    def is_healthy(self) -> bool:
+        """False if an internal thread has exited unexpectedly or `concurrency` handler threads are hung."""
+        components = (self._poller, self._writer, self._monitor)
+        threads_ok = self._is_stopped or not self._is_started or all(component.is_alive for component in components)
+        return threads_ok and not self._executor.is_stuck
+
+    @property
+    def is_ready(self) -> bool:
+        """True if the worker is currently accepting jobs."""
+        return self._is_started and not self._is_stopped and self.is_healthy and self.store_error is None
+
+    def status(self) -> dict[str, Any]:
+        """Return state, counters and running jobs as JSON-compatible values, as shown by `telha top`."""
+        return build_status(self, self._slots.running())
+
+    # Callbacks from the components
+
+    def _on_batch_done(self, batch: Sequence[OutcomeEntry]) -> None:
+        self._monitor.unregister(entry.job for entry in batch)
+        for entry in batch:
+            if isinstance(entry.result, StorageError) and not isinstance(entry.result, StoreClosed):
+                log.error("job %s: could not write outcome: %s", entry.job.record.job_id, entry.result)
+            elif isinstance(entry.outcome, Failed) and isinstance(entry.result, JobRecord):
+                _log_failure(entry.result, entry.outcome)
+            elif isinstance(entry.result, Exception):
+                _report_rejection(entry.job, entry.result)
+        self.counters.add(batch)
+        self._slots.finish_outcomes(len(batch))
+
+    def _set_store_error(self, error: StorageError | None) -> None:
+        self.store_error = error
+
+
+def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
+    tasks = list(tasks)
+    for task in tasks:
+        if not isinstance(task, (BytesTask, Task)):
+            raise ConfigError(f"tasks must be functions decorated with @task, not {task!r}")
+    kinds = [task.kind for task in tasks]
+    if not kinds or len(kinds) > MAX_TASKS:
+        raise ConfigError(f"a worker must have from 1 to {MAX_TASKS} tasks, not {len(kinds)}")
+    if duplicates := sorted({kind for kind in kinds if kinds.count(kind) > 1}):
+        raise ConfigError(f"each kind must have one task; found duplicate tasks for: {', '.join(duplicates)}")
+    return tasks
+
+
+def _report_rejection(job: RunningJob, error: Exception) -> None:
+    job.mark_lost()
+    if job.handle.lost.reason == "cancelled":
+        log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
+    else:
+        log.warning("job %s: outcome rejected: %s", job.record.job_id, error)
+
+
+def _log_failure(job: JobRecord, failed: Failed) -> None:
+    first_line = failed.error.partition("\n")[0]
+    if job.state is JobState.DEAD:
+        log.error("job %s (%s) is dead, %s: %s", job.job_id, job.kind, job.dead_reason, first_line)
+    else:
+        log.warning("job %s (%s) failed and will be retried: %s", job.job_id, job.kind, first_line)
+
+
+def _generate_worker_id() -> str:
+    return f"{socket.gethostname()[:64]}-{os.getpid()}-{secrets.token_hex(4)}"

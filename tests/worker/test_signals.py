@@ -1,0 +1,128 @@
+"""Worker.run in a subprocess: signals, exit codes, GIL contention and SIGKILL."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from telha_queue import JobState, Queue, QueueConfig, Scope
+
+ACME = Scope.named("acme")
+ROOT = Path(__file__).resolve().parents[2]
+CONFIG = QueueConfig(durability="os")
+PROGRAM = """
+import ctypes, os, sys, threading
+from telha_queue import Queue, QueueConfig, Scope
+from telha_queue.worker import Job, Worker, task
+
+def report_started():
+    os.write(1, b"started\\n")
+
+@task("wait")
+def wait(job: Job) -> None:
+    report_started()
+    threading.Event().wait(60)
+
+@task("quick")
+def quick(job: Job) -> None:
+    report_started()
+    threading.Event().wait(0.3)
+
+@task("hold_gil")
+def hold_gil(job: Job) -> None:
+    report_started()
+    ctypes.PyDLL(None).usleep(1_800_000)  # PyDLL does not release the GIL
+
+@task("block_loop")
+async def block_loop(job: Job) -> None:
+    report_started()
+    threading.Event().wait(1.8)
+
+queue = Queue.open(sys.argv[1], QueueConfig(durability="os", reaper_interval_secs=1))
+worker = Worker(queue, tasks=[wait, quick, hold_gil, block_loop], grace_secs=float(sys.argv[2]), lease_ttl_secs=0.6)
+code = worker.run()
+queue.close()
+sys.exit(code)
+"""
+
+
+@pytest.fixture
+def spawn_worker(tmp_path):
+    """spawn_worker(kind) returns (process, queue path, job) once the handler for a job of that kind has started."""
+    processes = []
+
+    def start(kind: str, grace_secs: float = 30):
+        path = tmp_path / "queue"
+        with Queue.open(path, CONFIG) as queue:
+            job = queue.enqueue(ACME, kind)
+        environment = {**os.environ, "PYTHONPATH": str(ROOT)}
+        command = [sys.executable, "-c", PROGRAM, str(path), str(grace_secs)]
+        process = subprocess.Popen(
+            command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=environment, start_new_session=True
+        )
+        processes.append(process)
+        assert process.stdout.readline() == "started\n", process.stderr.read()
+        return process, path, job
+
+    yield start
+    for process in processes:
+        process.kill()
+        process.communicate()
+
+
+def read_job(path, job):
+    with Queue.open(path, CONFIG) as queue:
+        return queue.get(ACME, job.job_id)
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT], ids=str)
+def test_signal_lets_handler_finish(spawn_worker, number):
+    process, path, job = spawn_worker("quick")
+    process.send_signal(number)
+    assert process.wait(30) == 0, process.stderr.read()
+    assert read_job(path, job).state is JobState.COMPLETED
+
+
+def test_job_is_released_after_grace_period(spawn_worker):
+    process, path, job = spawn_worker("wait", grace_secs=0.2)
+    process.terminate()
+    assert process.wait(30) == 6, process.stderr.read()
+    record = read_job(path, job)
+    assert (record.state, record.attempts, record.crashes, record.not_before) == (JobState.PENDING, 0, 0, None)
+    assert record.events[-1].transition == "released"
+
+
+def test_second_signal_skips_grace_period(spawn_worker):
+    process, path, job = spawn_worker("wait", grace_secs=600)
+    process.terminate()
+    process.terminate()
+    process.send_signal(signal.SIGINT)
+    assert process.wait(30) == 6, process.stderr.read()
+    assert read_job(path, job).state is JobState.PENDING
+
+
+@pytest.mark.parametrize("kind", ["hold_gil", "block_loop"])
+def test_lease_survives_blocked_gil_or_loop_for_three_ttls(spawn_worker, kind):
+    process, path, job = spawn_worker(kind)
+    process.terminate()  # handled once the GIL is released
+    assert process.wait(30) == 0, process.stderr.read()
+    record = read_job(path, job)
+    assert (record.state, record.lease_generation, record.attempts) == (JobState.COMPLETED, 1, 0)
+    assert sum(event.count for event in record.events if event.transition == "extended") >= 3
+
+
+def test_sigkill_keeps_job_and_counts_crash(spawn_worker):
+    process, path, job = spawn_worker("wait")
+    process.kill()
+    process.wait()
+    with Queue.open(path, CONFIG) as queue:
+        record = queue.get(ACME, job.job_id)
+        assert record.state is JobState.LEASED
+        queue.reap_expired(now_us=record.lease_deadline)
+        after = queue.get(ACME, job.job_id)
+        assert (after.state, after.attempts, after.crashes) == (JobState.PENDING, 1, 1)
