@@ -1,4 +1,4 @@
-"""Reading our own documents: whole pages, their tables, what is quoted in a cell."""
+"""Helpers for parsing the project's Markdown pages."""
 
 from __future__ import annotations
 
@@ -11,23 +11,25 @@ SUFFIXES = (".py", ".pyi", ".pyx", ".pxd", ".pxi", ".hpp", ".cc", ".md", ".sh", 
 
 
 def page(name: str) -> str:
+    """Read a file by its path relative to the repository root."""
     return (ROOT / name).read_text()
 
 
-def table(text: str, first: str) -> list[dict[str, str]]:
-    """The rows of the table whose first column has this heading."""
-    [found] = re.findall(rf"^(\| {first} \|.*\n)\|---.*\n((?:\|.*\n)+)", text, re.MULTILINE)
-    names, *cells = ([cell.strip() for cell in line[1:-1].split("|")] for line in "".join(found).splitlines())
-    return [dict(zip(names, row, strict=True)) for row in cells]
+def table(text: str, first_heading: str) -> list[dict[str, str]]:
+    """Return the rows, keyed by heading, of the only table whose first column has this heading."""
+    [match] = re.findall(rf"^(\| {first_heading} \|.*\n)\|---.*\n((?:\|.*\n)+)", text, re.MULTILINE)
+    headings, *rows = ([cell.strip() for cell in line[1:-1].split("|")] for line in "".join(match).splitlines())
+    return [dict(zip(headings, row, strict=True)) for row in rows]
 
 
 def commands(text: str) -> Iterator[tuple[str, str]]:
-    """Each command that is shown after a `$`, and the output beneath it."""
+    """Yield (command, output) for each `$` prompt in an indented block."""
     for block in re.findall(r"(?:^    .*\n)+", text, re.MULTILINE):
-        for shown in re.split(r"^    \$ ", block, flags=re.MULTILINE)[1:]:
-            command, _, output = shown.replace("\\\n", "").partition("\n")
+        for transcript in re.split(r"^    \$ ", block, flags=re.MULTILINE)[1:]:
+            command, _, output = transcript.replace("\\\n", "").partition("\n")
             yield command, output
 
 
-def quoted(cell: str) -> list[str]:
-    return re.findall(r"`([^`]+)`", cell)
+def quoted(text: str) -> list[str]:
+    """Return the contents of each inline code span and fenced block."""
+    return re.findall(r"`+([^`]+)`+", text)

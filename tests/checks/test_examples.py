@@ -1,4 +1,4 @@
-"""The examples of these pages run as they stand, and print what the page says."""
+"""Run the Python examples in the README and docs, and compare their output with the page."""
 
 from __future__ import annotations
 
@@ -10,41 +10,47 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
-NAMES = (
-    *("workers", "jobs", "results", "transactions", "counts", "bulk", "uniqueness", "dependencies", "changes"),
-    *("archive", "server"),
-)
-PAGES = {name: (ROOT / "docs" / "guides" / f"{name}.md").read_text() for name in NAMES}
-EXAMPLE = re.compile(
-    r"^##? ([^\n]+)\n(?:(?!\n## ).)*?```python\n(.*?)```\n(?:\n```text\n(.*?)```)?", re.DOTALL | re.MULTILINE
-)
+from tests.checks.pages import ROOT, page
+
+EXAMPLE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```)?", re.DOTALL)
+README = page("README.md")
+PAGES = {path: path.read_text() for path in sorted((ROOT / "docs").rglob("*.md"))}
 EXAMPLES = [
-    pytest.param(*found[1:], id=f"{name}: {found[0]}")
-    for name, page in PAGES.items()
-    for found in EXAMPLE.findall(page)
+    pytest.param(program, output, id=f"{path.stem}-{number}")
+    for path, text in PAGES.items()
+    for number, (program, output) in enumerate(EXAMPLE.findall(text), 1)
 ]
 
 
-def test_every_example_was_found():
-    assert len(EXAMPLES) == sum(page.count("```python") for page in PAGES.values())
+def run_example(program: str, directory: Path) -> subprocess.CompletedProcess[str]:
+    script = directory / "example.py"
+    script.write_text(program)
+    env = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
+    return subprocess.run(
+        [sys.executable, script], capture_output=True, text=True, env=env, cwd=directory, timeout=60, check=False
+    )
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory):
-    """Where a reader tries one after the other, so each has a directory of its own for its queue."""
+def shared_directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """One working directory for all examples, as a reader would use, so clashing queue paths are caught."""
     return tmp_path_factory.mktemp("examples")
 
 
+def test_all_examples_are_collected() -> None:
+    assert len(EXAMPLES) == sum(text.count("```python") for text in PAGES.values()) > 0
+    assert len(EXAMPLE.findall(README)) == README.count("```python") > 0
+
+
 @pytest.mark.parametrize(("program", "output"), EXAMPLES)
-def test_an_example_does_what_the_page_says(folder, program, output):
-    script = folder / "example.py"
-    script.write_text(program)
-    environment = {**os.environ, "PYTHONPATH": str(ROOT), "PYTHONWARNINGS": "error"}
-    ended = subprocess.run(
-        [sys.executable, script], capture_output=True, text=True, env=environment, cwd=folder, timeout=60, check=False
-    )
-    assert ended.returncode == 0, ended.stderr
-    assert "Traceback" not in ended.stderr
-    if output:
-        assert ended.stdout == output
+def test_example_output(shared_directory: Path, program: str, output: str) -> None:
+    result = run_example(program, shared_directory)
+    assert result.returncode == 0, result.stderr
+    assert "Traceback" not in result.stderr
+    assert result.stdout == output
+
+
+def test_readme_examples_are_repeatable(tmp_path: Path) -> None:
+    for program, output in EXAMPLE.findall(README) * 2:
+        result = run_example(program, tmp_path)
+        assert (result.returncode, result.stderr, result.stdout) == (0, "", output)

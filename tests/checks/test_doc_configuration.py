@@ -1,0 +1,69 @@
+"""The documented settings, limits, durability modes and errors match the code."""
+
+from __future__ import annotations
+
+import re
+from importlib import import_module
+from math import prod
+
+import pytest
+
+from telha_queue import errors
+from telha_queue.config import DURABILITIES, QueueConfig
+from tests.checks.pages import page, quoted, table
+
+CONFIGURATION = page("docs/reference/configuration.md")
+OPERATING = page("docs/guides/operating.md")
+
+
+def number(cell: str) -> float:
+    return float(cell.replace(",", ""))
+
+
+def test_settings_match_queue_config() -> None:
+    rows = table(CONFIGURATION, "setting")
+    names = [quoted(row["setting"])[0] for row in rows]
+    assert sorted([*names, "durability", "backoff_base_secs_by_kind"]) == sorted(QueueConfig._fields)
+    for name, row in zip(names, rows, strict=True):
+        low, high = number(row["min"]), number(row["max"])
+        assert getattr(QueueConfig(), name) == number(row["default"]), name
+        as_number = int if low.is_integer() else float  # some settings reject floats
+        for valid in (low, high):
+            QueueConfig(**{name: as_number(valid)})
+        for invalid in (as_number(low) - (1 if low.is_integer() else 0.0001), as_number(high) + 1):
+            with pytest.raises(errors.ConfigError):
+                QueueConfig(**{name: invalid})
+
+
+def test_all_durability_modes_are_documented() -> None:
+    assert tuple(quoted(row["`durability`"])[0] for row in table(OPERATING, "`durability`")) == DURABILITIES
+
+
+@pytest.mark.parametrize("row", table(CONFIGURATION, "item"), ids=lambda row: row["constant"].strip("`"))
+def test_limit_matches_constant(row: dict[str, str]) -> None:
+    [constant] = quoted(row["constant"])
+    if ": " in constant:  # "path: NAME", in Cython or C++
+        path, name = constant.split(": ")
+        [expression] = re.findall(rf"^    {name} = ([\d_]+)$| {name} = ([\d *]+);$", page(path), re.MULTILINE)
+        value = prod(map(int, "".join(expression).split("*")))
+    else:
+        module, _, name = constant.rpartition(".")
+        value = getattr(import_module(module), name)
+    assert number(row["limit"]) == float(value)
+
+
+def test_write_buffer_total() -> None:
+    [documented_mib] = re.findall(r"\| write buffers \| (\d+) MiB", CONFIGURATION)
+    source = page("ext/database.hpp")
+    small, medium = map(int, re.findall(r"settings\.memtable_bytes / (\d+)", source))
+    cases = len(re.findall(r"case Family::", source))
+    families = len(re.findall(r"^  k\w+(?: = 0)?,$", source, re.MULTILINE))
+    size = QueueConfig().memtable_bytes
+    # Two cases are `jobs` (full size) and `default` (negligible); the rest are small. Unlisted families are medium.
+    assert int(documented_mib) << 20 == 2 * (size + (families - cases) * size // medium + (cases - 2) * size // small)
+
+
+def test_all_errors_are_documented() -> None:
+    documented = {name for row in table(OPERATING, "error") for name in quoted(row["error"])}
+    actual = {name for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)}
+    assert documented == actual - {"JobError", "UnsupportedByEngine"}

@@ -1,0 +1,66 @@
+"""Links, files, make targets, settings and errors mentioned in the docs exist."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import pytest
+
+from telha_queue import errors
+from telha_queue.config import QueueConfig
+from tests.checks.pages import ROOT, SUFFIXES, page, quoted
+
+PAGES = sorted(path for pattern in ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md") for path in ROOT.glob(pattern))
+each_page = pytest.mark.parametrize("path", PAGES, ids=lambda path: str(path.relative_to(ROOT)))
+
+
+def link_resolves(source: Path, link: str) -> bool:
+    """Check that the target file exists and, if the link has an anchor, contains that heading."""
+    name, _, anchor = link.partition("#")
+    target = source.parent / (name or source.name)
+    if not anchor or not target.exists():
+        return target.exists()
+    headings = re.findall(r"^#+ (.+)$", target.read_text(), re.MULTILINE)
+    return anchor in {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
+
+
+@each_page
+def test_links_resolve(path: Path) -> None:
+    links = [link for link in re.findall(r"\]\(([^)]+)\)", path.read_text()) if "://" not in link]
+    assert [link for link in links if not link_resolves(path, link)] == []
+
+
+@each_page
+def test_named_files_exist(path: Path) -> None:
+    names = [name for name in quoted(path.read_text()) if name.endswith(SUFFIXES) and re.fullmatch(r"\w[\w./-]*", name)]
+    bases = [path.parent, ROOT, ROOT / "telha_queue" / "engines", *(ROOT / "tests").iterdir()]
+    assert [name for name in names if not any((base / name).exists() for base in bases)] == []
+
+
+@each_page
+def test_targets_settings_and_errors_exist(path: Path) -> None:
+    text = path.read_text()
+    targets = {word for command in quoted(text) for word in re.findall(r"\bmake ([a-z]+)\b", command)}
+    targets |= set(re.findall(r"^    (?:\$ )?make ([a-z]+)\b", text, re.MULTILINE))
+    assert targets <= set(re.findall(r"^([a-z]+):", page("Makefile"), re.MULTILINE))
+    variables = {name.lower() for name in re.findall(r"\bTELHA_JOBS_([A-Z_]+[A-Z])\b", text)}
+    assert variables <= set(QueueConfig._fields)
+    error_names = re.findall(r"`(Store\w+|Storage\w+|Lease\w+t|Invalid\w+|Corrupt\w+)`", text)
+    assert [name for name in sorted(error_names) if not hasattr(errors, name)] == []
+
+
+def test_install_commands_use_a_clone() -> None:
+    """The project is not on PyPI, so no page may install it by name."""
+    installs = {
+        (path, target) for path in PAGES for target in re.findall(r"pip install '?([^\s'`]+)", path.read_text())
+    }
+    assert (ROOT / "README.md", ".[cli]") in installs
+    extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
+    allowed = re.compile(rf"\.(\[({extras})(,({extras}))*\])?|dist/\*\.whl")
+    assert [(path, target) for path, target in sorted(installs) if not allowed.fullmatch(target)] == []
+
+
+def test_readme_lists_every_page() -> None:
+    links = re.findall(r"^\| \[.+\]\((docs/.+\.md)\) \|", page("README.md"), re.MULTILINE)
+    assert sorted(ROOT / link for link in links) == sorted((ROOT / "docs").rglob("*.md"))
