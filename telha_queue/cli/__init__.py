@@ -1,7 +1,4 @@
-"""The operator's command, `telha`: ask a queue directory where a job is and why it failed, and put it right.
-
-An outer ring: it knows the queue, its jobs, scopes, errors and settings, and no engine.
-"""
+"""The `telha` command. It uses the `Queue` API only and never imports a storage engine."""
 
 from __future__ import annotations
 
@@ -11,13 +8,13 @@ import sys
 __all__ = ["main"]
 
 
-_EXTRA = ("click", "rich")
-_STDERR = 2
+_CLI_DEPENDENCIES = ("click", "rich")
+_STDERR_FD = 2
 
 
 def main() -> None:
-    """Run the command line and exit with its code; docs/reference/cli.md lists the codes."""
-    _occupy_standard_streams()
+    """Run the command and exit with one of the codes in docs/reference/cli.md."""
+    _reserve_standard_descriptors()
     if sys.stdout is None:
         if sys.stderr is not None:
             print("telha: standard output is closed", file=sys.stderr)
@@ -26,19 +23,19 @@ def main() -> None:
         from telha_queue.cli.app import telha
 
         for stream in filter(None, (sys.stdout, sys.stderr)):
-            stream.reconfigure(errors="backslashreplace")  # nothing is unprintable
+            stream.reconfigure(errors="backslashreplace")  # escape characters that the encoding lacks
         telha(prog_name="telha")
     except ModuleNotFoundError as missing:
-        if (missing.name or "").partition(".")[0] not in _EXTRA:
+        if (missing.name or "").partition(".")[0] not in _CLI_DEPENDENCIES:
             raise
-        print("telha needs its extra: pip install 'telha-queue[cli]'", file=sys.stderr)
+        print("telha requires the cli extra: pip install 'telha-queue[cli]'", file=sys.stderr)
         sys.exit(2)
     except KeyboardInterrupt:
         sys.exit(130)
 
 
-def _occupy_standard_streams() -> None:
-    """Where the shell has closed a standard stream, see that no file of the queue gets its number."""
-    while (descriptor := os.open(os.devnull, os.O_RDWR)) <= _STDERR:
+def _reserve_standard_descriptors() -> None:
+    """Open /dev/null on any closed descriptor from 0 to 2, so that output can never go to a database file."""
+    while (descriptor := os.open(os.devnull, os.O_RDWR)) <= _STDERR_FD:
         pass
     os.close(descriptor)

@@ -1,4 +1,4 @@
-"""`python -m telha_queue.cli` is `telha`."""
+"""Entry point for `python -m telha_queue.cli`."""
 
 from telha_queue.cli import main
 

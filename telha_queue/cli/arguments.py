@@ -1,7 +1,4 @@
-"""What operators type, turned into what the queue takes; whatever does not fit ends the command with one line.
-
-Functions, for click's `type=`.
-"""
+"""Argument parsers for click's `type=`. Invalid input raises CommandError."""
 
 from __future__ import annotations
 
@@ -11,84 +8,79 @@ from typing import TypeVar
 
 import click
 
-from telha_queue.cli.exits import OneLine
+from telha_queue.cli.exits import CommandError
 from telha_queue.errors import InvalidArgument
-from telha_queue.job import UNTIL, Unique
-from telha_queue.render import typed
+from telha_queue.job import UNTIL
+from telha_queue.render import parse
 from telha_queue.render.scopes import key_form
 from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
 
-_Read = TypeVar("_Read")
-_NAMED = "telha_queue.cli.named_scopes"
+_Value = TypeVar("_Value")
+_NAMED_SCOPES_KEY = "telha_queue.cli.named_scopes"
 
 
-def _typed(read: Callable[[str], _Read]) -> Callable[[str], _Read]:
-    """The reader of what every surface takes, as a function for click."""
+def _click_type(parser: Callable[[str], _Value]) -> Callable[[str], _Value]:
+    """Wrap a shared parser so that InvalidArgument becomes CommandError."""
 
-    def value(text: str) -> _Read:
+    def convert(text: str) -> _Value:
         try:
-            return read(text)
+            return parser(text)
         except InvalidArgument as error:
-            raise OneLine(str(error)) from error
+            raise CommandError(str(error)) from error
 
-    return value
+    return convert
 
 
-_scope = _typed(typed.scope_of)
-job_id = _typed(typed.job_id_of)
+_scope = _click_type(parse.scope_of)
+job_id = _click_type(parse.job_id_of)
 
 
 def scope(text: str) -> Scope:
-    """A scope, which `by_name` then knows."""
-    found = _scope(text)
+    """Parse a scope and record its name for `restore_scope_names`."""
+    result = _scope(text)
     context = click.get_current_context(silent=True)
-    if context is not None and found.name is not None:
-        context.meta.setdefault(_NAMED, []).append(found)
-    return found
+    if context is not None and result.name is not None:
+        context.meta.setdefault(_NAMED_SCOPES_KEY, []).append(result)
+    return result
 
 
-def by_name(text: str) -> str:
-    """A message with scopes called what they were called on the command line: a server knows them by their keys."""
-    for named in click.get_current_context().meta.get(_NAMED, ()):
-        text = text.replace(key_form(named), str(named))
+def restore_scope_names(text: str) -> str:
+    """Replace scope keys in a message with the names given on the command line. Server errors contain only keys."""
+    for named_scope in click.get_current_context().meta.get(_NAMED_SCOPES_KEY, ()):
+        text = text.replace(key_form(named_scope), str(named_scope))
     return text
 
 
-def whole(option: str, low: int, high: int | None = None) -> Callable[[str], int]:
-    """The reader of an option that is a whole number within bounds."""
+def integer(option: str, low: int, high: int | None = None) -> Callable[[str], int]:
+    """Return a parser for an integer option with inclusive bounds."""
 
-    def number(text: str) -> int:
+    def convert(text: str) -> int:
         bounds = f"{low} or more" if high is None else f"from {low} to {high}"
         try:
             value = int(text)
         except ValueError:
-            raise OneLine(f"{option} is a whole number, {bounds}, not {text!r}") from None
+            raise CommandError(f"{option} must be an integer, {bounds}, got {text!r}") from None
         if value < low or (high is not None and value > high):
-            raise OneLine(f"{option} is {bounds}, not {value}")
+            raise CommandError(f"{option} must be {bounds}, got {value}")
         return value
 
-    return number
+    return convert
 
 
-def until(text: str) -> str | float:
-    """How long a unique key is held: a word, or seconds."""
+def unique_until(text: str) -> str | float:
+    """Parse the lifetime of a unique key: a keyword or a number of seconds."""
     if text in UNTIL:
         return text
     try:
         return float(text)
     except ValueError:
-        raise OneLine(f"--unique-until is {', '.join(UNTIL)} or a number of seconds, not {text!r}") from None
+        raise CommandError(f"--unique-until must be {', '.join(UNTIL)} or a number of seconds, got {text!r}") from None
 
 
-def unique(key: str | None, life: str | float, on_conflict: str) -> Unique | None:
-    """What the options on unique keys say together."""
-    return None if key is None else Unique(key, life, on_conflict)
-
-
-def instant(text: str) -> int:
-    """A time as ISO 8601, UTC unless it says otherwise, in µs since the epoch."""
+def timestamp(text: str) -> int:
+    """Parse an ISO 8601 timestamp (UTC if it has no offset) into microseconds since the epoch."""
     try:
         return microseconds(datetime.fromisoformat(text))
     except ValueError:
-        raise OneLine(f"{text!r} is not a time; one looks like 2026-12-01T08:30:00Z") from None
+        raise CommandError(f"invalid timestamp {text!r}; use ISO 8601, such as 2026-12-01T08:30:00Z") from None

@@ -1,172 +1,171 @@
-"""`telha jobs retry` and `cancel`: of jobs that are named, or of all that some options mean."""
+"""`telha jobs retry`, `cancel`, `archive` and `purge`, which select jobs by ID or by filter."""
 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 import click
 
 from telha_queue.bulk import BulkReport, JobFilter
-from telha_queue.cli import arguments, render
-from telha_queue.cli.app import now_us, open_queue, queue_options
-from telha_queue.cli.exits import OneLine
-from telha_queue.cli.named import change_each
-from telha_queue.cli.onward import next_page
-from telha_queue.cli.operator import actor_option
+from telha_queue.cli import arguments, tables
+from telha_queue.cli.by_id import change_each
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.exits import CommandError
+from telha_queue.cli.hints import next_page_hint
+from telha_queue.cli.options import FALLBACK_ACTOR, Command, actor_option, queue_options
+from telha_queue.cli.tables import now_us
+from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe, scopes, typed
+from telha_queue.render import describe, parse, scopes
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
     from telha_queue.scope import Scope
 
-Command = TypeVar("Command", bound=Callable[..., Any])
-
-_DONE = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
-_WHICH = ("every", "scope", "state", "kinds", "older_secs", "error", "archived")
-_HOW = ("dry_run", "limit", "per_second", "after")
-_NAMES = {"every": "all", "kinds": "kind"}
+_PAST_TENSE = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
+_FILTER_PARAMS = ("every", "scope", "state", "kinds", "older_secs", "error", "archived")
+_EXECUTION_PARAMS = ("dry_run", "limit", "per_second", "after")
+_FLAG_NAMES = {"every": "all", "kinds": "kind"}
 
 
 _OPTIONS = (
-    click.option("--all", "every", is_flag=True, help="In place of IDs: every job that it can be done to."),
-    click.option("--scope", metavar="SCOPE", type=arguments.scope, help="In place of IDs: those of a scope."),
+    click.option("--all", "every", is_flag=True, help="Select every eligible job."),
+    click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Select jobs in this scope."),
     click.option(
         "--state",
         metavar="STATE",
-        type=click.Choice(list(typed.STATES), case_sensitive=False),
-        help="Those in this state.",
+        type=click.Choice(list(parse.STATES), case_sensitive=False),
+        help="Select jobs in this state.",
     ),
-    click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Of kinds that start so; repeatable."),
-    click.option("--older-secs", type=float, metavar="SECS", help="Enqueued at least so long ago."),
-    click.option("--error", metavar="TEXT", help="With this text in their last error, or as their dead reason."),
-    click.option("--dry-run", is_flag=True, help="Tell which it would be, and change nothing."),
-    click.option("--limit", metavar="N", type=arguments.whole("--limit", 1), help="So many at most."),
-    click.option("--per-second", type=float, metavar="N", help="No more than so many in a second."),
-    click.option("--after", metavar="CURSOR", help="Go on where a --limit ended it."),
+    click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Select kinds with this prefix; repeatable."),
+    click.option("--older-secs", type=float, metavar="SECS", help="Select jobs enqueued at least SECS ago."),
+    click.option("--error", metavar="TEXT", help="Select jobs whose last error or dead reason contains TEXT."),
+    click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
+    click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Process at most N jobs."),
+    click.option("--per-second", type=float, metavar="N", help="Process at most N jobs per second."),
+    click.option("--after", metavar="CURSOR", help="Resume from the cursor printed by a run with --limit."),
 )
 
 
-archived_option = click.option("--archived", is_flag=True, help="Those in the archive, in place of the live ones.")
+_archived_option = click.option("--archived", is_flag=True, help="Match archived jobs instead of live jobs.")
 
 
-def which_options(command: Command) -> Command:
-    """In place of ids: which jobs are meant, and how fast it is to go."""
+def _bulk_options(command: Command) -> Command:
     for option in reversed(_OPTIONS):
         command = option(command)
     return command
 
 
 @dataclass(frozen=True)
-class Asked:
-    """What the options of a command say of many jobs."""
+class BulkRequest:
+    """A bulk action with its filter and execution options."""
 
     action: str
     options: dict[str, Any]
 
-    def is_for(self, job_ids: tuple[UUID, ...]) -> bool:
-        """Whether many are meant, and not those that are named. Ends the command when that is not clear."""
-        given = [name for name in (*_WHICH, *_HOW) if _is_given(self.options.get(name))]
-        if job_ids and given:
-            raise OneLine(f"give IDs, or say which with --{_option(given[0])}, not both")
-        if not job_ids and not any(name in _WHICH and name != "archived" for name in given):
-            raise OneLine("which jobs? Give IDs, or --all, --scope, --state, --kind, --older-secs or --error")
+    def uses_filter(self, job_ids: tuple[UUID, ...]) -> bool:
+        """Return True for a selection by filter and False for one by ID. Raises CommandError for both or neither."""
+        present = [name for name in (*_FILTER_PARAMS, *_EXECUTION_PARAMS) if _is_set(self.options.get(name))]
+        if job_ids and present:
+            raise CommandError(f"pass job IDs or --{_flag_name(present[0])}, not both")
+        if not job_ids and not any(name in _FILTER_PARAMS and name != "archived" for name in present):
+            raise CommandError("no jobs selected; pass IDs, --all, --scope, --state, --kind, --older-secs or --error")
         return not job_ids
 
     def run(self, path: str | None, as_json: bool, actor: str, reason: str = "") -> None:
-        """Do it, and say what was done."""
-        how = {name: self.options[name] for name in _HOW}
+        """Apply the action to the matching jobs and print the report."""
+        execution = {name: self.options[name] for name in _EXECUTION_PARAMS}
         with open_queue(path) as queue:
-            report = queue.bulk(self.action, self._filter(), actor=actor, reason=reason, **how)
-            known = scopes.Known.of(queue)
+            report = queue.bulk(self.action, self._filter(), actor=actor, reason=reason, **execution)
+            names = scopes.ScopeNames.of(queue)
         if as_json:
-            click.echo(json.dumps(self._as_json(report, known)))
+            click.echo(json.dumps(self._as_json(report, names)))
         else:
-            self._tell(report, known)
+            self._print(report, names)
         if report.after is not None:
-            click.echo(f"more: {next_page(report.after)}", err=True)
+            click.echo(f"more: {next_page_hint(report.after)}", err=True)
 
     def _filter(self) -> JobFilter:
-        state: JobState | None = typed.STATES[self.options["state"].lower()] if self.options["state"] else None
+        state: JobState | None = parse.STATES[self.options["state"].lower()] if self.options["state"] else None
         scope: Scope | None = self.options["scope"]
         kinds = self.options["kinds"] or None
         archived: bool = self.options.get("archived", False)
         return JobFilter(scope, state, kinds, self.options["older_secs"], None, self.options["error"], archived)
 
-    def _tell(self, report: BulkReport, known: scopes.Known) -> None:
+    def _print(self, report: BulkReport, names: scopes.ScopeNames) -> None:
         if self.options["dry_run"]:
-            click.echo(f"{report.matched} would be {_DONE[self.action]}")
+            click.echo(f"{report.matched} would be {_PAST_TENSE[self.action]}")
             if report.matched:
-                render.show(_groups(report, known), _first(report))
+                tables.show(_groups_table(report, names), _first_matches_table(report))
             return
-        moved_on = f", {report.refused} had moved on and were left alone" if report.refused else ""
-        click.echo(f"{report.done} {_DONE[self.action]}{moved_on}")
+        skipped = f", {report.refused} skipped because they changed concurrently" if report.refused else ""
+        click.echo(f"{report.done} {_PAST_TENSE[self.action]}{skipped}")
 
-    def _as_json(self, report: BulkReport, known: scopes.Known) -> dict[str, Any]:
+    def _as_json(self, report: BulkReport, names: scopes.ScopeNames) -> dict[str, Any]:
         return {
             "matched": report.matched,
             "done": report.done,
             "refused": report.refused,
             "after": report.after,
             "groups": [
-                {**scopes.as_json(known[scope]), "kind": kind, "jobs": count}
+                {**scopes.as_json(names[scope]), "kind": kind, "jobs": count}
                 for (scope, kind), count in report.groups.items()
             ],
-            "first": [describe.as_json(job, known[job.scope]) for job in report.first],
+            "first": [describe.as_json(job, names[job.scope]) for job in report.first],
         }
 
 
-def _is_given(value: object) -> bool:
+def _is_set(value: object) -> bool:
     return value is not None and value is not False and value != ()
 
 
-def _option(name: str) -> str:
-    return _NAMES.get(name, name).replace("_", "-")
+def _flag_name(name: str) -> str:
+    return _FLAG_NAMES.get(name, name).replace("_", "-")
 
 
-def _groups(report: BulkReport, known: scopes.Known) -> render.Table:
+def _groups_table(report: BulkReport, names: scopes.ScopeNames) -> tables.Table:
     rows = [
-        render.Row((str(count), kind, scopes.label(known[scope]))) for (scope, kind), count in report.groups.items()
+        tables.Row((str(count), kind, scopes.label(names[scope]))) for (scope, kind), count in report.groups.items()
     ]
-    return render.Table(("JOBS", "KIND", "SCOPE"), rows, right=(0,))
+    return tables.Table(("JOBS", "KIND", "SCOPE"), rows, right=(0,))
 
 
-def _first(report: BulkReport) -> render.Table:
+def _first_matches_table(report: BulkReport) -> tables.Table:
     now = now_us()
     rows = [
-        render.Row(
+        tables.Row(
             (str(job.job_id), describe.state_of(job), describe.age_of(job, now), job.kind), describe.error_line(job)
         )
         for job in report.first
     ]
-    return render.Table(("FIRST OF THEM", "STATE", "AGE", "KIND"), rows, right=(2,), state=1)
+    return tables.Table(("FIRST MATCHES", "STATE", "AGE", "KIND"), rows, right=(2,), state=1)
 
 
 @click.command()
 @queue_options
 @click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
-@which_options
-@archived_option
+@_bulk_options
+@_archived_option
 @actor_option
 @click.pass_context
 def retry(
     ctx: click.Context, /, path: str | None, as_json: bool, job_ids: tuple[UUID, ...], actor: str, **options: Any
 ) -> None:
-    """Put dead jobs back in line, their attempts at 0.
+    """Return dead jobs to pending and reset their attempt counts.
 
-    A job that cannot be retried is named on stderr and makes the exit code 1; the others are retried all the same.
+    Give IDs or filter options. An ID that cannot be retried is reported on stderr and sets exit code 1; the remaining
+    IDs are still processed.
     """
 
     def retry_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
         return queue.retry(scope, job_id, actor=actor)
 
-    asked = Asked("retry", options)
-    if asked.is_for(job_ids):
-        asked.run(path, as_json, actor)
+    request = BulkRequest("retry", options)
+    if request.uses_filter(job_ids):
+        request.run(path, as_json, actor)
     else:
         change_each(ctx, path, as_json, job_ids, retry_one)
 
@@ -174,8 +173,8 @@ def retry(
 @click.command()
 @queue_options
 @click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
-@click.option("--reason", metavar="TEXT", default="", help="Why; it is kept in the trail.")
-@which_options
+@click.option("--reason", metavar="TEXT", default="", help="Reason to record in the event trail.")
+@_bulk_options
 @actor_option
 @click.pass_context
 def cancel(
@@ -188,16 +187,79 @@ def cancel(
     actor: str,
     **options: Any,
 ) -> None:
-    """End pending and leased jobs: they are dead at once, and can be retried.
+    """Cancel pending and leased jobs.
 
-    A job that cannot be cancelled is named on stderr and makes the exit code 1; the others are cancelled all the same.
+    Cancelled jobs become dead immediately and can be retried. Give IDs or filter options. An ID that cannot be
+    cancelled is reported on stderr and sets exit code 1; the remaining IDs are still processed.
     """
 
     def cancel_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
         return queue.cancel(scope, job_id, reason, actor=actor)
 
-    asked = Asked("cancel", options)
-    if asked.is_for(job_ids):
-        asked.run(path, as_json, actor, reason)
+    request = BulkRequest("cancel", options)
+    if request.uses_filter(job_ids):
+        request.run(path, as_json, actor, reason)
     else:
         change_each(ctx, path, as_json, job_ids, cancel_one)
+
+
+@click.command()
+@queue_options
+@click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
+@_bulk_options
+@actor_option
+@click.pass_context
+def archive(
+    ctx: click.Context, /, path: str | None, as_json: bool, job_ids: tuple[UUID, ...], actor: str, **options: Any
+) -> None:
+    """Move completed and dead jobs to the archive, where they remain accessible by ID.
+
+    Give IDs or filter options. An ID of an unfinished job is reported on stderr and sets exit code 1; the remaining
+    IDs are still processed.
+    """
+
+    def archive_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
+        return _unwrap(queue.archive(scope, [job_id], actor=actor))
+
+    request = BulkRequest("archive", options)
+    if request.uses_filter(job_ids):
+        request.run(path, as_json, actor)
+    else:
+        change_each(ctx, path, as_json, job_ids, archive_one, lambda job: "archived")
+
+
+@click.command()
+@queue_options
+@click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
+@click.option("--yes", is_flag=True, help="Confirm permanent deletion.")
+@_bulk_options
+@_archived_option
+@click.pass_context
+def purge(
+    ctx: click.Context, /, path: str | None, as_json: bool, job_ids: tuple[UUID, ...], yes: bool, **options: Any
+) -> None:
+    """Permanently delete completed and dead jobs, with their payloads, results and idempotency keys.
+
+    Give IDs of live or archived jobs, or filter options. Filters match live jobs unless --archived is given. An ID of
+    an unfinished job is reported on stderr and sets exit code 1; the remaining IDs are still processed.
+    """
+
+    def purge_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
+        return _unwrap(queue.purge(scope, [job_id]))
+
+    request = BulkRequest("purge", options)
+    uses_filter = request.uses_filter(job_ids)
+    if not (yes or options["dry_run"]):
+        raise CommandError("purging deletes jobs permanently; pass --yes to confirm")
+    if uses_filter:
+        request.run(path, as_json, FALLBACK_ACTOR)  # never stored: the event trail is deleted with the job
+    else:
+        change_each(ctx, path, as_json, job_ids, purge_one, lambda job: "purged")
+
+
+def _unwrap(outcomes: list[JobRecord | JobError]) -> JobRecord:
+    """Return the job from a one-item batch, or raise its error."""
+    [outcome] = outcomes
+    if isinstance(outcome, JobError):
+        raise outcome
+    return outcome

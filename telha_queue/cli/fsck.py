@@ -1,4 +1,4 @@
-"""`telha fsck`: is every row as it ought to be, and what is left to do."""
+"""`telha fsck`: check consistency and repair index rows."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ import json
 
 import click
 
-from telha_queue.cli import exits, render
-from telha_queue.cli.app import open_queue, queue_options
+from telha_queue.cli import exits, tables
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.options import queue_options
 from telha_queue.render import scopes
 from telha_queue.reports import Finding, FsckReport
 from telha_queue.scope import SCOPE_BYTES, scope_as_stored
@@ -16,60 +17,66 @@ from telha_queue.scope import SCOPE_BYTES, scope_as_stored
 @click.command()
 @queue_options
 @click.argument("directory", metavar="[PATH]", required=False)
-@click.option("--repair", is_flag=True, help="Rebuild side rows from jobs, and remove what belongs to no job.")
+@click.option("--repair", is_flag=True, help="Rebuild index rows from the jobs and delete orphaned rows.")
 def fsck(path: str | None, as_json: bool, directory: str | None, repair: bool) -> None:
-    """Check every row of a queue, in the directory PATH or --path.
+    """Check the consistency of the queue in PATH or --path.
 
-    Changes nothing unless --repair is given; never changes or removes a job's row. Ends with 0 when all is well or was
-    repaired, and with 1 when something is left.
+    Read-only unless --repair is given. Job rows are never changed or deleted. Exits with 0 if the queue is clean or
+    fully repaired, and with 1 if problems remain.
     """
     with open_queue(directory or path) as queue:
         report = queue.fsck(repair=repair)
-        known = scopes.Known.of(queue)
+        names = scopes.ScopeNames.of(queue)
     if as_json:
-        click.echo(json.dumps(_as_json(report, known)))
+        click.echo(json.dumps(_as_json(report, names)))
     else:
-        _show(report, known)
+        _show(report, names)
     if not report.is_clean:
-        raise click.exceptions.Exit(exits.FOUND)
+        raise click.exceptions.Exit(exits.CHECK_FAILED)
 
 
-def _show(report: FsckReport, known: scopes.Known) -> None:
+def _show(report: FsckReport, names: scopes.ScopeNames) -> None:
     if report.found:
         totals = [
-            render.Row((kind.value, str(count), str(report.repaired.get(kind, 0))))
+            tables.Row((kind.value, str(count), str(report.repaired.get(kind, 0))))
             for kind, count in report.found.items()
         ]
-        listed = [render.Row((found.kind.value, _whose(found)), _note(found, known)) for found in report.findings]
-        render.show(
-            render.Table(("KIND", "FOUND", "REPAIRED"), totals, right=(1, 2)),
-            render.Table(("KIND", "JOB OR ROW"), listed, least=render.ID_CHARS),
+        details = [
+            tables.Row((finding.kind.value, _subject(finding)), _note(finding, names)) for finding in report.findings
+        ]
+        tables.show(
+            tables.Table(("KIND", "FOUND", "REPAIRED"), totals, right=(1, 2)),
+            tables.Table(("KIND", "JOB OR ROW"), details, min_last_width=tables.ID_CHARS),
         )
-    left = sum(report.found.values()) - sum(report.repaired.values())
-    said = "clean" if not report.found else f"{sum(report.repaired.values())} repaired, {left} left"
-    click.echo(f"{report.jobs} jobs checked: {said}")
+    remaining = sum(report.found.values()) - sum(report.repaired.values())
+    summary = "clean" if not report.found else f"{sum(report.repaired.values())} repaired, {remaining} left"
+    click.echo(f"{report.jobs} jobs checked: {summary}")
     if report.is_partial:
-        exits.complain("orphans were not looked for: too many side rows are wrong. Repair, and check again")
+        exits.print_error("orphan check skipped: too many index rows are wrong; run with --repair, then check again")
 
 
-def _whose(found: Finding) -> str:
-    return str(found.job_id) if found.job_id is not None else f"row {found.row.hex()}"
+def _subject(finding: Finding) -> str:
+    return str(finding.job_id) if finding.job_id is not None else f"row {finding.row.hex()}"
 
 
-def _note(found: Finding, known: scopes.Known) -> str:
-    scope = _scope_of(found, known)
-    whose = f"scope {scope['scope_name'] or scope['scope']}" if scope else ""
-    return "; ".join(filter(None, (whose, found.detail)))
+def _note(finding: Finding, names: scopes.ScopeNames) -> str:
+    scope = _scope_fields(finding, names)
+    scope_text = f"scope {scope['scope_name'] or scope['scope']}" if scope else ""
+    return "; ".join(filter(None, (scope_text, finding.detail)))
 
 
-def _scope_of(found: Finding, known: scopes.Known) -> dict[str, str | None]:
-    """The fields of its scope, none if it has none: what a damaged key begins with need not be one."""
-    if found.scope is None or len(found.scope) != SCOPE_BYTES or (not any(found.scope[:16]) and any(found.scope)):
+def _scope_fields(finding: Finding, names: scopes.ScopeNames) -> dict[str, str | None]:
+    """Return the scope's JSON fields, or {} if there is none. A corrupt key may not start with a valid scope."""
+    if (
+        finding.scope is None
+        or len(finding.scope) != SCOPE_BYTES
+        or (not any(finding.scope[:16]) and any(finding.scope))
+    ):
         return {}
-    return scopes.as_json(known[scope_as_stored(found.scope, None)])
+    return scopes.as_json(names[scope_as_stored(finding.scope, None)])
 
 
-def _as_json(report: FsckReport, known: scopes.Known) -> dict[str, object]:
+def _as_json(report: FsckReport, names: scopes.ScopeNames) -> dict[str, object]:
     return {
         "clean": report.is_clean,
         "jobs": report.jobs,
@@ -78,12 +85,12 @@ def _as_json(report: FsckReport, known: scopes.Known) -> dict[str, object]:
         "repaired": {kind.value: count for kind, count in report.repaired.items()},
         "findings": [
             {
-                "kind": found.kind.value,
-                "job_id": None if found.job_id is None else str(found.job_id),
-                **({"scope": None, "scope_name": None} | _scope_of(found, known)),
-                "row": found.row.hex(),
-                "detail": found.detail,
+                "kind": finding.kind.value,
+                "job_id": None if finding.job_id is None else str(finding.job_id),
+                **({"scope": None, "scope_name": None} | _scope_fields(finding, names)),
+                "row": finding.row.hex(),
+                "detail": finding.detail,
             }
-            for found in report.findings
+            for finding in report.findings
         ],
     }

@@ -1,4 +1,4 @@
-"""`telha mcp`: the queue as tools for an agent that starts the command itself."""
+"""`telha mcp`: a Model Context Protocol server on stdio."""
 
 from __future__ import annotations
 
@@ -6,23 +6,26 @@ import asyncio
 
 import click
 
-from telha_queue.cli.app import open_queue, path_option, server_option
-from telha_queue.cli.exits import OneLine
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.exits import CommandError
+from telha_queue.cli.options import path_option, server_option
 
 
 @click.command()
 @path_option
 @server_option
-@click.option("--write", is_flag=True, help="Let the agent retry jobs, too.")
+@click.option("--write", is_flag=True, help="Also allow the agent to retry jobs.")
 def mcp(path: str | None, write: bool) -> None:
-    """Answer an agent on standard input and output, by the Model Context Protocol.
+    """Run a Model Context Protocol server on stdin and stdout.
 
-    It reads only, unless told otherwise. An agent that speaks HTTP needs no command: a server answers it at /mcp.
+    Read-only unless --write is given. Agents that use HTTP can connect to /mcp on telha serve instead.
     """
     try:
         from telha_queue.server.mcp.service import serve_pipe
     except ImportError as missing:
-        raise OneLine(f"telha mcp needs its extra: pip install 'telha-queue[cli,mcp]' ({missing})") from missing
+        raise CommandError(
+            f"telha mcp requires the mcp extra: pip install 'telha-queue[cli,mcp]' ({missing})"
+        ) from missing
     from telha_queue.server.access import Permission, Principal
     from telha_queue.server.desk import Desk
     from telha_queue.server.tally import Tally

@@ -1,4 +1,4 @@
-"""`telha recover`: open a damaged queue with what is left of it, and say what is not."""
+"""`telha recover`: point-in-time recovery of a corrupt queue."""
 
 from __future__ import annotations
 
@@ -6,16 +6,17 @@ import json
 
 import click
 
-from telha_queue.cli.app import directory_options, open_directory
+from telha_queue.cli.connection import open_directory
+from telha_queue.cli.options import directory_options
 from telha_queue.render.text import printable
 
 
 @click.command()
 @directory_options
 def recover(path: str | None, as_json: bool) -> None:
-    """Open a queue that is refused as damaged, with what is left, and tell what is missing.
+    """Recover what is readable from a corrupt queue and report what was lost.
 
-    What is missing then is gone for good: copy the directory first.
+    The loss becomes permanent, so copy the directory first.
     """
     with open_directory(path, recover="point_in_time") as queue:
         recovered = queue.recovered

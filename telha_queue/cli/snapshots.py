@@ -1,4 +1,4 @@
-"""`telha snapshot` and `telha restore`: a queue's directory as of one moment, and a queue made of that."""
+"""`telha snapshot` and `telha restore`."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 import click
 
-from telha_queue.cli.app import json_option, open_directory, queue_options, served_queue
-from telha_queue.cli.exits import LOCKED, OneLine
-from telha_queue.cli.served import server_at
-from telha_queue.render.text import instant, size
+from telha_queue.cli.connection import open_directory, served_queue, server_at
+from telha_queue.cli.exits import LOCKED, CommandError
+from telha_queue.cli.options import json_option, queue_options
+from telha_queue.render.text import size, timestamp
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -20,33 +20,33 @@ if TYPE_CHECKING:
 
 @click.command()
 @queue_options
-@click.argument("where", metavar="SRC DST | NAME", nargs=-1, required=True)
-def snapshot(path: str | None, as_json: bool, where: tuple[str, ...]) -> None:
-    """Make a snapshot DST of the queue in SRC, for `telha restore`; or have the queue's server make one, of that NAME.
+@click.argument("locations", metavar="SRC DST | NAME", nargs=-1, required=True)
+def snapshot(path: str | None, as_json: bool, locations: tuple[str, ...]) -> None:
+    """Create a point-in-time snapshot for telha restore.
 
-    DST must not exist, and its parent must. A server has a directory for snapshots, on its own machine, and is named by
-    --server or found by --path.
+    With SRC DST, snapshot the queue in SRC to DST. DST must not exist, but its parent must. With NAME, ask the server
+    selected by --server or --path to create it in the snapshot directory on the server's machine.
     """
-    *source, name = where
+    *source, name = locations
     if len(source) > 1:
-        raise OneLine("give SRC and DST, or the NAME of what a server is to make")
+        raise CommandError("too many arguments; pass SRC DST, or NAME for a snapshot taken by the server")
     if source and (server := server_at(source[0])) is not None:
-        how = shlex.join(["telha", "snapshot", os.path.basename(name), "--server", server])
-        raise OneLine(f"a server has {source[0]} open: {how} has it make one", LOCKED)
-    with open_directory(source[0]) if source else _served(path, name) as queue:
+        command = shlex.join(["telha", "snapshot", os.path.basename(name), "--server", server])
+        raise CommandError(f"a server has {source[0]} open; to snapshot through it: {command}", LOCKED)
+    with open_directory(source[0]) if source else _connect(path, name) as queue:
         report = queue.snapshot(name)
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))
     else:
-        click.echo(f"{report.directory}: {size(report.size_bytes)}, as of {instant(report.seen_us)}")
+        click.echo(f"{report.directory}: {size(report.size_bytes)}, as of {timestamp(report.seen_us)}")
 
 
-def _served(path: str | None, name: str) -> Queue:
+def _connect(path: str | None, name: str) -> Queue:
     try:
         return served_queue(path)
-    except OneLine as error:
-        alone = shlex.join(["telha", "snapshot", path or "PATH", name])
-        raise OneLine(f"{error}; without one: {alone}", error.exit_code) from None
+    except CommandError as error:
+        command = shlex.join(["telha", "snapshot", path or "PATH", name])
+        raise CommandError(f"{error}; to snapshot without a server: {command}", error.exit_code) from None
 
 
 @click.command()
@@ -54,17 +54,17 @@ def _served(path: str | None, name: str) -> Queue:
 @click.argument("snapshot", metavar="SNAPSHOT")
 @click.argument("directory", metavar="DST")
 def restore(as_json: bool, snapshot: str, directory: str) -> None:
-    """Make a queue in DST of a snapshot, which stays as it is. Both are directories of this machine.
+    """Create a queue in DST from a snapshot.
 
-    Jobs that were leased are pending again, and no lease from before is accepted by the new queue. DST must not exist,
-    and its parent must.
+    Both are local directories, and the snapshot is not modified. DST must not exist, but its parent must. Leased jobs
+    return to pending, and the new queue rejects all earlier leases.
     """
-    from telha_queue import restore as restored
+    from telha_queue import restore as restore_snapshot
 
-    report = restored(snapshot, directory)
+    report = restore_snapshot(snapshot, directory)
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))
         return
     jobs = f"{report.jobs} jobs, {report.leases_ended} leases ended"
-    damaged = f", {report.corrupt} rows that do not decode" if report.corrupt else ""
+    damaged = f", {report.corrupt} undecodable rows" if report.corrupt else ""
     click.echo(f"{report.directory}: {jobs}{damaged}; leases start at generation {report.generation_floor}")

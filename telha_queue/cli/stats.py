@@ -1,4 +1,4 @@
-"""`telha stats`: how many jobs are where, and whether a line moves."""
+"""`telha stats`: job counts and wait times."""
 
 from __future__ import annotations
 
@@ -7,8 +7,10 @@ from typing import TYPE_CHECKING
 
 import click
 
-from telha_queue.cli import arguments, exits, pauses, render
-from telha_queue.cli.app import now_us, open_queue, queue_options
+from telha_queue.cli import arguments, exits, pauses, tables
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.options import queue_options
+from telha_queue.cli.tables import now_us
 from telha_queue.errors import PermissionDenied
 from telha_queue.job import JobState
 from telha_queue.render import counts, scopes
@@ -27,76 +29,76 @@ if TYPE_CHECKING:
     "--scope",
     metavar="SCOPE",
     type=arguments.scope,
-    help="system, a tenant's UUID, UUID/UUID, or a name. Else all scopes.",
+    help="Count only this scope: system, a tenant UUID, UUID/UUID or a name.",
 )
-@click.option("--by-kind", is_flag=True, help="A line for each kind of a scope, too.")
+@click.option("--by-kind", is_flag=True, help="Add a row for each kind.")
 def stats(path: str | None, as_json: bool, scope: Scope | None, by_kind: bool) -> None:
     """Count jobs by scope, kind and state.
 
-    Reads no job, unless the queue was killed or written to since it was last counted. WAIT is how long the job has been
-    ready that has been for longest. What is paused stands below.
+    WAIT is the longest time that a currently ready job has been waiting. Active pauses are listed below the counts.
+    Jobs are scanned only if the stored counts are out of date, as they are after a crash.
     """
     with open_queue(path) as queue:
         now = now_us()
-        known = scopes.Known.of(queue)
-        lines = counts.of_scopes(queue, known if scope is None else [known[scope]], now)
+        names = scopes.ScopeNames.of(queue)
+        entries = counts.of_scopes(queue, names if scope is None else [names[scope]], now)
         archived = _archived(queue)
-        kinds = {line.scope: counts.of_kinds(queue, line.scope, now) for line in lines if by_kind}
+        kinds = {entry.scope: counts.of_kinds(queue, entry.scope, now) for entry in entries if by_kind}
         paused = [pause for pause in queue.paused() if scope is None or pause.scope in (None, scope)]
-    total = counts.total_of(lines)
+    total = counts.total_of(entries)
     if as_json:
-        told = [counts.as_json(line, kinds.get(line.scope)) for line in lines]
-        held = [as_json_of(pause) for pause in paused]
-        more = {"archived_estimate": archived, "paused": held}
-        click.echo(json.dumps({"scopes": told, "total": counts.named(total), **more}))
-    if scope is not None and scope not in known:
-        exits.tell_unknown(scope)
+        scopes_json = [counts.as_json(entry, kinds.get(entry.scope)) for entry in entries]
+        pauses_json = [as_json_of(pause) for pause in paused]
+        extras = {"archived_estimate": archived, "paused": pauses_json}
+        click.echo(json.dumps({"scopes": scopes_json, "total": counts.by_state_name(total), **extras}))
+    if scope is not None and scope not in names:
+        exits.warn_empty_scope(scope)
     elif not as_json:
-        _show(lines, kinds, total)
+        _show(entries, kinds, total)
         if archived:
             click.echo(f"and about {archived} in the archive")
         if paused:
             click.echo()
-            render.show(pauses.table(paused))
+            tables.show(pauses.table(paused))
 
 
 def _archived(queue: Queue) -> int | None:
-    """About how many are in the archive; None for whoever does not reach all scopes: it is one number for them all."""
+    """Estimate the number of archived jobs. The estimate covers all scopes, so a scope-limited token gets None."""
     try:
         return queue.archived_estimate()
     except PermissionDenied:
         return None
 
 
-def _show(lines: list[ScopeCounts], kinds: dict[Scope, list[ScopeCounts]], total: dict[JobState, int]) -> None:
+def _show(entries: list[ScopeCounts], kinds: dict[Scope, list[ScopeCounts]], total: dict[JobState, int]) -> None:
     rows = []
-    for line in lines:
-        rows += [_row(line), *map(_kind_row, kinds.get(line.scope, []))]
+    for entry in entries:
+        rows += [_row(entry), *map(_kind_row, kinds.get(entry.scope, []))]
     jobs = sum(total.values())
-    rows.append(render.Row((*_cells(total), "", f"{_number(len(lines), 'scope')}, {_number(jobs, 'job')}")))
+    rows.append(tables.Row((*_cells(total), "", f"{_plural(len(entries), 'scope')}, {_plural(jobs, 'job')}")))
     header = (*(state.name for state in STATES), "WAIT", "SCOPE")
-    render.show(render.Table(header, rows, right=(0, 1, 2, 3, 4), least=render.ID_CHARS))
+    tables.show(tables.Table(header, rows, right=(0, 1, 2, 3, 4), min_last_width=tables.ID_CHARS))
 
 
-def _kind_row(line: ScopeCounts) -> render.Row:
-    return render.Row((*_cells(line.counts), _wait(line), f"  {line.kind or '(does not decode)'}"))
+def _kind_row(entry: ScopeCounts) -> tables.Row:
+    return tables.Row((*_cells(entry.counts), _wait(entry), f"  {entry.kind or '(undecodable)'}"))
 
 
-def _wait(line: ScopeCounts) -> str:
-    return "" if line.wait_us is None else age(line.wait_us)
+def _wait(entry: ScopeCounts) -> str:
+    return "" if entry.wait_us is None else age(entry.wait_us)
 
 
-def _row(line: ScopeCounts) -> render.Row:
-    scope = scopes.label(line.scope)
-    cells = *_cells(line.counts), _wait(line)
-    if render.on_terminal() and line.scope.space_id.int:  # too long for its column: it would be broken in two
-        return render.Row((*cells, "tenant/space:"), scope)
-    return render.Row((*cells, scope))
+def _row(entry: ScopeCounts) -> tables.Row:
+    scope = scopes.label(entry.scope)
+    cells = *_cells(entry.counts), _wait(entry)
+    if tables.on_terminal() and entry.scope.space_id.int:  # two UUIDs would wrap, so they go on the note line
+        return tables.Row((*cells, "tenant/space:"), scope)
+    return tables.Row((*cells, scope))
 
 
-def _cells(of_states: dict[JobState, int]) -> list[str]:
-    return [str(of_states[state]) for state in STATES]
+def _cells(by_state: dict[JobState, int]) -> list[str]:
+    return [str(by_state[state]) for state in STATES]
 
 
-def _number(count: int, noun: str) -> str:
+def _plural(count: int, noun: str) -> str:
     return f"{count} {noun}{'' if count == 1 else 's'}"

@@ -1,129 +1,263 @@
-"""`telha top`: how a queue stands, or how workers are by what they answer at their health addresses."""
+"""`telha top`: a live view of a served queue or of a set of workers."""
 
 from __future__ import annotations
 
 import json
+import threading
 from collections import Counter
-from typing import TYPE_CHECKING, Any, NamedTuple
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
-from telha_queue.cli import queue_top
-from telha_queue.cli.app import queue_options, served_queue
-from telha_queue.cli.exits import NO_QUEUE, complain
-from telha_queue.cli.screen import row, table, watch
+from telha_queue.cli.connection import served_queue
+from telha_queue.cli.exits import NO_QUEUE, print_error
+from telha_queue.cli.options import queue_options
+from telha_queue.job import JobState
+from telha_queue.render import counts, pauses
+from telha_queue.render.text import duration, printable
+from telha_queue.render.workers import LeaseHolder, holders_of
 from telha_queue.worker.status_client import WorkerSilent, status_at
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
+    from rich.table import Table
+
+    from telha_queue.queue import Queue
+    from telha_queue.reports import Pause
+
+_Sample = TypeVar("_Sample")
 
 _MAX_ROWS = 20
+_MAX_LEASED_JOBS = 500  # read per poll to identify the active workers
+_PIPE_CHARS = 1000  # console width in a pipe, wide enough that nothing wraps
 
 
 @click.command()
-@click.option("--every-secs", default=1.0, show_default=True, help="How often it asks.")
-@click.option("--once", is_flag=True, help="Show it once, and end.")
+@click.option("--every-secs", default=1.0, show_default=True, help="Refresh interval.")
+@click.option("--once", is_flag=True, help="Print once and exit.")
 @queue_options
 @click.argument("addresses", metavar="[ADDRESS...]", nargs=-1)
 @click.pass_context
 def top(
     ctx: click.Context, path: str | None, as_json: bool, every_secs: float, once: bool, addresses: tuple[str, ...]
 ) -> None:
-    """Watch a queue that a server has open, or workers: their lanes, kinds, scopes, and the jobs at work.
+    """Monitor a queue or its workers.
 
-    ADDRESS is where a worker answers: what `telha worker --health` or Worker(health=...) was given, HOST:PORT or
-    unix:PATH. Without one it is about the queue. Ctrl-C ends it.
+    Without ADDRESS, show the queue, which requires a server. Otherwise show the lanes, kinds, scopes and running jobs
+    of the workers at those health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or
+    Worker(health=...)). Press Ctrl-C to exit.
     """
     if not addresses:
         with served_queue(path) as queue:
             if as_json:
-                click.echo(json.dumps(queue_top.as_json(queue_top.standing_of(queue))))
+                click.echo(json.dumps(_queue_json(sample_queue(queue))))
             else:
-                watch(lambda: queue_top.standing_of(queue), queue_top.view, every_secs, once)
+                _display(lambda: sample_queue(queue), queue_view, every_secs, once)
         return
     if as_json:
-        answers = _ask(addresses)
-        for worker in answers.workers:
+        sample = _sample_workers(addresses)
+        for worker in sample.workers:
             click.echo(json.dumps(worker))
     else:
-        answers = watch(lambda: _ask(addresses), lambda now, before: view(now, before, every_secs), every_secs, once)
-    for why in answers.silent.values():
-        complain(why)
-    if answers.silent:
+        sample = _display(
+            lambda: _sample_workers(addresses),
+            lambda now, before: workers_view(now, before, every_secs),
+            every_secs,
+            once,
+        )
+    for message in sample.unreachable.values():
+        print_error(message)
+    if sample.unreachable:
         ctx.exit(NO_QUEUE)
 
 
-class Answers(NamedTuple):
-    """What the workers at some addresses say at one time."""
+class QueueSample(NamedTuple):
+    """The result of polling a queue once."""
 
-    workers: list[dict[str, Any]]
-    """Those that answer, as `telha_queue.worker.status` has it."""
-    silent: dict[str, str]
-    """Addresses where none does, and why."""
+    now_us: int
+    kinds: dict[str, dict[JobState, int]]
+    wait_us: int
+    """Longest wait of any ready job; 0 if none is ready."""
+    holders: list[LeaseHolder]
+    paused: list[Pause]
 
-
-def _ask(addresses: tuple[str, ...]) -> Answers:
-    answers = Answers([], {})
-    for address in addresses:
-        try:
-            answers.workers.append(status_at(address))
-        except WorkerSilent as silent:
-            answers.silent[address] = str(silent)
-    return answers
+    @property
+    def total(self) -> dict[JobState, int]:
+        """Jobs in each state."""
+        return {state: sum(by_state[state] for by_state in self.kinds.values()) for state in counts.STATES}
 
 
-def view(answers: Answers, answers_before: Answers, secs: float) -> RenderableType:
-    """The screen: rates are those since the answers before."""
+def sample_queue(queue: Queue) -> QueueSample:
+    """Read the queue's counts, lease holders and pauses."""
+    now_us, since = queue.now_us(), queue.oldest_ready()
+    leased = queue.list(state=JobState.LEASED, limit=_MAX_LEASED_JOBS)
+    wait_us = 0 if since is None else max(now_us - since, 0)
+    return QueueSample(now_us, queue.counts_by_kind(), wait_us, holders_of(leased), queue.paused())
+
+
+def _queue_json(now: QueueSample) -> dict[str, Any]:
+    workers = [
+        {"worker": holder.worker_id, "jobs": holder.jobs, "kinds": dict(holder.kinds), "first_at": holder.first_us}
+        for holder in now.holders
+    ]
+    return {
+        "total": counts.by_state_name(now.total),
+        "wait_us": now.wait_us,
+        "kinds": {kind: counts.by_state_name(by_state) for kind, by_state in now.kinds.items()},
+        "workers": workers,
+        "paused": [pauses.as_json_of(holder) for holder in now.paused],
+    }
+
+
+def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
+    """Build the queue screen. Rates cover the time between the two samples."""
     from rich.console import Group
 
-    now = answers.workers
-    workers, lanes = table("worker", "", "store", "threads that hang"), table("lane", "at work", "permits", "ahead")
-    kinds = table("kind", "a second", "completed", "failed", "dead", "lost", "mean run", "mean wait")
-    paused = table("paused scope", "kind", "by")
-    scopes, running = table("scope", "at work"), table("for", "kind", "attempt", "scope", "lane", "job")
+    total = _table("", *map(str, counts.STATES), "oldest ready")
+    _add_row(
+        total,
+        "all",
+        *(f"{now.total[state]:,}" for state in counts.STATES),
+        duration(now.wait_us) if now.wait_us else "-",
+    )
+    kinds = _table("kind", "jobs/s", *map(str, counts.STATES))
+    busiest = sorted(now.kinds.items(), key=lambda item: -item[1][JobState.PENDING] - item[1][JobState.LEASED])
+    for kind, by_state in busiest[:_MAX_ROWS]:
+        _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES))
+    workers = _table("worker", "running", "longest", "kinds")
+    for holder in now.holders[:_MAX_ROWS]:
+        longest = duration(max(now.now_us - holder.first_us, 0))
+        _add_row(
+            workers, holder.worker_id, holder.jobs, longest, ", ".join(kind for kind, _ in holder.kinds.most_common(3))
+        )
+    paused = _table("paused")
+    for pause in now.paused[:_MAX_ROWS]:
+        _add_row(paused, pauses.label(pause))
+    return Group(total, kinds, *([workers] if now.holders else []), *([paused] if now.paused else []))
+
+
+def _rate(kind: str, now: QueueSample, before: QueueSample) -> str:
+    """Format a kind's completions per second. Jobs archived between the samples lower the result."""
+    if now.now_us <= before.now_us:
+        return "-"
+    done = now.kinds[kind][JobState.COMPLETED] - before.kinds.get(kind, now.kinds[kind])[JobState.COMPLETED]
+    return f"{max(done, 0) / (now.now_us - before.now_us) * 1e6:,.0f}"
+
+
+class WorkersSample(NamedTuple):
+    """The result of polling a set of workers once."""
+
+    workers: list[dict[str, Any]]
+    """The `Worker.status()` document of each worker that responded."""
+    unreachable: dict[str, str]
+    """Error message by address, for each worker that did not."""
+
+
+def _sample_workers(addresses: tuple[str, ...]) -> WorkersSample:
+    sample = WorkersSample([], {})
+    for address in addresses:
+        try:
+            sample.workers.append(status_at(address))
+        except WorkerSilent as error:
+            sample.unreachable[address] = str(error)
+    return sample
+
+
+def workers_view(sample: WorkersSample, previous: WorkersSample, secs: float) -> RenderableType:
+    """Build the workers screen. Rates cover the `secs` between the two samples."""
+    from rich.console import Group
+
+    now = sample.workers
+    workers = _table("worker", "", "store", "hung threads")
+    lanes = _table("lane", "running", "permits", "prefetched")
+    kinds = _table("kind", "jobs/s", "completed", "failed", "dead", "lost", "mean run", "mean wait")
+    paused = _table("paused scope", "kind", "by")
+    scopes, running = _table("scope", "running"), _table("elapsed", "kind", "attempt", "scope", "lane", "job")
     for worker in now:
         state = "ready" if worker["ready"] else "not ready"
-        row(workers, worker["worker"], state, worker["store_error"] or "well", worker["threads_abandoned"])
+        _add_row(workers, worker["worker"], state, worker["store_error"] or "healthy", worker["threads_abandoned"])
         for name, load in worker["lanes"].items():
-            row(lanes, name, load["used"], load["permits"], load["waiting"])
-    for address in answers.silent:
-        row(workers, address, "does not answer", "", "")
-    completed = _completed_since(answers_before.workers, now)
-    for kind, figures in _sums(now).items():
+            _add_row(lanes, name, load["used"], load["permits"], load["waiting"])
+    for address in sample.unreachable:
+        _add_row(workers, address, "unreachable", "", "")
+    completed = _completed_since(previous.workers, now)
+    for kind, metrics in _outcome_totals(now).items():
         rate = completed[kind] / secs
-        counts = [f"{figures[ending]:,}" for ending in ("completed", "failed", "dead", "lost")]
-        row(kinds, kind, f"{rate:,.0f}", *counts, _mean(now, kind, "run"), _mean(now, kind, "wait"))
+        totals = [f"{metrics[outcome]:,}" for outcome in ("completed", "failed", "dead", "lost")]
+        _add_row(kinds, kind, f"{rate:,.0f}", *totals, _mean(now, kind, "run"), _mean(now, kind, "wait"))
     for scope, count in sum((Counter(worker["scopes"]) for worker in now), Counter()).most_common(_MAX_ROWS):
-        row(scopes, scope, count)
+        _add_row(scopes, scope, count)
     for job in sorted((job for worker in now for job in worker["running"]), key=lambda job: -job["secs"])[:_MAX_ROWS]:
-        row(running, f"{job['secs']:.1f} s", *(job[name] for name in ("kind", "attempt", "scope", "lane", "job")))
-    # Of the queue, not of a worker: those that work on one queue in one process tell the same.
+        _add_row(running, f"{job['secs']:.1f} s", *(job[name] for name in ("kind", "attempt", "scope", "lane", "job")))
+    # Workers on the same queue report the same pauses, so remove duplicates.
     for pause in {tuple(pause.items()): pause for worker in now for pause in worker.get("paused", ())}.values():
-        row(paused, pause["scope"] or "all", pause["kind"] or "all", pause["actor"])
+        _add_row(paused, pause["scope"] or "all", pause["kind"] or "all", pause["actor"])
     return Group(workers, lanes, kinds, scopes, running, *([paused] if paused.rows else []))
 
 
-def _sums(workers: list[dict[str, Any]]) -> dict[str, Counter[str]]:
-    """By kind, how many jobs ended how, over all workers."""
+def _outcome_totals(workers: list[dict[str, Any]]) -> dict[str, Counter[str]]:
+    """Sum the outcome counters of all workers, by kind."""
     kinds: dict[str, Counter[str]] = {}
     for worker in workers:
-        for kind, figures in worker["kinds"].items():
-            kinds.setdefault(kind, Counter()).update({ending: n for ending, n in figures.items() if type(n) is int})
+        for kind, metrics in worker["kinds"].items():
+            kinds.setdefault(kind, Counter()).update({outcome: n for outcome, n in metrics.items() if type(n) is int})
     return kinds
 
 
 def _completed_since(before: list[dict[str, Any]], now: list[dict[str, Any]]) -> Counter[str]:
-    """By kind, how many jobs were completed by workers that have answered both times."""
+    """Count completions between two samples by kind, using only workers present in both."""
     earlier = {worker["worker"]: worker["kinds"] for worker in before}
     completed: Counter[str] = Counter()
     for worker in now:
         kinds = earlier.get(worker["worker"], worker["kinds"])
-        for kind, figures in worker["kinds"].items():
-            completed[kind] += figures["completed"] - kinds.get(kind, figures)["completed"]
+        for kind, metrics in worker["kinds"].items():
+            completed[kind] += metrics["completed"] - kinds.get(kind, metrics)["completed"]
     return completed
 
 
-def _mean(workers: list[dict[str, Any]], kind: str, span: str) -> str:
-    spans = [worker["kinds"][kind][span] for worker in workers if kind in worker["kinds"]]
-    count = sum(one["count"] for one in spans)
-    return f"{sum(one['count'] * one['mean_secs'] for one in spans) / count:.3f} s" if count else "-"
+def _mean(workers: list[dict[str, Any]], kind: str, metric: str) -> str:
+    timings = [worker["kinds"][kind][metric] for worker in workers if kind in worker["kinds"]]
+    count = sum(timing["count"] for timing in timings)
+    return f"{sum(timing['count'] * timing['mean_secs'] for timing in timings) / count:.3f} s" if count else "-"
+
+
+def _display(
+    poll: Callable[[], _Sample], draw: Callable[[_Sample, _Sample], RenderableType], every_secs: float, once: bool
+) -> _Sample:
+    """Show `draw(current, previous)`, repeatedly on a terminal unless `once` is set. Returns the last sample."""
+    from rich.console import Console
+    from rich.live import Live
+
+    console = Console()
+    if not console.is_terminal:
+        console.width = _PIPE_CHARS
+    before = poll()
+    if once or not console.is_terminal:
+        console.print(draw(before, before))
+        return before
+    timer = threading.Event()
+    with Live(draw(before, before), console=console, screen=True, auto_refresh=False) as live:
+        while not timer.wait(every_secs):
+            now = poll()
+            live.update(draw(now, before), refresh=True)
+            before = now
+    return before
+
+
+def _table(*columns: str) -> Table:
+    """Create a table whose cells wrap instead of being truncated."""
+    from rich.box import SIMPLE_HEAD
+    from rich.table import Column, Table
+
+    return Table(*(Column(name, overflow="fold", min_width=len(name)) for name in columns), box=SIMPLE_HEAD)
+
+
+def _add_row(grid: Table, *cells: object) -> None:
+    """Append a row, with control characters escaped."""
+    from rich.text import Text
+
+    grid.add_row(*(Text(printable(str(cell))) for cell in cells))
+
+
+Answers, view = WorkersSample, workers_view  # TEMPORARY

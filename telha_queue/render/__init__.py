@@ -1,4 +1,4 @@
-"""Jobs in words: how every surface tells them to people and to programs, and reads what those type.
+"""Text and JSON rendering, and input parsing, shared by the CLI, the HTTP API, MCP and the dashboard.
 
-Pure: the time is an argument, nothing is printed. Knows the values of a queue and no queue.
+Nothing here prints or reads a clock: callers pass the current time.
 """

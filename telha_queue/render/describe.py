@@ -1,4 +1,4 @@
-"""A job in words for people and as a JSON object for programs. Pure: the time is an argument, nothing is printed."""
+"""Render a job as text or JSON."""
 
 from __future__ import annotations
 
@@ -9,46 +9,46 @@ from typing import Any, NamedTuple
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState
 from telha_queue.reasons import last_error, reason_in_words
 from telha_queue.render import scopes
-from telha_queue.render.text import age, clipped, instant, size, span
-from telha_queue.render.typed import STATUSES
+from telha_queue.render.parse import STATUSES
+from telha_queue.render.text import age, clipped, duration, size, timestamp
 from telha_queue.scope import Scope
 
-_SHOWN_CHARS = 200
-_SHOWN_SPACE = "\t\n\r"
+_PREVIEW_CHARS = 200
+_ALLOWED_WHITESPACE = "\t\n\r"
 
 
 def state_of(job: JobRecord) -> str:
-    """The name of its state."""
+    """Return the lowercase state name."""
     return job.state.name.lower()
 
 
 def age_of(job: JobRecord, now_us: int) -> str:
-    """How long ago it was enqueued, for a narrow column."""
+    """Return the time since enqueue, in compact form."""
     return age(now_us - job.created_at)
 
 
-def outlook(job: JobRecord, now_us: int, dead: int = 0) -> str:
-    """What the job waits for, or who has it, or where it is; empty when there is nothing to say.
+def status_note(job: JobRecord, now_us: int, dead: int = 0) -> str:
+    """Return a note on the job's state, such as its due time, lease holder or dead reason. May be empty.
 
-    Of those that hold a held one, so many are `dead`.
+    `dead` is the number of dead dependencies of a blocked job.
     """
     if job.is_archived:
         return ", ".join(filter(None, (reason_in_words(job.dead_reason), "archived")))
     if job.state == JobState.PENDING:
-        gated = job.not_before is not None and job.not_before > now_us
-        due = f"due in {span(job.not_before - now_us)}" if gated and job.not_before else ""
-        return ", ".join(filter(None, (_barrier(job, dead), due, _expiry(job, now_us))))
+        is_delayed = job.not_before is not None and job.not_before > now_us
+        due = f"due in {duration(job.not_before - now_us)}" if is_delayed and job.not_before else ""
+        return ", ".join(filter(None, (_blocked_note(job, dead), due, _expiry_note(job, now_us))))
     if job.state == JobState.LEASED:
         left_us = (job.lease_deadline or 0) - now_us
-        ends = f"ends in {span(left_us)}" if left_us >= 0 else f"ended {span(-left_us)} ago"
+        ends = f"ends in {duration(left_us)}" if left_us >= 0 else f"ended {duration(-left_us)} ago"
         return f"worker {job.worker_id}, lease {ends}"
     if job.state == JobState.DEAD:
         return reason_in_words(job.dead_reason)
     return ""
 
 
-def _barrier(job: JobRecord, dead: int) -> str:
-    """How many jobs hold it, and whether one of them has failed it."""
+def _blocked_note(job: JobRecord, dead: int) -> str:
+    """Describe the unfinished dependencies of a blocked job."""
     if not job.is_held:
         return ""
     count = len(job.waits_for)
@@ -57,119 +57,119 @@ def _barrier(job: JobRecord, dead: int) -> str:
     return f"held: waits for {count} jobs" + (f", of which {dead} {'is' if dead == 1 else 'are'} dead" if dead else "")
 
 
-def _expiry(job: JobRecord, now_us: int) -> str:
+def _expiry_note(job: JobRecord, now_us: int) -> str:
     if job.expires_at is None:
         return ""
     left_us = job.expires_at - now_us
-    return f"expires in {span(left_us)}" if left_us > 0 else f"expired {span(-left_us)} ago"
+    return f"expires in {duration(left_us)}" if left_us > 0 else f"expired {duration(-left_us)} ago"
 
 
-def death_of(job: DeadJob, scope: Scope) -> str:
-    """Whose job the reaper gave up and why, and who had it last. The scope is the job's, with its name."""
-    tries = "1 attempt" if job.attempts == 1 else f"{job.attempts} attempts"
-    return f"scope {scopes.label(scope)}; {reason_in_words(job.dead_reason)}: {tries}, last held by {job.worker_id}"
+def dead_job_note(job: DeadJob, scope: Scope) -> str:
+    """Describe a job that the reaper marked dead. `scope` is the job's scope with its name resolved."""
+    attempts = "1 attempt" if job.attempts == 1 else f"{job.attempts} attempts"
+    return f"scope {scopes.label(scope)}; {reason_in_words(job.dead_reason)}: {attempts}, last held by {job.worker_id}"
 
 
 def error_line(job: JobRecord) -> str:
-    """The line of its last error that says most."""
-    return clipped(headline(last_error(job) or ""), _SHOWN_CHARS)
+    """Return a one-line summary of the last error."""
+    return clipped(headline(last_error(job) or ""), _PREVIEW_CHARS)
 
 
 def headline(text: str) -> str:
-    """The line of a text that says most: the first, or the last one of a traceback."""
+    """Return the first line of `text`, or the last line if it is a Python traceback."""
     first, *more = text.strip().splitlines() or [""]
     return more[-1].strip() if more and first.startswith("Traceback ") else first
 
 
-def facts(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0) -> list[tuple[str, str]]:
-    """What `telha jobs show` says above the trail: label and text, in reading order. The scope brings its name."""
-    said = outlook(job, now_us, dead)
-    ceiling = "" if job.max_attempts is None else f" of {job.max_attempts} allowed"
+def fields(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0) -> list[tuple[str, str]]:
+    """Return the (label, value) rows of `telha jobs show`. `scope` is the job's scope with its name resolved."""
+    note = status_note(job, now_us, dead)
+    limit = "" if job.max_attempts is None else f" of {job.max_attempts} allowed"
     crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
-    found = [
+    rows = [
         ("job", str(job.job_id)),
-        *scopes.facts(scope),
+        *scopes.fields(scope),
         ("kind", job.kind),
-        ("state", f"{state_of(job)}, {said}" if said else state_of(job)),
+        ("state", f"{state_of(job)}, {note}" if note else state_of(job)),
         ("priority", str(job.priority)),
-        ("attempts", f"{job.attempts} lost{ceiling}{crashed}"),
-        ("created", f"{instant(job.created_at)}, {span(max(now_us - job.created_at, 0))} ago"),
+        ("attempts", f"{job.attempts} failed{limit}{crashed}"),
+        ("created", f"{timestamp(job.created_at)}, {duration(max(now_us - job.created_at, 0))} ago"),
         ("payload", payload_summary(payload)),
     ]
     if job.expires_at is not None:
-        found.append(("expires", instant(job.expires_at)))
+        rows.append(("expires", timestamp(job.expires_at)))
     if job.lease_generation:
-        found.append(("leases", f"the latest is generation {job.lease_generation}"))
+        rows.append(("leases", f"the latest is generation {job.lease_generation}"))
     if job.idempotency_key is not None:
-        found.append(("key", job.idempotency_key))
+        rows.append(("key", job.idempotency_key))
     if job.unique_key is not None:
-        found.append(("unique", f"{job.unique_key}, {_until(job.unique_until or 0)}"))
+        rows.append(("unique", f"{job.unique_key}, {_until(job.unique_until or 0)}"))
     if job.depends_on:
-        others = "1 job" if len(job.depends_on) == 1 else f"{len(job.depends_on)} jobs"
-        found.append(("depends", f"on {others}; if one dies: {job.dependency_policy}"))
-    found += [("header", f"{name}: {value}") for name, value in job.headers.items()]
+        dependencies = "1 job" if len(job.depends_on) == 1 else f"{len(job.depends_on)} jobs"
+        rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
+    rows += [("header", f"{name}: {value}") for name, value in job.headers.items()]
     if job.continuation is not None:
-        found.append(("checkpoint", size(len(job.continuation))))
+        rows.append(("checkpoint", size(len(job.continuation))))
     if job.durable_continuation is not None:
-        found.append(("durable", f"checkpoint, {size(len(job.durable_continuation))}"))
+        rows.append(("durable", f"checkpoint, {size(len(job.durable_continuation))}"))
     if job.progress is not None:
-        text = f": {clipped(job.progress_text, _SHOWN_CHARS)}" if job.progress_text else ""
-        found.append(("progress", f"{100 * job.progress:.4g} %{text}"))
+        text = f": {clipped(job.progress_text, _PREVIEW_CHARS)}" if job.progress_text else ""
+        rows.append(("progress", f"{100 * job.progress:.4g} %{text}"))
     if job.result_bytes is not None:
-        found.append(("result", size(job.result_bytes)))
-    return found
+        rows.append(("result", size(job.result_bytes)))
+    return rows
 
 
-def _until(life: int) -> str:
-    """How long a unique key is held."""
+def _until(lifetime: int) -> str:
+    """Describe the lifetime of a unique key."""
     words = {number: f"it is {word}" for word, number in UNTIL.items()}
-    return f"until {words.get(life) or instant(life)}"
+    return f"until {words.get(lifetime) or timestamp(lifetime)}"
 
 
 def payload_summary(payload: bytes) -> str:
-    """Its size, and its start when it is text."""
-    text = as_text(payload, _SHOWN_CHARS)
+    """Return the payload size, with a preview if the payload is text."""
+    text = as_text(payload, _PREVIEW_CHARS)
     if not payload or text is None:
         return size(len(payload)) + (", not text" if payload else "")
-    return f"{size(len(payload))}: {clipped(text, _SHOWN_CHARS)}"
+    return f"{size(len(payload))}: {clipped(text, _PREVIEW_CHARS)}"
 
 
 def as_text(payload: bytes, chars: int) -> str | None:
-    """The start of it, at least so many characters, if that is UTF-8 text which can be shown; else None."""
+    """Decode at least the first `chars` characters. Returns None unless they are printable UTF-8."""
     head = payload[: 4 * chars + 8]
     try:
         text = codecs.getincrementaldecoder("utf-8")().decode(head, final=len(head) == len(payload))
     except UnicodeDecodeError:
         return None
-    return text if all(char.isprintable() or char in _SHOWN_SPACE for char in text) else None
+    return text if all(char.isprintable() or char in _ALLOWED_WHITESPACE for char in text) else None
 
 
-class Step(NamedTuple):
-    """One step of a job's trail in words."""
+class TrailEntry(NamedTuple):
+    """A job event formatted for display."""
 
     at: str
     since: str
-    """The time since the step before."""
+    """Time since the previous event."""
     name: str
     detail: str
-    """Several lines, maybe."""
+    """May span several lines."""
 
 
-def trail(job: JobRecord) -> list[Step]:
-    """What has happened to a job, step by step; `…` stands for steps that were dropped."""
-    told: list[Step] = []
-    before: JobEvent | None = None
+def trail(job: JobRecord) -> list[TrailEntry]:
+    """Format the event trail. A `…` entry marks where events were dropped."""
+    entries: list[TrailEntry] = []
+    previous: JobEvent | None = None
     for event in job.events:
-        since = "" if before is None else _signed(event.at - _end(before))
-        told.append(Step(instant(event.at), since, event.transition, _detail(event)))
-        if before is None and job.events_dropped:
-            told.append(Step("", "", "…", f"{job.events_dropped} steps dropped here"))
-        before = event
-    return told
+        since = "" if previous is None else _signed(event.at - _end(previous))
+        entries.append(TrailEntry(timestamp(event.at), since, event.transition, _detail(event)))
+        if previous is None and job.events_dropped:
+            entries.append(TrailEntry("", "", "…", f"{job.events_dropped} events dropped here"))
+        previous = event
+    return entries
 
 
-def steps(job: JobRecord) -> list[tuple[str, str, str, str]]:
-    """The trail as rows of a table: further lines of a detail have rows of their own."""
+def trail_rows(job: JobRecord) -> list[tuple[str, str, str, str]]:
+    """Return the event trail as table rows, one per line of detail."""
     rows: list[tuple[str, str, str, str]] = []
     for at, since, name, detail in trail(job):
         first, *more = detail.splitlines() or [""]
@@ -183,20 +183,20 @@ def _end(event: JobEvent) -> int:
 
 
 def _signed(us: int) -> str:
-    return span(us) if us < 0 else f"+{span(us)}"
+    return duration(us) if us < 0 else f"+{duration(us)}"
 
 
 def _detail(event: JobEvent) -> str:
     if event.count == 1:
         return event.detail or ""
-    merged = f"{event.count} times in {span(_end(event) - event.at)}"
+    merged = f"{event.count} times in {duration(_end(event) - event.at)}"
     return f"{merged}; {event.detail}" if event.detail else merged
 
 
 def as_json(job: JobRecord, scope: Scope, payload: bytes | None = None) -> dict[str, Any]:
-    """A job as a JSON object, times in µs since the epoch; with payload, checkpoint and trail if given its payload.
+    """Return a job as a JSON object, with timestamps in microseconds since the epoch.
 
-    The scope is the job's, with its name.
+    `scope` is the job's scope with its name resolved. Passing `payload` adds it, the headers, checkpoints and events.
     """
     document: dict[str, Any] = {
         "job_id": str(job.job_id),
@@ -243,3 +243,6 @@ def as_json(job: JobRecord, scope: Scope, payload: bytes | None = None) -> dict[
 
 def _base64(data: bytes) -> str:
     return base64.b64encode(data).decode("ascii")
+
+
+outlook = status_note  # TEMPORARY

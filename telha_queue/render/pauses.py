@@ -1,4 +1,4 @@
-"""What is paused, in words for people and as a JSON object for programs."""
+"""Render a pause as text or JSON."""
 
 from __future__ import annotations
 
@@ -7,16 +7,14 @@ from typing import Any
 from telha_queue.render import scopes
 from telha_queue.reports import Pause
 
-EVERY = "every scope"
+
+def label(pause: Pause) -> str:
+    """Describe what is paused, such as "kind mail in scope acme"."""
+    scope = "every scope" if pause.scope is None else f"scope {scopes.label(pause.scope)}"
+    return scope if pause.kind is None else f"kind {pause.kind} in {scope}"
 
 
-def label(one: Pause) -> str:
-    """What it is that is paused."""
-    scope = EVERY if one.scope is None else f"scope {scopes.label(one.scope)}"
-    return scope if one.kind is None else f"kind {one.kind} in {scope}"
-
-
-def as_json_of(one: Pause) -> dict[str, Any]:
-    """Its fields in any JSON object; a scope of null is every scope, a kind of null every kind."""
-    scope = {"scope": None, "scope_name": None} if one.scope is None else scopes.as_json(one.scope)
-    return {**scope, "kind": one.kind, "at": one.at, "actor": one.actor}
+def as_json_of(pause: Pause) -> dict[str, Any]:
+    """Return a pause as a JSON object. A null scope or kind matches all scopes or kinds."""
+    scope = {"scope": None, "scope_name": None} if pause.scope is None else scopes.as_json(pause.scope)
+    return {**scope, "kind": pause.kind, "at": pause.at, "actor": pause.actor}

@@ -1,11 +1,11 @@
-"""Scopes as people and programs see them: by name where the store knows one, and always by key."""
+"""Render a scope as text or JSON, using its name where one is stored."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
 from telha_queue.errors import InvalidScope, PermissionDenied
-from telha_queue.render.typed import scope_of
+from telha_queue.render.parse import scope_of
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -14,53 +14,53 @@ if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
 
-class Known:
-    """The scopes that have jobs, with their names: what turns the scope of a job into one that says its name."""
+class ScopeNames:
+    """The scopes that have jobs, used to resolve a scope's name from its key."""
 
     def __init__(self, scopes: Iterable[Scope]) -> None:
-        self._known = {scope: scope for scope in scopes}  # equal by key, and these have their names
+        self._scopes = {scope: scope for scope in scopes}  # scopes compare by key; the values carry the names
 
     @classmethod
-    def of(cls, queue: Queue) -> Known:
-        """Those of a queue that is open; none where whoever asks may change jobs and not look at them."""
+    def of(cls, queue: Queue) -> ScopeNames:
+        """Read the scopes of an open queue. The result is empty without read permission."""
         try:
             return cls(queue.scopes())
         except PermissionDenied:
             return cls([])
 
     def __getitem__(self, scope: Scope) -> Scope:
-        """The same scope, with its name if it is known."""
-        return self._known.get(scope, scope)
+        """Return the same scope, with its name if known."""
+        return self._scopes.get(scope, scope)
 
     def __iter__(self) -> Iterator[Scope]:
-        return iter(self._known)
+        return iter(self._scopes)
 
     def __contains__(self, scope: Scope) -> bool:
-        """Whether it has jobs."""
-        return scope in self._known
+        """Return whether the scope has jobs."""
+        return scope in self._scopes
 
 
 def key_form(scope: Scope) -> str:
-    """`system`, a tenant's UUID or `tenant/space`, whatever its name is."""
+    """Return `system`, the tenant UUID or `tenant/space`, ignoring any name."""
     return str(Scope(scope.key))
 
 
 def label(scope: Scope) -> str:
-    """What an operator calls it and may type: its name, unless that, typed, would be taken for something else."""
+    """Return a string that parses back to the same scope: its name if that does, otherwise its key form."""
     try:
         return str(scope if scope_of(str(scope)) == scope else Scope(scope.key))
     except InvalidScope:  # a name that looks like a UUID
         return key_form(scope)
 
 
-def facts(scope: Scope) -> list[tuple[str, str]]:
-    """Its lines in `telha jobs show`. Two UUIDs are too long for one line of 80 columns."""
+def fields(scope: Scope) -> list[tuple[str, str]]:
+    """Return the scope's rows for `telha jobs show`. Tenant and space are separate, to fit in 80 columns."""
     if scope.space_id.int:
         return [("tenant", str(scope.tenant_id)), ("space", str(scope.space_id))]
-    shown = label(scope)
-    return [("scope", shown)] if shown == key_form(scope) else [("scope", shown), ("tenant", key_form(scope))]
+    name = label(scope)
+    return [("scope", name)] if name == key_form(scope) else [("scope", name), ("tenant", key_form(scope))]
 
 
 def as_json(scope: Scope) -> dict[str, str | None]:
-    """Its fields in any JSON object."""
+    """Return the scope fields included in JSON objects."""
     return {"scope": key_form(scope), "scope_name": scope.name}

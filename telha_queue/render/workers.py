@@ -1,4 +1,4 @@
-"""Who is at work: workers as the jobs that they hold tell of them. Their lanes are known to themselves alone."""
+"""Summarize active workers from their leased jobs. Lane data is available only from the workers themselves."""
 
 from __future__ import annotations
 
@@ -9,36 +9,36 @@ from typing import NamedTuple
 from telha_queue.job import JobRecord
 
 
-class Holder(NamedTuple):
-    """Somebody who holds leases."""
+class LeaseHolder(NamedTuple):
+    """A worker and the leases that it holds."""
 
     worker_id: str
     jobs: int
     kinds: Counter[str]
     first_us: int
-    """When the oldest of them was leased."""
+    """Start of the oldest lease."""
     ends_us: int
-    """When the lease ends that ends first."""
+    """Earliest lease deadline."""
 
 
-def holders_of(leased: Iterable[JobRecord]) -> list[Holder]:
-    """Whoever holds these jobs, the one with most of them first."""
-    held: dict[str, list[JobRecord]] = {}
+def holders_of(leased: Iterable[JobRecord]) -> list[LeaseHolder]:
+    """Group leased jobs by worker, busiest worker first."""
+    by_worker: dict[str, list[JobRecord]] = {}
     for job in leased:
-        held.setdefault(job.worker_id or "", []).append(job)
+        by_worker.setdefault(job.worker_id or "", []).append(job)
     holders = [
-        Holder(
+        LeaseHolder(
             worker_id,
             len(jobs),
             Counter(job.kind for job in jobs),
             min(map(leased_at, jobs)),
             min(job.lease_deadline or 0 for job in jobs),
         )
-        for worker_id, jobs in held.items()
+        for worker_id, jobs in by_worker.items()
     ]
     return sorted(holders, key=lambda holder: (-holder.jobs, holder.worker_id))
 
 
 def leased_at(job: JobRecord) -> int:
-    """When its latest lease began, µs."""
+    """Return the start of the job's latest lease, in microseconds since the epoch."""
     return next((event.at for event in reversed(job.events) if event.transition == "leased"), job.created_at)

@@ -1,4 +1,4 @@
-"""A queue directory, ways to fill it, and the command to be run on it: in this process, or in one of its own."""
+"""Fixtures that prepare a queue directory and run `telha` in-process or as a subprocess."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import os
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
@@ -26,33 +26,27 @@ COMMAND = [sys.executable, "-m", "telha_queue.cli"]
 
 @pytest.fixture
 def path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """Where the queue is or will be; the environment says so to the command, and says nothing else."""
+    """The queue directory, not yet created. TELHA_QUEUE_PATH points to it and is the only TELHA_* variable set."""
     for variable in list(os.environ):
         if variable.startswith("TELHA_") or variable in ("NO_COLOR", "FORCE_COLOR"):
             monkeypatch.delenv(variable)
-    where = tmp_path / "queue"
-    monkeypatch.setenv("TELHA_QUEUE_PATH", str(where))
-    return where
+    directory = tmp_path / "queue"
+    monkeypatch.setenv("TELHA_QUEUE_PATH", str(directory))
+    return directory
 
 
 @pytest.fixture
-def opened(path: Path, clock: ManualClock) -> Callable[[], AbstractContextManager[Queue]]:
-    """Opens the queue on the manual clock, as a program would; closed after the block, so that the command can."""
-
-    @contextmanager
-    def open_it() -> Iterator[Queue]:
-        with Queue.open(path, QueueConfig(durability="os"), clock) as queue:
-            yield queue
-
-    return open_it
+def open_queue(path: Path, clock: ManualClock) -> Callable[[], AbstractContextManager[Queue]]:
+    """Open the queue on the manual clock. Leaving the block releases the directory for the command."""
+    return lambda: Queue.open(path, QueueConfig(durability="os"), clock)
 
 
 @pytest.fixture
 def telha(path: Path) -> Callable[..., Result]:
-    """telha("jobs", "list"): run the command in this process; what it does not catch itself fails the test."""
+    """Run the command in-process, as in telha("jobs", "list"). An uncaught exception fails the test."""
 
-    def run(*words: object, stdin: bytes | None = None) -> Result:
-        arguments = [str(word) for word in words]
+    def run(*args: object, stdin: bytes | None = None) -> Result:
+        arguments = [str(arg) for arg in args]
         return CliRunner().invoke(command, arguments, prog_name="telha", input=stdin, catch_exceptions=False)
 
     return run
@@ -60,24 +54,24 @@ def telha(path: Path) -> Callable[..., Result]:
 
 @pytest.fixture
 def telha_process(path: Path) -> Iterator[Callable[..., subprocess.Popen[str]]]:
-    """telha_process("jobs", "list"): run the command in a process of its own, its output in pipes."""
-    started: list[subprocess.Popen[str]] = []
+    """Start the command as a subprocess with piped output. It is killed at teardown."""
+    processes: list[subprocess.Popen[str]] = []
 
-    def start(*words: object, **how: Any) -> subprocess.Popen[str]:
+    def start(*args: object, **options: Any) -> subprocess.Popen[str]:
         pipes = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.PIPE, "text": True}
-        process = subprocess.Popen([*COMMAND, *map(str, words)], **{**pipes, **how})
-        started.append(process)
+        process = subprocess.Popen([*COMMAND, *map(str, args)], **{**pipes, **options})
+        processes.append(process)
         return process
 
     yield start
-    for process in started:
+    for process in processes:
         process.kill()
         process.communicate()
 
 
 @pytest.fixture
-def kill_job(clock: ManualClock) -> Callable[..., JobRecord]:
-    """kill_job(queue, "boom"): enqueue a job, lease it and fail it for good."""
+def make_dead_job(clock: ManualClock) -> Callable[..., JobRecord]:
+    """Create a dead job by enqueuing, leasing and permanently failing it."""
 
     def kill(queue: Queue, error: str = "boom", *, kind: str = "ingest:md", scope: Scope = ACME) -> JobRecord:
         queue.enqueue(scope, kind)

@@ -1,4 +1,4 @@
-"""`telha jobs retry` and `telha jobs cancel` of all jobs that some options mean."""
+"""`telha jobs retry` and `cancel` with filter options."""
 
 from __future__ import annotations
 
@@ -18,29 +18,31 @@ ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 
 @pytest.fixture(autouse=True)
-def _jobs(opened: Callable[..., Queue], kill_job: Callable[..., JobRecord], monkeypatch: pytest.MonkeyPatch) -> None:
+def _jobs(
+    open_queue: Callable[..., Queue], make_dead_job: Callable[..., JobRecord], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("TELHA_ACTOR", "alice")
-    with opened() as queue:
+    with open_queue() as queue:
         for scope in (ACME, GLOBEX):
-            kill_job(queue, "TimeoutError: no answer", scope=scope)
-            kill_job(queue, "KeyError: 7", kind="index", scope=scope)
+            make_dead_job(queue, "TimeoutError: no answer", scope=scope)
+            make_dead_job(queue, "KeyError: 7", kind="index", scope=scope)
             queue.enqueue(scope, "mail")
 
 
-def counts(opened: Callable[..., Queue]) -> dict[JobState, int]:
-    with opened() as queue:
+def counts(open_queue: Callable[..., Queue]) -> dict[JobState, int]:
+    with open_queue() as queue:
         return {state: count for state, count in queue.counts().items() if count}
 
 
-def test_all_dead_jobs_are_retried_in_the_name_of_the_operator(telha: Telha, opened: Callable[..., Queue]) -> None:
+def test_retry_all_records_actor(telha: Telha, open_queue: Callable[..., Queue]) -> None:
     assert telha("jobs", "retry", "--all").stdout == "4 retried\n"
-    with opened() as queue:
+    with open_queue() as queue:
         jobs = queue.list(kinds=("ingest:", "index"))
         assert [(job.state, job.events[-1].detail) for job in jobs] == [(JobState.PENDING, "by alice")] * 4
 
 
 @pytest.mark.parametrize(
-    ("words", "done"),
+    ("args", "done"),
     [
         (("--scope", "acme"), 2),
         (("--state", "failed"), 4),
@@ -52,63 +54,61 @@ def test_all_dead_jobs_are_retried_in_the_name_of_the_operator(telha: Telha, ope
         (("--all", "--limit", "3", "--per-second", "100000"), 3),
     ],
 )
-def test_only_those_are_retried_that_the_options_mean(
-    telha: Telha, opened: Callable[..., Queue], words: tuple[str, ...], done: int
+def test_retry_applies_filters(
+    telha: Telha, open_queue: Callable[..., Queue], args: tuple[str, ...], done: int
 ) -> None:
-    assert telha("jobs", "retry", *words).stdout == f"{done} retried\n"
-    assert counts(opened).get(JobState.DEAD, 0) == 4 - done
+    assert telha("jobs", "retry", *args).stdout == f"{done} retried\n"
+    assert counts(open_queue).get(JobState.DEAD, 0) == 4 - done
 
 
-def test_a_dry_run_shows_kinds_scopes_and_the_first_and_changes_nothing(
-    telha: Telha, opened: Callable[..., Queue]
-) -> None:
-    before = counts(opened)
+def test_dry_run_previews_without_changes(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    before = counts(open_queue)
     lines = telha("jobs", "cancel", "--scope", "acme", "--dry-run").stdout.splitlines()
     assert lines[0] == "1 would be cancelled"
     assert [line.split() for line in lines[1:3]] == [["JOBS", "KIND", "SCOPE"], ["1", "mail", "acme"]]
     assert lines[-1].split()[1:] == ["pending", lines[-1].split()[2], "mail"]
-    shown = telha("jobs", "retry", "--error", "Timeout", "--dry-run").stdout
-    assert shown.startswith("2 would be retried\n")
-    assert "TimeoutError: no answer" in shown
-    told = json.loads(telha("jobs", "retry", "--all", "--dry-run", "--json").stdout)
-    assert (told["matched"], told["done"], told["refused"], told["after"]) == (4, 0, 0, None)
-    assert {(group["scope_name"], group["kind"], group["jobs"]) for group in told["groups"]} == {
+    output = telha("jobs", "retry", "--error", "Timeout", "--dry-run").stdout
+    assert output.startswith("2 would be retried\n")
+    assert "TimeoutError: no answer" in output
+    document = json.loads(telha("jobs", "retry", "--all", "--dry-run", "--json").stdout)
+    assert (document["matched"], document["done"], document["refused"], document["after"]) == (4, 0, 0, None)
+    assert {(group["scope_name"], group["kind"], group["jobs"]) for group in document["groups"]} == {
         (scope, kind, 1) for scope in ("acme", "globex") for kind in ("ingest:md", "index")
     }
-    assert len(told["first"]) == 4
-    assert counts(opened) == before
+    assert len(document["first"]) == 4
+    assert counts(open_queue) == before
 
 
-def test_what_a_limit_has_left_is_told_as_the_command_that_goes_on(telha: Telha, opened: Callable[..., Queue]) -> None:
-    ran = telha("jobs", "retry", "--state", "dead", "--kind", "in", "--limit", "3")
-    assert ran.stdout == "3 retried\n"
-    more = ran.stderr.removeprefix("more: telha ")
+def test_limit_prints_continuation_command(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    result = telha("jobs", "retry", "--state", "dead", "--kind", "in", "--limit", "3")
+    assert result.stdout == "3 retried\n"
+    more = result.stderr.removeprefix("more: telha ")
     assert more.startswith("jobs retry --state dead --kind in --limit 3 --after ")
-    ran = telha(*shlex.split(more))
-    assert (ran.stdout, ran.stderr) == ("1 retried\n", "")
-    assert counts(opened) == {JobState.PENDING: 6}
+    result = telha(*shlex.split(more))
+    assert (result.stdout, result.stderr) == ("1 retried\n", "")
+    assert counts(open_queue) == {JobState.PENDING: 6}
 
 
-def test_many_are_cancelled_with_a_reason(telha: Telha, opened: Callable[..., Queue]) -> None:
-    words = ("--all", "--reason", "the customer has left", "--actor", "bob")
-    assert telha("jobs", "cancel", *words).stdout == "2 cancelled\n"
-    with opened() as queue:
+def test_bulk_cancel_records_reason(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    args = ("--all", "--reason", "the customer has left", "--actor", "bob")
+    assert telha("jobs", "cancel", *args).stdout == "2 cancelled\n"
+    with open_queue() as queue:
         assert {job.events[-1].detail for job in queue.list(kinds="mail")} == {"by bob: the customer has left"}
 
 
-def test_ids_or_a_filter_are_needed_and_not_both(telha: Telha, opened: Callable[..., Queue]) -> None:
-    with opened() as queue:
+def test_requires_either_ids_or_filter(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    with open_queue() as queue:
         [job, *_] = queue.list(state=JobState.DEAD)
-    for words, why in (
-        ((), "which jobs?"),
-        (("--dry-run",), "which jobs?"),
+    for args, message in (
+        ((), "no jobs selected"),
+        (("--dry-run",), "no jobs selected"),
         ((job.job_id, "--all"), "not both"),
         ((job.job_id, "--limit", 1), "--limit"),
         ((job.job_id, "--older-secs", 1), "--older-secs"),
         (("--state", "pending"), "retry is not for pending jobs, but dead"),
         (("--all", "--after", "x"), "after is what"),
     ):
-        ran = telha("jobs", "retry", *words)
-        assert (ran.exit_code, ran.stdout) == (2, "")
-        assert why in ran.stderr
+        result = telha("jobs", "retry", *args)
+        assert (result.exit_code, result.stdout) == (2, "")
+        assert message in result.stderr
     assert telha("jobs", "retry", job.job_id).stdout == f"{job.job_id} pending\n"

@@ -14,21 +14,21 @@ Telha = Callable[..., Result]
 ACME = Scope.named("acme")
 
 
-def test_changes_are_told_from_where_they_were_kept_on(telha: Telha, opened: Callable[..., Queue]) -> None:
-    with opened() as queue:
+def test_lists_changes_since_feed_was_enabled(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    with open_queue() as queue:
         queue.enqueue(ACME, "before")
     assert telha("changes").exit_code == 1
-    begun = telha("changes", "--keep", 1000).stdout
-    assert begun.startswith("telha changes --after 0 ")
-    with opened() as queue:
+    hint = telha("changes", "--keep", 1000).stdout
+    assert hint == "to read new changes: telha changes --after 0\n"
+    with open_queue() as queue:
         job = queue.enqueue(ACME, "after")
         queue.cancel(ACME, job.job_id)
         queue.enqueue(Scope.SYSTEM, "system:gc")
-    told = telha("changes")
-    header, first, *_ = [line.split() for line in told.stdout.splitlines()]
+    result = telha("changes")
+    header, first, *_ = [line.split() for line in result.stdout.splitlines()]
     assert header == ["SEQ", "WHEN", "STATE", "CHANGE", "SCOPE", "JOB", "KIND"]
     assert (first[0], *first[2:]) == ("1", "pending", "enqueued", "acme", str(job.job_id), "after")
-    assert told.stderr == "0 more: --after 3\n"
+    assert result.stderr == "0 more: --after 3\n"
     page = json.loads(telha("changes", "--after", 1, "--limit", 1, "--json").stdout)
     assert (page["after"], page["lag"]) == (2, 1)
     [change] = page["changes"]
@@ -37,12 +37,12 @@ def test_changes_are_told_from_where_they_were_kept_on(telha: Telha, opened: Cal
     assert [line.split()[0] for line in telha("changes", "--scope", "system").stdout.splitlines()[1:]] == ["3"]
 
 
-def test_a_number_that_is_not_kept_is_refused_with_one_that_is(telha: Telha, opened: Callable[..., Queue]) -> None:
-    with opened() as queue:
+def test_unavailable_position_reports_valid_one(telha: Telha, open_queue: Callable[..., Queue]) -> None:
+    with open_queue() as queue:
         queue.keep_changes()
-    told = telha("changes", "--after", 7)
-    assert (told.exit_code, told.stdout) == (1, "")
-    assert "behind 0 all of them are" in told.stderr
+    result = telha("changes", "--after", 7)
+    assert (result.exit_code, result.stdout) == (1, "")
+    assert "behind 0 all of them are" in result.stderr
     assert json.loads(telha("changes", "--keep", 0, "--json").stdout) == {"after": 0}
     assert "keeps no changes" in telha("changes").stderr
     assert "telha changes --keep N" in telha("changes").stderr

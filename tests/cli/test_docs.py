@@ -1,4 +1,4 @@
-"""docs/reference/cli.md is the promise: it names every command, option, exit code and field there is."""
+"""The CLI reference must cover every command, option, exit code and JSON job field."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import pytest
 from telha_queue.cli import exits
 from telha_queue.cli.app import telha
 from telha_queue.render import describe
-from telha_queue.render.typed import STATES
+from telha_queue.render.parse import STATES
 from telha_queue.scope import Scope
 from telha_queue.testing import memory_queue
 
@@ -21,23 +21,21 @@ def page() -> str:
     return (Path(__file__).parents[2] / "docs" / "reference" / "cli.md").read_text()
 
 
-def commands(group: click.Group, words: str) -> Iterator[tuple[str, click.Command]]:
+def commands(group: click.Group, command_path: str) -> Iterator[tuple[str, click.Command]]:
     context = click.Context(group)
     for name in group.list_commands(context):
         command = group.get_command(context, name)
         assert command is not None
         if isinstance(command, click.Group):
-            yield from commands(command, f"{words} {name}")
+            yield from commands(command, f"{command_path} {name}")
         else:
-            yield f"{words} {name}", command
+            yield f"{command_path} {name}", command
 
 
-@pytest.mark.parametrize(("words", "command"), list(commands(telha, "telha")))
-def test_every_command_is_documented_with_an_example_and_its_options(
-    page: str, words: str, command: click.Command
-) -> None:
-    assert f"\n## {words}\n" in page
-    assert f"{words} " in page.replace("\n", " ")
+@pytest.mark.parametrize(("command_path", "command"), list(commands(telha, "telha")))
+def test_every_command_and_option_is_documented(page: str, command_path: str, command: click.Command) -> None:
+    assert f"\n## {command_path}\n" in page
+    assert f"{command_path} " in page.replace("\n", " ")
     for option in command.params:
         if isinstance(option, click.Option):
             assert f"`{option.opts[0]}" in page
@@ -50,7 +48,7 @@ def test_every_exit_code_is_documented(page: str) -> None:
         assert f"| {code} |" in page
 
 
-def test_every_word_for_a_state_and_every_json_field_is_documented(page: str) -> None:
+def test_every_state_name_and_json_field_is_documented(page: str) -> None:
     with memory_queue() as queue:
         fields = describe.as_json(queue.enqueue(Scope.SYSTEM, "x"), Scope.SYSTEM, b"")
     for word in [*STATES, *fields]:

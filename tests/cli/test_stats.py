@@ -19,8 +19,8 @@ ACME = Scope.named("acme")
 
 
 @pytest.fixture(autouse=True)
-def _jobs(opened: Callable[..., Queue]) -> None:
-    with opened() as queue:
+def _jobs(open_queue: Callable[..., Queue]) -> None:
+    with open_queue() as queue:
         queue.enqueue(Scope.SYSTEM, "system:gc", delay_secs=10**8)
         queue.enqueue_many(ACME, [JobSpec("ingest:md")] * 3)
         lease = queue.lease_next(ACME, worker_id="w1")
@@ -28,7 +28,7 @@ def _jobs(opened: Callable[..., Queue]) -> None:
         queue.complete(lease)
 
 
-def test_counts_stand_per_scope_and_in_all(telha: Telha) -> None:
+def test_stats_shows_scopes_and_total(telha: Telha) -> None:
     header, *lines = [line.split() for line in telha("stats").stdout.splitlines()]
     assert header == ["PENDING", "LEASED", "COMPLETED", "DEAD", "WAIT", "SCOPE"]
     assert lines[0] == ["1", "0", "0", "0", "system"]
@@ -37,7 +37,7 @@ def test_counts_stand_per_scope_and_in_all(telha: Telha) -> None:
     assert lines[2] == ["3", "0", "1", "0", "2", "scopes,", "4", "jobs"]
 
 
-def test_each_kind_of_a_scope_can_have_a_line(telha: Telha) -> None:
+def test_stats_by_kind(telha: Telha) -> None:
     lines = [line.split() for line in telha("stats", "--by-kind").stdout.splitlines()]
     assert lines[2] == ["1", "0", "0", "0", "system:gc"]
     assert (lines[4][:4], lines[4][5]) == (["2", "0", "1", "0"], "ingest:md")
@@ -48,36 +48,38 @@ def test_each_kind_of_a_scope_can_have_a_line(telha: Telha) -> None:
     assert md["wait_us"] > 0
 
 
-def test_json_tells_how_long_a_job_has_been_ready(telha: Telha) -> None:
-    told = json.loads(telha("stats", "--json").stdout)
-    system, acme = told["scopes"]
+def test_stats_json_includes_wait_time(telha: Telha) -> None:
+    document = json.loads(telha("stats", "--json").stdout)
+    system, acme = document["scopes"]
     assert system["wait_us"] is None
     assert acme["wait_us"] > 0
-    assert told["total"] == {"pending": 3, "leased": 0, "completed": 1, "dead": 0}
+    assert document["total"] == {"pending": 3, "leased": 0, "completed": 1, "dead": 0}
 
 
-def test_one_scope_alone_can_be_counted(telha: Telha) -> None:
-    for typed in ("acme", ACME.tenant_id):
-        told = json.loads(telha("stats", "--scope", typed, "--json").stdout)
-        assert [(scope["scope"], scope["scope_name"]) for scope in told["scopes"]] == [(str(ACME.tenant_id), "acme")]
-        assert told["total"]["pending"] == 2
+def test_stats_filters_by_scope(telha: Telha) -> None:
+    for scope_arg in ("acme", ACME.tenant_id):
+        document = json.loads(telha("stats", "--scope", scope_arg, "--json").stdout)
+        assert [(scope["scope"], scope["scope_name"]) for scope in document["scopes"]] == [
+            (str(ACME.tenant_id), "acme")
+        ]
+        assert document["total"]["pending"] == 2
 
 
-def test_info_tells_path_versions_and_settings_with_their_origin(
+def test_info_shows_path_versions_and_setting_sources(
     telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("TELHA_JOBS_LEASE_TTL_SECS", "60")
     lines = telha("info").stdout.splitlines()
-    facts = {line.split("  ")[0]: line.split("  ", 1)[1].strip() for line in lines if "  " in line}
-    assert facts["path"] == str(path)
-    assert facts["telha queue"] == __version__
-    assert facts["lease_ttl_secs"] == "60  from TELHA_JOBS_LEASE_TTL_SECS"
-    assert facts["max_attempts"] == "5"
+    fields = {line.split("  ")[0]: line.split("  ", 1)[1].strip() for line in lines if "  " in line}
+    assert fields["path"] == str(path)
+    assert fields["telha queue"] == __version__
+    assert fields["lease_ttl_secs"] == "60  from TELHA_JOBS_LEASE_TTL_SECS"
+    assert fields["max_attempts"] == "5"
 
 
-def test_info_json_has_the_settings_as_values(telha: Telha, path: Path) -> None:
-    told = json.loads(telha("info", "--json").stdout)
-    assert told["path"] == str(path)
-    assert told["build"]["telha_queue"] == __version__
-    assert told["config"]["lease_ttl_secs"] == 300
-    assert told["size_bytes"] > 0
+def test_info_json(telha: Telha, path: Path) -> None:
+    document = json.loads(telha("info", "--json").stdout)
+    assert document["path"] == str(path)
+    assert document["build"]["telha_queue"] == __version__
+    assert document["config"]["lease_ttl_secs"] == 300
+    assert document["size_bytes"] > 0

@@ -1,4 +1,4 @@
-"""`telha token`: in the queue's directory alone, and what the first token changes for others is said."""
+"""`telha token`, and other commands that cannot use a server."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def _queue(path: Path) -> None:
     Queue.open(path).close()
 
 
-def test_the_first_token_says_what_it_closes(telha: Telha) -> None:
+def test_first_token_warns_about_loopback(telha: Telha) -> None:
     first, second = (telha("token", "create", name, "--all-scopes") for name in ("alice", "bob"))
     assert "loopback addresses" in first.stderr
     assert len(first.stdout.splitlines()) == 1
@@ -27,19 +27,19 @@ def test_the_first_token_says_what_it_closes(telha: Telha) -> None:
 
 
 @pytest.mark.parametrize(
-    "words",
+    "args",
     ["token create ci --all-scopes", "token list", "token revoke ci", "info", "recover"],
-    ids=lambda words: words,
+    ids=lambda args: args,
 )
-def test_what_no_server_does_says_where_it_is_done(telha: Telha, words: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_directory_commands_reject_server(telha: Telha, args: str, monkeypatch: pytest.MonkeyPatch) -> None:
     server = "unix:/nowhere/telha.sock"
-    for typed in ((*words.split(), "--server", server), ("--server", server, *words.split())):
-        ran = telha(*typed)
-        assert ran.exit_code == exits.USAGE
-        assert "works in the queue's directory: give --path DIR, --server does not do" in ran.stderr
+    for argv in ((*args.split(), "--server", server), ("--server", server, *args.split())):
+        result = telha(*argv)
+        assert result.exit_code == exits.USAGE
+        assert "needs the queue directory; pass --path DIR instead of --server" in result.stderr
     monkeypatch.setenv("TELHA_SERVER", server)
-    assert "TELHA_SERVER" not in telha(*words.split()).stderr  # TELHA_QUEUE_PATH says where
+    assert "TELHA_SERVER" not in telha(*args.split()).stderr  # TELHA_QUEUE_PATH is still set
     monkeypatch.delenv("TELHA_QUEUE_PATH")
-    ran = telha(*words.split())
-    assert ran.exit_code == exits.USAGE
-    assert "give --path DIR, TELHA_SERVER does not do" in ran.stderr
+    result = telha(*args.split())
+    assert result.exit_code == exits.USAGE
+    assert "pass --path DIR instead of TELHA_SERVER" in result.stderr

@@ -1,4 +1,4 @@
-"""telha top on workers: those that answer are shown, whoever else does not."""
+"""`telha top` with worker addresses."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 from click.testing import Result
 from rich.console import Console
 
-from telha_queue.cli.top import Answers, view
+from telha_queue.cli.top import WorkersSample, workers_view
 from telha_queue.queue import Queue
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Worker, task
@@ -25,40 +25,41 @@ def mail(job: Job) -> None: ...
 
 @pytest.fixture
 def queue() -> Iterator[Queue]:
-    """A queue for workers to be at."""
     with memory_queue() as queue:
         yield queue
 
 
-def test_a_worker_that_does_not_answer_hides_no_other(telha: Callable[..., Result], queue: Queue, path: Path) -> None:
-    there, gone = (f"unix:{path.parent / name}" for name in ("there", "gone"))
-    with Worker(queue, tasks=[mail], worker_id="living", health=there):
-        shown = telha("top", "--once", gone, there)
-        told = telha("top", "--json", gone, there)
-    assert shown.exit_code == told.exit_code == 4
-    lines = [line.split(maxsplit=1) for line in shown.stdout.splitlines() if line.strip()]
-    assert [gone, "does not answer"] in [[words[0], words[-1].strip()] for words in lines]
-    assert "living" in shown.stdout
-    assert '"worker": "living"' in told.stdout
-    assert shown.stderr == told.stderr
-    assert shown.stderr.startswith(f"telha: no worker answers at {gone}: ")
-    assert shown.stderr.count("\n") == 1
+def test_unreachable_worker_does_not_hide_others(telha: Callable[..., Result], queue: Queue, path: Path) -> None:
+    reachable, unreachable = (f"unix:{path.parent / name}" for name in ("there", "gone"))
+    with Worker(queue, tasks=[mail], worker_id="living", health=reachable):
+        output = telha("top", "--once", unreachable, reachable)
+        as_json = telha("top", "--json", unreachable, reachable)
+    assert output.exit_code == as_json.exit_code == 4
+    lines = [line.split(maxsplit=1) for line in output.stdout.splitlines() if line.strip()]
+    assert [unreachable, "unreachable"] in [[cells[0], cells[-1].strip()] for cells in lines]
+    assert "living" in output.stdout
+    assert '"worker": "living"' in as_json.stdout
+    assert output.stderr == as_json.stderr
+    assert output.stderr.startswith(f"telha: no worker answers at {unreachable}: ")
+    assert output.stderr.count("\n") == 1
 
 
-def test_rates_are_those_of_workers_that_have_answered_both_times(queue: Queue) -> None:
-    told = Worker(queue, tasks=[mail]).status()
+def test_rates_use_workers_present_in_both_samples(queue: Queue) -> None:
+    status = Worker(queue, tasks=[mail]).status()
 
     def worker(name: str, completed: int) -> dict[str, Any]:
-        return {**told, "worker": name, "kinds": {"mail": {**told["kinds"]["mail"], "completed": completed}}}
+        return {**status, "worker": name, "kinds": {"mail": {**status["kinds"]["mail"], "completed": completed}}}
 
     console = Console(width=200)
-    with console.capture() as shown:
-        before = Answers([worker("stays", 100), worker("goes", 900)], {})
-        console.print(view(Answers([worker("stays", 107), worker("comes", 50)], {"unix:gone": "why"}), before, 1))
-    assert ["mail", "7", "157"] in [line.split()[:3] for line in shown.get().splitlines()]
+    with console.capture() as output:
+        before = WorkersSample([worker("stays", 100), worker("goes", 900)], {})
+        console.print(
+            workers_view(WorkersSample([worker("stays", 107), worker("comes", 50)], {"unix:gone": "why"}), before, 1)
+        )
+    assert ["mail", "7", "157"] in [line.split()[:3] for line in output.get().splitlines()]
 
 
-def test_on_a_terminal_it_goes_on_until_the_worker_is_there(
+def test_live_view_keeps_polling_missing_worker(
     telha_process: Callable[..., Popen[str]], queue: Queue, path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("TERM", "xterm")
@@ -67,16 +68,16 @@ def test_on_a_terminal_it_goes_on_until_the_worker_is_there(
     screen, terminal = pty.openpty()
     try:
         telha_process("top", "--every-secs", "0.05", address, stdout=terminal)
-        _read_until(screen, b"does not answer")
+        _read_until(screen, b"unreachable")
         with Worker(queue, tasks=[mail], worker_id="living", health=address):
             _read_until(screen, b"living")
-        _read_until(screen, b"does not answer")
+        _read_until(screen, b"unreachable")
     finally:
         os.close(terminal)
         os.close(screen)
 
 
 def _read_until(screen: int, text: bytes) -> None:
-    seen = b""
-    while text not in seen:
-        seen = seen[-len(text) :] + os.read(screen, 4096)
+    buffer = b""
+    while text not in buffer:
+        buffer = buffer[-len(text) :] + os.read(screen, 4096)

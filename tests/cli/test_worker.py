@@ -1,4 +1,4 @@
-"""telha worker and telha top: a module's tasks as a process, and what that says of itself."""
+"""`telha worker`, and `telha top` on a worker process."""
 
 from __future__ import annotations
 
@@ -47,14 +47,14 @@ def nothing(queue):
 
 @pytest.fixture
 def module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
-    """A module beside which the command is run."""
-    (tmp_path / "mine_tasks.py").write_text(MODULE)
+    """A task module in the command's working directory."""
+    (tmp_path / "app_tasks.py").write_text(MODULE)
     monkeypatch.chdir(tmp_path)
-    return "mine_tasks"
+    return "app_tasks"
 
 
-@pytest.mark.parametrize("target", ["mine_tasks", "mine_tasks:ingest", "mine_tasks:make"])
-def test_it_runs_tasks_until_it_is_told_to_stop(
+@pytest.mark.parametrize("target", ["app_tasks", "app_tasks:ingest", "app_tasks:make"])
+def test_worker_runs_tasks_until_sigterm(
     telha_process: Callable[..., object], path: Path, module: str, target: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with Queue.open(path) as queue:
@@ -73,7 +73,7 @@ def test_it_runs_tasks_until_it_is_told_to_stop(
 
 
 @pytest.mark.parametrize(("option", "variable"), [("77", "5"), (None, "77")])
-def test_its_leases_last_as_it_is_told_beside_a_server_too(
+def test_lease_ttl_applies_through_server(
     telha_process: Callable[..., Any],
     path: Path,
     module: str,
@@ -82,10 +82,10 @@ def test_its_leases_last_as_it_is_told_beside_a_server_too(
     variable: str,
 ) -> None:
     monkeypatch.setenv("TELHA_JOBS_LEASE_TTL_SECS", variable)
-    words = [] if option is None else ["--lease-ttl-secs", option]
+    args = [] if option is None else ["--lease-ttl-secs", option]
     with Queue.open(path, QUICK) as queue, Server(queue, path, ServerSettings(http=None)):
         job = queue.enqueue(ACME, "hold")
-        process = telha_process("worker", *words, module)
+        process = telha_process("worker", *args, module)
         while "held" not in process.stderr.readline():
             pass
         job = queue.get(ACME, job.job_id)
@@ -93,89 +93,89 @@ def test_its_leases_last_as_it_is_told_beside_a_server_too(
         assert job.lease_deadline - job.events[-1].at == 77_000_000
 
 
-def test_a_variable_that_names_no_setting_is_usage_beside_a_server_too(
+def test_unknown_setting_is_rejected_with_server(
     telha: Callable[..., Any], path: Path, module: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     with Queue.open(path, QUICK) as queue, Server(queue, path, ServerSettings(http=None)):
         monkeypatch.setenv("TELHA_JOBS_LEASE_TTL", "60")
-        ended = telha("worker", f"{module}:nothing")
-    assert (ended.exit_code, ended.stderr) == (exits.USAGE, "telha: TELHA_JOBS_LEASE_TTL names no setting\n")
+        result = telha("worker", f"{module}:nothing")
+    assert (result.exit_code, result.stderr) == (exits.USAGE, "telha: TELHA_JOBS_LEASE_TTL names no setting\n")
 
 
 @pytest.mark.parametrize(
-    ("target", "says"),
+    ("target", "expected"),
     [
-        ("no_such_module", "telha: there is no module no_such_module\n"),
-        ("mine_tasks:nobody", "telha: module mine_tasks has no nobody\n"),
-        ("mine_tasks:number", "telha: a worker is made of tasks, or of a function that returns a Worker, not of int\n"),
-        ("mine_tasks:nothing", "returns a Worker, not of NoneType\n"),
-        ("json", "telha: module json has no tasks: functions with @task in front\n"),
+        ("no_such_module", "telha: module no_such_module not found\n"),
+        ("app_tasks:missing", "telha: module app_tasks has no attribute missing\n"),
+        ("app_tasks:number", "telha: expected a task, a list of tasks or a function that returns a Worker, got int\n"),
+        ("app_tasks:nothing", "returns a Worker, got NoneType\n"),
+        ("json", "telha: module json has no tasks; decorate a function with @task\n"),
     ],
 )
-def test_a_target_that_is_none_ends_it_with_a_line(
-    telha: Callable[..., object], path: Path, module: str, target: str, says: str
+def test_invalid_target_exits_2(
+    telha: Callable[..., object], path: Path, module: str, target: str, expected: str
 ) -> None:
     Queue.open(path).close()
-    ended = telha("worker", target)
-    assert ended.exit_code == 2  # type: ignore[attr-defined]
-    assert ended.stderr.endswith(says)  # type: ignore[attr-defined]
+    result = telha("worker", target)
+    assert result.exit_code == 2  # type: ignore[attr-defined]
+    assert result.stderr.endswith(expected)  # type: ignore[attr-defined]
 
 
 @pytest.mark.parametrize(
-    ("source", "says"),
+    ("source", "expected"),
     [
-        ("import os\nimport mine", "ModuleNotFoundError: No module named 'mine', at {0}/mine_broken.py:2\n"),
-        ("\nx = ]", "SyntaxError: unmatched ']' (mine_broken.py, line 2)\n"),
-        ("import mine_other", "KeyError: 'PORT', at {0}/mine_broken.py:1, at {0}/mine_other.py:3\n"),
-        ("open('mine')", "FileNotFoundError: [Errno 2] No such file or directory: 'mine', at {0}/mine_broken.py:1\n"),
+        ("import os\nimport app", "ModuleNotFoundError: No module named 'app', at {0}/app_broken.py:2\n"),
+        ("\nx = ]", "SyntaxError: unmatched ']' (app_broken.py, line 2)\n"),
+        ("import app_other", "KeyError: 'PORT', at {0}/app_broken.py:1, at {0}/app_other.py:3\n"),
+        ("open('mine')", "FileNotFoundError: [Errno 2] No such file or directory: 'mine', at {0}/app_broken.py:1\n"),
     ],
 )
-def test_a_module_that_cannot_be_imported_ends_it_with_a_line_that_says_where(
-    telha: Callable[..., Any], path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, source: str, says: str
+def test_import_error_reports_location(
+    telha: Callable[..., Any], path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, source: str, expected: str
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("mine_broken.py").write_text(source)
-    Path("mine_other.py").write_text("\n\n{}['PORT']")
-    ended = telha("worker", "mine_broken:app")
-    assert ended.exit_code == exits.USAGE
-    assert ended.stderr == f"telha: importing module mine_broken failed: {says.format(tmp_path)}"
+    Path("app_broken.py").write_text(source)
+    Path("app_other.py").write_text("\n\n{}['PORT']")
+    result = telha("worker", "app_broken:app")
+    assert result.exit_code == exits.USAGE
+    assert result.stderr == f"telha: importing module app_broken failed: {expected.format(tmp_path)}"
 
 
-def test_a_module_that_opens_the_queue_itself_is_told_of(
+def test_module_that_opens_queue_exits_3(
     telha: Callable[..., Any], path: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    Path("mine_opens.py").write_text(f"{MODULE}\nimport telha_queue\nqueue = telha_queue.Queue.open({str(path)!r})")
+    Path("app_opens.py").write_text(f"{MODULE}\nimport telha_queue\nqueue = telha_queue.Queue.open({str(path)!r})")
     with Queue.open(path):
-        refused = telha("worker", "mine_opens")
-    assert refused.exit_code == exits.LOCKED
-    assert "importing module mine_opens failed: " in refused.stderr
-    refused = telha("worker", "mine_opens")
-    assert refused.exit_code == exits.LOCKED
-    assert f"module mine_opens has {path} open itself" in refused.stderr
-    sys.modules.pop("mine_opens").queue.close()
+        result = telha("worker", "app_opens")
+    assert result.exit_code == exits.LOCKED
+    assert "importing module app_opens failed: " in result.stderr
+    result = telha("worker", "app_opens")
+    assert result.exit_code == exits.LOCKED
+    assert f"module app_opens opens {path} on import" in result.stderr
+    sys.modules.pop("app_opens").queue.close()
 
 
-def test_a_setting_that_cannot_be_is_usage(telha: Callable[..., object], path: Path, module: str) -> None:
+def test_invalid_worker_option_exits_2(telha: Callable[..., object], path: Path, module: str) -> None:
     Queue.open(path).close()
-    ended = telha("worker", "--concurrency", 0, module)
-    assert (ended.exit_code, ended.stderr) == (  # type: ignore[attr-defined]
+    result = telha("worker", "--concurrency", 0, module)
+    assert (result.exit_code, result.stderr) == (  # type: ignore[attr-defined]
         2, "telha: concurrency is from 1 to 10,000, not 0\n",
     )  # fmt: skip
 
 
-def test_top_shows_a_worker_and_says_when_there_is_none(
+def test_top_shows_worker_once_started(
     telha: Callable[..., object], telha_process: Callable[..., object], path: Path, module: str, tmp_path: Path
 ) -> None:
     address = f"unix:{tmp_path / 'health.sock'}"
-    ended = telha("top", address)
-    assert ended.exit_code == 4  # type: ignore[attr-defined]
-    assert ended.stderr.startswith(f"telha: no worker answers at {address}: ")  # type: ignore[attr-defined]
+    result = telha("top", address)
+    assert result.exit_code == 4  # type: ignore[attr-defined]
+    assert result.stderr.startswith(f"telha: no worker answers at {address}: ")  # type: ignore[attr-defined]
     process = telha_process("worker", "--create", "--health", address, f"{module}:tasks")
     assert "works on other" in process.stderr.readline()  # type: ignore[attr-defined]
-    shown = telha("top", "--once", address).stdout  # type: ignore[attr-defined]
-    for word in ("ready", "well", "general", "other"):
-        assert word in shown
+    output = telha("top", "--once", address).stdout  # type: ignore[attr-defined]
+    for word in ("ready", "healthy", "general", "other"):
+        assert word in output
     assert telha("top", "--once", address, address).exit_code == 0  # type: ignore[attr-defined]
     status = json.loads(telha("--json", "top", address).stdout)  # type: ignore[attr-defined]
     assert status["lanes"] == {"general": {"permits": 16, "used": 0, "waiting": 0}}

@@ -1,4 +1,4 @@
-"""What is done to jobs that were named by their ids, one after the other, and how each then is."""
+"""Apply an operation to jobs given by ID on the command line."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import exits
-from telha_queue.cli.app import open_queue, server_of
-from telha_queue.cli.onward import on_this_queue
+from telha_queue.cli.connection import open_queue, resolve_server
+from telha_queue.cli.hints import command_hint
 from telha_queue.errors import InvalidTransition, JobError, PermissionDenied
 from telha_queue.job import JobRecord, JobState
 from telha_queue.render import describe, scopes
@@ -28,40 +28,42 @@ def change_each(
     as_json: bool,
     job_ids: tuple[UUID, ...],
     change: Callable[[Queue, Scope, UUID], JobRecord],
-    told: Callable[[JobRecord], str] = describe.state_of,
+    outcome: Callable[[JobRecord], str] = describe.state_of,
 ) -> None:
-    """Do the same to jobs that were named, of whatever scope, and say how each then is."""
-    refused = False
-    is_served = server_of(path) is not None
+    """Apply `change` to each job, in any scope, and print the outcome. Continues after a rejection, then exits 1."""
+    any_rejected = False
+    is_served = resolve_server(path) is not None
     with open_queue(path) as queue:
-        known = scopes.Known.of(queue)
+        names = scopes.ScopeNames.of(queue)
         for job_id in job_ids:
             try:
                 job = change(queue, _scope_of(queue, job_id, is_served), job_id)
             except JobError as error:
-                if exits.code_of(error) != exits.REFUSED:
+                if exits.code_of(error) != exits.REJECTED:
                     raise
-                exits.complain(f"{error}{_way_on(queue, error)}")
-                refused = True
+                exits.print_error(f"{error}{_retry_hint(queue, error)}")
+                any_rejected = True
             else:
-                click.echo(json.dumps(describe.as_json(job, known[job.scope])) if as_json else f"{job_id} {told(job)}")
-    if refused:
-        ctx.exit(exits.REFUSED)
+                click.echo(
+                    json.dumps(describe.as_json(job, names[job.scope])) if as_json else f"{job_id} {outcome(job)}"
+                )
+    if any_rejected:
+        ctx.exit(exits.REJECTED)
 
 
-def _way_on(queue: Queue, error: JobError) -> str:
-    """For a job that cannot be retried because it waits out a delay: how it is run now."""
+def _retry_hint(queue: Queue, error: JobError) -> str:
+    """If a retry was rejected because the job is pending and delayed, suggest the command that makes it due now."""
     if isinstance(error, InvalidTransition) and error.verb == "retry" and error.state == JobState.PENDING:
         with suppress(PermissionDenied):
             job = queue.find(error.job_id)
             if job.not_before is not None and job.not_before > queue.now_us():
-                return f"; to run it now: {on_this_queue('jobs', 'reschedule', job.job_id, '--delay-secs', 0)}"
+                return f"; to run it now: {command_hint('jobs', 'reschedule', job.job_id, '--delay-secs', 0)}"
     return ""
 
 
 def _scope_of(queue: Queue, job_id: UUID, is_served: bool) -> Scope:
     if not is_served:
         return queue.find(job_id).scope
-    from telha_queue.client.scopes import scope_of_job  # a token that may change the job need not allow to look at it
+    from telha_queue.client.scopes import scope_of_job  # unlike find(), works without read permission
 
     return scope_of_job(queue, job_id)

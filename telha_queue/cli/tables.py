@@ -1,23 +1,22 @@
-"""Tables for people: through rich on a terminal, aligned plain text in a pipe.
+"""Table output: rich on a terminal, aligned plain text in a pipe.
 
-Every cell is made safe here, on its way out: nothing that a job holds can move the cursor, change a colour or be taken
-for markup. Knows no job. Imports rich only when a terminal is there to use it.
+All cells are escaped here, so job data cannot inject terminal control sequences or rich markup. rich is imported only
+when stdout is a terminal.
 """
 
 from __future__ import annotations
 
 import os
 import sys
+import time
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 import click
 
 from telha_queue.render.text import printable
 
 if TYPE_CHECKING:
-    from typing import Literal
-
     from rich.console import Console
     from rich.table import Table as RichTable
 
@@ -29,56 +28,61 @@ _STYLES = {
     "failed": "red",
     "reaped": "red",
 }
-"""Colours of states and of steps in a trail."""
+"""Colours of job states and event names."""
 ID_CHARS = 36
-"""Of a job's id, or a tenant's: one that is folded cannot be copied."""
+"""Width of a UUID. A wrapped one cannot be copied."""
 _GAP = 2
 _INDENT = 4
-_PLAIN_CHARS = 40
-"""No column of plain text is padded further: one long kind must not push every line's end away. Nothing is cut."""
+_MAX_PADDED_CHARS = 40
+"""Maximum padded width in plain text, so that one long cell does not widen every line. Cells are never truncated."""
 
 
 class Row(NamedTuple):
-    """One row, with a `note` beneath it; a row without cells is a heading."""
+    """A row with an optional note below it. Without cells, the note is a heading."""
 
     cells: Sequence[str]
     note: str = ""
 
 
 class Table(NamedTuple):
-    """Rows under a header, which may be empty. The last column alone may be long: it folds at the terminal's edge."""
+    """Rows under a header, which may be blank. Only the last column wraps at the terminal width."""
 
     header: Sequence[str]
     rows: Sequence[Row]
     right: Sequence[int] = ()
-    """Columns set to the right: numbers."""
+    """Indexes of right-aligned columns."""
     state: int | None = None
-    """The column that holds a state or a step, shown in its colour."""
-    least: int = 8
-    """What the last column has at least, if it needs it: in a narrower terminal the lines are too long."""
+    """Index of the column coloured by job state or event name."""
+    min_last_width: int = 8
+    """The last column never wraps narrower than this; lines overflow the terminal instead."""
+
+
+def now_us() -> int:
+    """Return the wall-clock time from which displayed ages are computed."""
+    return time.time_ns() // 1000
 
 
 def on_terminal() -> bool:
-    """Whether a person reads the output directly."""
+    """Return whether stdout is a terminal."""
     return sys.stdout.isatty()
 
 
 def show(*tables: Table) -> None:
-    """Print tables, an empty line between two."""
+    """Print tables separated by blank lines."""
     printer = _print_rich if on_terminal() else _print_plain
     for number, table in enumerate(tables):
         if number:
             click.echo()
-        printer(_safe(table))
+        printer(_escape(table))
 
 
-def _safe(table: Table) -> Table:
+def _escape(table: Table) -> Table:
     rows = [Row([printable(cell) for cell in row.cells], printable(row.note)) for row in table.rows]
     return table._replace(rows=rows)
 
 
 def _print_plain(table: Table) -> None:
-    widths = [min(width, _PLAIN_CHARS) for width in _widths(table, len)]
+    widths = [min(width, _MAX_PADDED_CHARS) for width in _widths(table, len)]
     for cells, note in [Row(table.header), *table.rows]:
         padded = [
             cell.rjust(width) if column in table.right else cell.ljust(width)
@@ -97,31 +101,31 @@ def _print_rich(table: Table) -> None:
 
     plain = bool(os.environ.get("NO_COLOR"))  # rich would still print bold and dim
 
-    def console_of(width: int | None) -> Console:
+    def make_console(width: int | None) -> Console:
         colours: Literal["auto"] | None = None if plain else "auto"
         return Console(highlight=False, emoji=False, markup=False, color_system=colours, width=width)
 
-    console = console_of(None)
+    console = make_console(None)
     widths = _widths(table, cell_len)
-    # Rich would cut columns that do not fit, ids among them. A terminal wraps a line that is too long and cuts nothing.
+    # rich truncates columns that do not fit, including IDs. Widen the console and let the terminal wrap instead.
     fixed = sum(widths[:-1]) + _GAP * (len(widths) - 1)
-    grids = console_of(max(console.width, fixed + min(widths[-1], table.least)))
+    grid_console = make_console(max(console.width, fixed + min(widths[-1], table.min_last_width)))
     if any(table.header):
-        _print_run(grids, table, widths, [Row(table.header)], "bold")
+        _print_rows(grid_console, table, widths, [Row(table.header)], "bold")
     run: list[Row] = []
     for row in table.rows:
         if row.cells:
             run.append(row)
         if row.note:
-            _print_run(grids, table, widths, run)
+            _print_rows(grid_console, table, widths, run)
             run = []
             note = Text(row.note, "dim" if row.cells else "bold", overflow="fold")
             console.print(Padding(note, (0, 0, 0, _INDENT if row.cells else 0)))
-    _print_run(grids, table, widths, run)
+    _print_rows(grid_console, table, widths, run)
 
 
-def _print_run(console: Console, table: Table, widths: Sequence[int], rows: Sequence[Row], style: str = "") -> None:
-    """Print rows that stand together; the widths are those of the whole table, so that all runs align."""
+def _print_rows(console: Console, table: Table, widths: Sequence[int], rows: Sequence[Row], style: str = "") -> None:
+    """Print consecutive rows. `widths` covers the whole table, so rows separated by notes stay aligned."""
     from rich.text import Text
 
     if not rows:
@@ -130,8 +134,8 @@ def _print_run(console: Console, table: Table, widths: Sequence[int], rows: Sequ
     for row in rows:
         cells = []
         for column, cell in enumerate(row.cells):
-            own = _STYLES.get(cell, "") if column == table.state else ""
-            cells.append(Text(cell, style or own))
+            state_style = _STYLES.get(cell, "") if column == table.state else ""
+            cells.append(Text(cell, style or state_style))
         grid.add_row(*cells)
     console.print(grid)
 

@@ -1,0 +1,108 @@
+"""Options shared by several commands."""
+
+from __future__ import annotations
+
+import getpass
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+import click
+
+from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
+
+Command = TypeVar("Command", bound=Callable[..., Any])
+
+ACTOR_VARIABLE = "TELHA_ACTOR"
+FALLBACK_ACTOR = "telha"
+_GROUP_KEY_PREFIX = "telha_queue.cli.group_option."  # in click's Context.meta
+
+
+def _save_group_value(ctx: click.Context, param: click.Parameter, value: Any) -> None:
+    if value:
+        ctx.meta[_GROUP_KEY_PREFIX + str(param.name)] = value
+
+
+def _inherit(ctx: click.Context, param: click.Parameter, value: Any) -> Any:
+    """Use the value passed before the command name, unless the option was also passed after it."""
+    name = str(param.name)
+    command_line = click.core.ParameterSource.COMMANDLINE
+    if ctx.get_parameter_source(name) is command_line or _GROUP_KEY_PREFIX + name not in ctx.meta:
+        return value
+    ctx.set_parameter_source(name, command_line)
+    return ctx.meta[_GROUP_KEY_PREFIX + name]
+
+
+def _save_server(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
+    ctx.meta[SERVER_KEY] = _inherit(ctx, param, value)
+
+
+def _reject_server(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
+    if _inherit(ctx, param, value):
+        raise directory_required("--server")
+
+
+def _current_user() -> str:
+    try:
+        return getpass.getuser()
+    except (OSError, KeyError):  # a UID without a user name, common in containers
+        return FALLBACK_ACTOR
+
+
+path_option = click.option(
+    "--path", metavar="DIR", envvar=PATH_VARIABLE, callback=_inherit, help=f"Queue directory (or ${PATH_VARIABLE})."
+)
+server_option = click.option(
+    "--server",
+    metavar="ADDRESS",
+    envvar=SERVER_VARIABLE,
+    callback=_save_server,
+    expose_value=False,  # open_queue() reads it from the context
+    help=f"Server to use instead of a directory: unix:PATH or HOST:PORT (or ${SERVER_VARIABLE}).",
+)
+json_option = click.option("--json", "as_json", is_flag=True, callback=_inherit, help="Print JSON.")
+create_option = click.option("--create", is_flag=True, help="Create the queue if it does not exist.")
+actor_option = click.option(
+    "--actor",
+    metavar="NAME",
+    envvar=ACTOR_VARIABLE,
+    default=_current_user,
+    help=f"Operator name to record. Defaults to ${ACTOR_VARIABLE}, then to the current user.",
+)
+log_option = click.option(
+    "--log-format", type=click.Choice(["text", "json"]), default="text", show_default=True, help="Format of log lines."
+)
+
+
+def queue_options(command: Command) -> Command:
+    """Add --path, --server and --json."""
+    return path_option(server_option(json_option(command)))
+
+
+def directory_option(command: Command) -> Command:
+    """Add --path to a command that cannot use a server. A hidden --server option fails with an explanation."""
+    server = click.option("--server", callback=_reject_server, expose_value=False, hidden=True)
+    return path_option(server(command))
+
+
+def directory_options(command: Command) -> Command:
+    """Add `directory_option` and --json."""
+    return directory_option(json_option(command))
+
+
+def group_options(group: Command) -> Command:
+    """Accept --path, --server and --json before the command name, as in `telha --path DIR jobs list`."""
+    attributes: dict[str, Any] = {"callback": _save_group_value, "expose_value": False, "hidden": True}
+    for name in ("--path", "--server"):
+        group = click.option(name, **attributes)(group)
+    return click.option("--json", "as_json", is_flag=True, **attributes)(group)
+
+
+def configure_logging(log_format: str) -> None:
+    """Log to stderr at INFO level, in the format chosen by --log-format."""
+    import logging
+
+    from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
+
+    handler = logging.StreamHandler()
+    handler.setFormatter(JsonFormatter() if log_format == "json" else KeyValueFormatter())
+    logging.basicConfig(level=logging.INFO, handlers=[handler])

@@ -1,0 +1,44 @@
+"""Parse scopes, job IDs and state names from user input."""
+
+from __future__ import annotations
+
+import re
+from uuid import UUID
+
+from telha_queue.errors import InvalidArgument, InvalidScope
+from telha_queue.job import JobState
+from telha_queue.scope import Scope
+
+STATUSES = {
+    JobState.PENDING: "runnable",
+    JobState.LEASED: "running",
+    JobState.COMPLETED: "done",
+    JobState.DEAD: "failed",  # not JobState.FAILED, which is reserved and unused
+}
+"""The work-item API's status name for each state."""
+STATES = {**{str(state): state for state in STATUSES}, **{status: state for state, status in STATUSES.items()}}
+"""States by state name or status name."""
+_UUID = re.compile(r"[0-9a-f]{8}-?([0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
+_LIKE_A_UUID = re.compile(r"[0-9a-f]{6,}(-[0-9a-f]*){3,}|[0-9a-f]{24,}", re.IGNORECASE)
+_ID_PREFIX = "work_item:"
+
+
+def scope_of(text: str) -> Scope:
+    """Parse `system`, a tenant UUID, `tenant/space` or a scope name. Raises InvalidScope."""
+    if text == "system":
+        return Scope.SYSTEM
+    parts = text.split("/")
+    if len(parts) <= 2 and all(_UUID.fullmatch(part) for part in parts):
+        return Scope.tenant(*map(UUID, parts))
+    if any(_UUID.fullmatch(part) or _LIKE_A_UUID.fullmatch(part) for part in parts):
+        # Treating a mistyped UUID as a name would silently select a different scope.
+        raise InvalidScope(f"scope {text!r} looks like a UUID but is malformed; use system, UUID, UUID/UUID or a name")
+    return Scope.named(text)
+
+
+def job_id_of(text: str) -> UUID:
+    """Parse `UUID` or `work_item:UUID`. Raises InvalidArgument."""
+    bare = text.removeprefix(_ID_PREFIX)
+    if not _UUID.fullmatch(bare):
+        raise InvalidArgument(f"{text!r} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab")
+    return UUID(bare)
