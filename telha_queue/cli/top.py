@@ -17,7 +17,7 @@ from telha_queue.job import JobState
 from telha_queue.render import counts, pauses
 from telha_queue.render.text import duration, printable
 from telha_queue.render.workers import LeaseHolder, holders_of
-from telha_queue.worker.status_client import WorkerSilent, status_at
+from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
@@ -158,8 +158,8 @@ def _sample_workers(addresses: tuple[str, ...]) -> WorkersSample:
     sample = WorkersSample([], {})
     for address in addresses:
         try:
-            sample.workers.append(status_at(address))
-        except WorkerSilent as error:
+            sample.workers.append(fetch_status(address))
+        except WorkerUnreachable as error:
             sample.unreachable[address] = str(error)
     return sample
 

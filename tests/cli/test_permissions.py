@@ -192,7 +192,7 @@ def test_worker_exits_when_token_is_revoked(
         worker = Worker(served, tasks=[mail])
         assert worker.run() == exits.USAGE
     assert statuses[0]["paused"] == []  # status() works without read permission
-    assert "this worker can go no further: this token is not known here" in caplog.text
+    assert "worker cannot continue: this token is not known here" in caplog.text
 
 
 def _lease_job(queue: Queue) -> JobRecord:

@@ -160,7 +160,7 @@ def test_invalid_worker_option_exits_2(telha: Callable[..., object], path: Path,
     Queue.open(path).close()
     result = telha("worker", "--concurrency", 0, module)
     assert (result.exit_code, result.stderr) == (  # type: ignore[attr-defined]
-        2, "telha: concurrency is from 1 to 10,000, not 0\n",
+        2, "telha: concurrency must be an integer from 1 to 10,000, not 0\n",
     )  # fmt: skip
 
 
@@ -172,7 +172,7 @@ def test_top_shows_worker_once_started(
     assert result.exit_code == 4  # type: ignore[attr-defined]
     assert result.stderr.startswith(f"telha: no worker answers at {address}: ")  # type: ignore[attr-defined]
     process = telha_process("worker", "--create", "--health", address, f"{module}:tasks")
-    assert "works on other" in process.stderr.readline()  # type: ignore[attr-defined]
+    assert "started for kinds other" in process.stderr.readline()  # type: ignore[attr-defined]
     output = telha("top", "--once", address).stdout  # type: ignore[attr-defined]
     for word in ("ready", "healthy", "general", "other"):
         assert word in output
