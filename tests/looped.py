@@ -11,10 +11,10 @@ from functools import cache, wraps
 from pathlib import Path
 from typing import Any
 
+from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import AsyncQueue
-from telha_queue.client.loop import run
-from telha_queue.client.loop_engine import LoopEngine
-from telha_queue.client.loop_link import LoopLink
+from telha_queue.client.async_transport import AsyncTransport
+from telha_queue.client.greenlets import run
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
@@ -55,12 +55,12 @@ async def called(function: Callable[..., Any], *arguments: Any, **options: Any) 
     return await answer if inspect.isawaitable(answer) else answer
 
 
-class LoopedEngine(ServedEngine, LoopEngine):
+class LoopedEngine(ServedEngine, AsyncEngine):
     """A client in the loop, whose verbs any thread can call."""
 
     @property
     def failure(self) -> str | None:
-        told: Callable[[LoopedEngine], str | None] = LoopEngine.failure.fget  # type: ignore[attr-defined]
+        told: Callable[[LoopedEngine], str | None] = AsyncEngine.failure.fget  # type: ignore[attr-defined]
         return told(self) if is_there() else in_loop(run(told, self))  # type: ignore[no-any-return]
 
 
@@ -80,7 +80,7 @@ for _name in ("scope_of", "load_payload", "load_result", *dict(inspect.getmember
 def open_looped(path: Path, config: QueueConfig) -> Engine:
     """A client in the loop of a server that owns a queue on disk."""
     where, queue, clock = serve(path, config)
-    engine: Engine = in_loop(run(lambda: LoopedEngine(LoopLink(where), queue, clock)))
+    engine: Engine = in_loop(run(lambda: LoopedEngine(AsyncTransport(where), queue, clock)))
     return engine
 
 

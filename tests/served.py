@@ -19,65 +19,65 @@ from typing import Any
 import grpc
 import trustme
 
+from telha_queue.client.address import ServerAddress
 from telha_queue.client.engine import ServerEngine
-from telha_queue.client.link import Link
-from telha_queue.client.local import LocalLink
-from telha_queue.client.where import Where
+from telha_queue.client.local_transport import LocalTransport
+from telha_queue.client.transport import Transport
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
 from telha_queue.server.access import OWNER
-from telha_queue.server.address import Address, Reach
-from telha_queue.server.desk import Desk
-from telha_queue.server.grpc.door import GrpcDoor
-from telha_queue.server.lines import Lines
+from telha_queue.server.address import Address, Exposure
+from telha_queue.server.grpc.listener import GrpcListener
+from telha_queue.server.session import Session
 from telha_queue.server.settings import ServerSettings
-from telha_queue.server.tally import Tally
+from telha_queue.server.throughput import ThroughputCounter
+from telha_queue.server.wakeup_queue import WakeupQueue
 
 MESSAGE_BYTES = 32 * 1024 * 1024
 NEAR_US = 3600 * 1_000_000
 
 
 class Hall:
-    """In place of `Desks`: a token stands for a queue, and its owner."""
+    """In place of `SessionFactory`: a token stands for a queue, and its owner."""
 
     def __init__(self) -> None:
-        self._queues: dict[str, tuple[Queue, Lines]] = {}
+        self._queues: dict[str, tuple[Queue, WakeupQueue]] = {}
         self._numbers = count()
 
     def add(self, queue: Queue) -> str:
         """Let a queue be reached; returns its token."""
         token = f"queue-{next(self._numbers)}"
-        self._queues[token] = queue, Lines(queue)
+        self._queues[token] = queue, WakeupQueue(queue)
         return token
 
     def close(self) -> None:
         """Keep nobody waiting any more."""
-        for _, lines in self._queues.values():
-            lines.close()
+        for _, wakeups in self._queues.values():
+            wakeups.close()
 
-    def open(self, token: str | None, reach: Reach) -> Desk:
+    def open(self, token: str | None, exposure: Exposure) -> Session:
         """The desk of a token."""
-        queue, lines = self._queues[token or ""]
-        return Desk(queue, OWNER, Tally(), None, lines)
+        queue, wakeups = self._queues[token or ""]
+        return Session(queue, OWNER, ThroughputCounter(), None, wakeups)
 
 
 @cache
-def hall(is_tls: bool) -> tuple[Hall, Where]:
+def hall(is_tls: bool) -> tuple[Hall, ServerAddress]:
     """A server of this process, started when it is first wanted, and how it is reached."""
     made, folder = Hall(), mkdtemp(prefix="telha-served-")
-    where, certificate, trusted, authorities = Address(f"{folder}/socket"), None, None, None
+    where, certificate, trusted, ca_file = Address(f"{folder}/socket"), None, None, None
     if is_tls:
         authority = trustme.CA()
         where, certificate = Address(None, "127.0.0.1"), f"{folder}/server.pem"
         authority.issue_cert(where.host).private_key_and_cert_chain_pem.write_to_path(certificate)
-        trusted, authorities = grpc.ssl_channel_credentials(authority.cert_pem.bytes()), f"{folder}/ca.pem"
-        authority.cert_pem.write_to_path(authorities)
+        trusted, ca_file = grpc.ssl_channel_credentials(authority.cert_pem.bytes()), f"{folder}/ca.pem"
+        authority.cert_pem.write_to_path(ca_file)
     settings = ServerSettings(max_message_bytes=MESSAGE_BYTES, tls_cert=certificate)
-    door = GrpcDoor(made, where, settings)  # type: ignore[arg-type]
-    door.open()
-    atexit.register(door.close, 0)
-    return made, Where(door.address, credentials=trusted, authorities=authorities)
+    listener = GrpcListener(made, where, settings)  # type: ignore[arg-type]
+    listener.open()
+    atexit.register(listener.close, 0)
+    return made, ServerAddress(listener.address, credentials=trusted, ca_file=ca_file)
 
 
 class Followed:
@@ -97,8 +97,8 @@ class ServedEngine(ServerEngine):
     capabilities = ServerEngine.capabilities._replace(sees_gates_open=False)
     """The server does not know of a clock that is moved by hand until the next call."""
 
-    def __init__(self, link: Link, queue: Queue, clock: Followed) -> None:
-        super().__init__(link)
+    def __init__(self, transport: Transport, queue: Queue, clock: Followed) -> None:
+        super().__init__(transport)
         self.queue = queue
         self.clock = clock
 
@@ -125,7 +125,7 @@ for _name, _verb in inspect.getmembers(Engine, inspect.isfunction):
         setattr(ServedEngine, _name, _timed(_name))
 
 
-def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[Where, Queue, Followed]:
+def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[ServerAddress, Queue, Followed]:
     """A queue on disk that is served: where it is, the queue, and its clock."""
     clock = Followed()
     queue = Queue.open(path, config, clock)
@@ -136,4 +136,4 @@ def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[Whe
 def open_served(path: Path, config: QueueConfig, *, is_tls: bool = False) -> Engine:
     """A client of a server that owns a queue on disk."""
     where, queue, clock = serve(path, config, is_tls=is_tls)
-    return ServedEngine(LocalLink(where), queue, clock)
+    return ServedEngine(LocalTransport(where), queue, clock)

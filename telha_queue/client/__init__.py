@@ -1,19 +1,19 @@
-"""A queue that a server owns, from another process: `telha_queue.connect`, and `connect_async` for event loops.
+"""Clients for a queue server: `telha_queue.connect` for threads and `connect_async` for asyncio.
 
-The client is an engine behind the seam of telha_queue/engines/interface.py, so all that a `Queue` does is the same on it.
-`LeaseStream` is what it can do beyond. `AsyncQueue` is the same queue once more, whose verbs are awaited.
+The client implements the engine interface, so a remote `Queue` behaves like an embedded one. `AsyncQueue` offers the
+same methods as coroutines. `LeaseStream` adds streaming leases, which only a server provides.
 """
 
 from __future__ import annotations
 
-import telha_queue.wire  # noqa: F401  # first: it says so if it was not compiled
+import telha_queue.wire  # noqa: F401  # imported first, for its clear error if the extension is not built
 from telha_queue.errors import ConfigError
 
 try:
     from telha_queue.client.async_queue import AsyncQueue
     from telha_queue.client.connecting import connect, connect_async
-    from telha_queue.client.stream import LeaseStream
-except ImportError as missing:
-    raise ConfigError(f"a client needs its extra: pip install 'telha-queue[client]' ({missing})") from missing
+    from telha_queue.client.lease_stream import LeaseStream
+except ImportError as error:
+    raise ConfigError(f"client dependencies are missing: pip install 'telha-queue[client]' ({error})") from error
 
 __all__ = ["AsyncQueue", "LeaseStream", "connect", "connect_async"]

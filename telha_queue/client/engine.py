@@ -1,15 +1,20 @@
-"""The engine that a client is: the verbs that change jobs, each a call. telha_queue/engines/interface.py says what they mean.
+"""The engine interface implemented as RPCs to a server. engines/interface.py documents the methods.
 
-What the server hands out is the row as it is stored, so neither side spends time on its fields.
+The server returns jobs in their stored encoding, so neither side converts individual fields.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from typing import Any
+import os
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any, Never
+from uuid import UUID
 
+from telha_queue import _arguments as check
 from telha_queue._wire import pack_jobs, pack_new_jobs, pack_tokens
-from telha_queue.client.reading import ReadingEngine, scope_key
+from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
 from telha_queue.engines.interface import (
     Capabilities,
@@ -22,30 +27,59 @@ from telha_queue.engines.interface import (
     NewJob,
     Outcomes,
     Put,
+    ScopeNames,
     Token,
 )
-from telha_queue.job import JobRecord
+from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
+from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport
 from telha_queue.model.transitions import Command, Verb
+from telha_queue.queue import Queue
+from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
+from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
-from telha_queue.wire.jobs import new_job_message, outcomes_of
-from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message
+from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
+from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 
-_WHOLE_PROGRESS = 1_000_000
-_LATE = "accept_if_unclaimed"
+_PROGRESS_SCALE = 1_000_000
+_ACCEPT_LATE = "accept_if_unclaimed"
+_MAX_CACHED_SCOPES = 1024
+_NO_JOB = bytes(16)
+_MAX_WAIT_US = 60_000_000
+_TICKET_BITS = 52
+"""Width of a server ticket. The bits above it hold the low bits of this client's wake count."""
+_WAKE_COUNT_MASK = (1 << 12) - 1
 
 
-class ServerEngine(ReadingEngine):
-    """Jobs that a server stores."""
+Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
+Rows = list[tuple[bytes, bytes]]
+
+
+def _scope_message(scope: bytes | None) -> Any:
+    """Encode a scope key as a `Scope` message."""
+    return None if scope is None else messages.Scope(key=scope)
+
+
+class ServerEngine:
+    """An engine whose jobs are stored by a server."""
 
     capabilities = Capabilities(durable=True, single_owner=False, sees_gates_open=True)
+    recovered = None
+
+    def __init__(self, transport: Transport) -> None:
+        self.transport = transport
+        self._scopes: dict[bytes, Scope] = {}
+        self._unsent_names: dict[bytes, str] = {}
+        """Scope names the server may not have yet. Each is sent with the next call that stores data in its scope."""
+
+    # Writing jobs.
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
-        with self._naming(scope) as told:
-            return self._job("Enqueue", messages.EnqueueRequest(scope=told, job=new_job_message(job, now_us)))
+        with self._sending_name(scope) as scope_message:
+            return self._job("Enqueue", messages.EnqueueRequest(scope=scope_message, job=new_job_message(job, now_us)))
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
-        with self._naming(scope) as told:
-            request = messages.EnqueueManyRequest(scope=told, atomic=atomic)
+        with self._sending_name(scope) as scope_message:
+            request = messages.EnqueueManyRequest(scope=scope_message, atomic=atomic)
             packed = pack_new_jobs(jobs)
             if packed is None:
                 request.jobs.extend(new_job_message(job, now_us) for job in jobs)
@@ -63,7 +97,7 @@ class ServerEngine(ReadingEngine):
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         request = messages.LeaseManyRequest(
-            scope=scope_key(scope),
+            scope=_scope_message(scope),
             n=n,
             max_bytes=max_bytes,
             kinds=kinds_message(kinds),
@@ -91,7 +125,7 @@ class ServerEngine(ReadingEngine):
 
     def progress(self, token: Token, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
         request = messages.ProgressRequest(
-            lease=lease_message(token), fraction=millionths / _WHOLE_PROGRESS, text=text, lease_ttl_us=ttl_us or None
+            lease=lease_message(token), fraction=millionths / _PROGRESS_SCALE, text=text, lease_ttl_us=ttl_us or None
         )
         return self._job("Progress", request)
 
@@ -102,7 +136,7 @@ class ServerEngine(ReadingEngine):
         return self._job("Complete", _completion(lease_message(token), accept_late, result))
 
     def complete_many(self, tokens: Sequence[Token], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
-        late = _LATE if accept_late else None
+        late = _ACCEPT_LATE if accept_late else None
         request = messages.CompleteManyRequest(packed=pack_tokens(tokens), late=late, atomic=atomic)
         return self._outcomes("CompleteMany", request)
 
@@ -125,7 +159,7 @@ class ServerEngine(ReadingEngine):
     def reschedule(
         self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
     ) -> JobRecord:
-        request = messages.RescheduleRequest(scope=scope_key(scope), job_id=job_id, priority=priority)
+        request = messages.RescheduleRequest(scope=_scope_message(scope), job_id=job_id, priority=priority)
         if not_before == 0:
             request.delay_us = 0
         elif not_before is not None:
@@ -141,41 +175,331 @@ class ServerEngine(ReadingEngine):
         if scope is None:
             return [*self._operate("archive", jobs, detail)]
         actor, _ = actor_and_reason(detail)
-        return self._outcomes("Archive", messages.ArchiveRequest(scope=scope_key(scope), job_ids=jobs, actor=actor))
+        return self._outcomes(
+            "Archive", messages.ArchiveRequest(scope=_scope_message(scope), job_ids=jobs, actor=actor)
+        )
 
     def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
         if scope is None:
             return [*self._operate("purge", jobs, None)]
-        return self._outcomes("Purge", messages.JobIds(scope=scope_key(scope), job_ids=jobs))
+        return self._outcomes("Purge", messages.JobIds(scope=_scope_message(scope), job_ids=jobs))
 
     def _operate(self, action: str, seen: Sequence[Any], detail: str | None) -> JobRecords:
-        """Do something to jobs that were listed; of those that have moved since nothing is told."""
-        actor, why = actor_and_reason(detail)
-        request = messages.OperateManyRequest(action=action, packed=pack_jobs(seen), actor=actor, reason=why)
+        """Apply an action to previously listed jobs. Jobs that have changed since are omitted from the result."""
+        actor, reason = actor_and_reason(detail)
+        request = messages.OperateManyRequest(action=action, packed=pack_jobs(seen), actor=actor, reason=reason)
         return self._jobs("OperateMany", request)
 
     def transact(
         self, changes: Sequence[Change], groups: Sequence[Group], puts: Sequence[Put], now_us: int
     ) -> Committed:
         request = messages.TransactRequest(changes=map(_change, changes))
-        names = []
+        scopes = []
         for scope, jobs in groups:
-            names.append(scope)
-            request.groups.add(scope=self._told(scope), jobs=[new_job_message(job, now_us) for job in jobs])
+            scopes.append(scope)
+            request.groups.add(scope=self._named_scope(scope), jobs=[new_job_message(job, now_us) for job in jobs])
         for key, value in puts:
-            family, own_key = split_key(key)
-            request.puts.add(family=family, key=own_key, value=value)
-        reply = self.link.call("Transact", request)
-        self._names_told(names)
+            family, row_key = split_key(key)
+            request.puts.add(family=family, key=row_key, value=value)
+        reply = self.transport.call("Transact", request)
+        self._mark_names_sent(scopes)
         stored = iter(self._records(reply.stored))
         return self._records(reply.changed), [[next(stored) for _ in jobs] for _, jobs in groups]
 
+    # Scope names.
+
+    def name_scope(self, scope: bytes, name: str) -> None:
+        self.transport.require_open()
+        resolved = scope_as_stored(scope, name)
+        if resolved.name is not None:
+            self._cache_scope(resolved)
+            self._unsent_names[scope] = resolved.name
+
+    def scope_of(self, scope: bytes) -> Scope:
+        """Return the scope for a key, with its name if the server has one. The result is cached."""
+        resolved = self._scopes.get(scope)
+        if resolved is None:
+            try:
+                resolved = scope_of(self.transport.call("KnownScope", _scope_message(scope)))
+            except JobError:  # the key alone identifies the scope
+                return Scope(scope)
+            self._cache_scope(resolved)
+        return resolved
+
+    def scopes(self) -> ScopeNames:
+        return [(scope.key, scope.name or None) for scope in self.transport.call("Scopes", messages.Nothing()).scopes]
+
+    # Reading jobs.
+
+    def get(self, scope: bytes, job_id: bytes) -> JobRecord:
+        return self._job("Get", messages.JobId(scope=_scope_message(scope), job_id=job_id))
+
+    def find(self, job_id: bytes) -> JobRecord:
+        return self._job("Get", messages.JobId(job_id=job_id))
+
+    def load_payload(self, job_id: bytes) -> bytes:
+        """Fetch a payload that was not sent with its job."""
+        return bytes(self.transport.call("Payload", messages.JobId(job_id=job_id)).value)
+
+    def load_result(self, job_id: bytes) -> bytes:
+        """Fetch a result that was not sent with its job."""
+        return bytes(self.transport.call("Result", messages.JobId(job_id=job_id)).value)
+
+    def list(
+        self,
+        scope: bytes | None,
+        state: JobState | None,
+        kinds: Kinds,
+        limit: int,
+        after: bytes | None,
+        archived: bool = False,
+    ) -> JobRecords:
+        request = messages.ListRequest(
+            scope=_scope_message(scope),
+            state=state,
+            kinds=kinds_message(kinds),
+            limit=limit,
+            after=after,
+            archived=archived,
+        )
+        return self._jobs("List", request)
+
+    def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
+        cursor = None if after is None else after.rjust(KEY_BYTES, b"\0")
+        request = messages.DependentsRequest(scope=_scope_message(scope), job_id=job_id, limit=limit, after=cursor)
+        return self._jobs("Dependents", request)
+
+    # Counts, the change feed and pauses.
+
+    def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
+        return _state_counts(self.transport.call("Counts", _counts_request(scope, kinds)))
+
+    def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
+        return {
+            entry.kind: _state_counts(entry.counts)
+            for entry in self.transport.call("CountsByKind", _counts_request(scope)).kinds
+        }
+
+    def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        return _timestamp(self.transport.call("OldestReady", _counts_request(scope, kinds)))
+
+    def archived_estimate(self) -> int:
+        return int(self.transport.call("ArchivedEstimate", messages.Nothing()).number)
+
+    def keep_changes(self, kept: int) -> int:
+        return int(self.transport.call("KeepChanges", messages.KeepChangesRequest(kept=kept)).number)
+
+    def changes(self, scope: bytes | None, after: int, limit: int) -> Changes:
+        page = self.transport.call(
+            "Changes", messages.ChangesRequest(scope=_scope_message(scope), after=after, limit=limit)
+        )
+        changes = [
+            JobChange(
+                change.seq,
+                scope_of(change.scope),
+                UUID(bytes=change.job_id),
+                change.kind,
+                JobState(change.state),
+                change.at,
+                change.transition,
+            )
+            for change in page.changes
+        ]
+        return Changes(changes, page.after, page.lag)
+
+    def paused(self) -> Pauses:
+        return [
+            Pause(
+                scope_of(pause.scope) if pause.HasField("scope") else None,
+                pause.kind if pause.HasField("kind") else None,
+                pause.at,
+                pause.actor,
+            )
+            for pause in self.transport.call("Paused", messages.Nothing()).pauses
+        ]
+
+    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
+        with self._sending_name(scope) as scope_message:
+            request = messages.PauseRequest(scope=scope_message, kind=kind, actor=actor)
+            return bool(self.transport.call("Pause", request).done)
+
+    def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
+        return bool(self.transport.call("Resume", messages.ResumeRequest(scope=_scope_message(scope), kind=kind)).done)
+
+    # Application data.
+
+    def data_get(self, key: bytes) -> bytes | None:
+        family, row_key = split_key(key)
+        reply = self.transport.call("DataGet", messages.Row(family=family, key=row_key))
+        return reply.value if reply.HasField("value") else None
+
+    def data_scan(self, prefix: bytes, after: bytes, limit: int, max_bytes: int) -> Rows:
+        family, row_prefix = split_key(prefix)
+        start = prefix[: len(prefix) - len(row_prefix)]
+        cursor = after[len(start) :] if after.startswith(start) else None
+        request = messages.DataScanRequest(family=family, prefix=row_prefix, after=cursor, limit=limit)
+        return [(start + row.key, row.value) for row in self.transport.call("DataScan", request).rows]
+
+    # Waiting. A ticket combines the server's ticket with this client's wake count.
+
+    def ready_ticket(self, scope: bytes | None) -> int:
+        wake_count = self.transport.wake_count & _WAKE_COUNT_MASK
+        return wake_count << _TICKET_BITS | int(self.transport.call("ReadyTicket", _counts_request(scope)).number)
+
+    def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        request = messages.NextDueRequest(scope=_scope_message(scope), kinds=kinds_message(kinds), at=now_us)
+        return _timestamp(self.transport.call("NextDue", request))
+
+    def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
+        wake_count = self.transport.wake_count
+        if ticket >> _TICKET_BITS != wake_count & _WAKE_COUNT_MASK or timeout_us <= 0:
+            return
+        request = messages.WaitReadyRequest(
+            scope=_scope_message(scope),
+            kinds=kinds_message(kinds),
+            ticket=ticket & (1 << _TICKET_BITS) - 1,
+            wait_us=min(timeout_us, _MAX_WAIT_US),
+        )
+        self.transport.wait("WaitReady", request, wake_count)
+
+    def ended_ticket(self, job_id: bytes) -> int:
+        self.transport.require_open()
+        return self.transport.wake_count
+
+    def wait_ended(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+        """The server checks the job before blocking, so the ticket only has to cover local `wake` calls."""
+        if job_id == _NO_JOB:
+            self.transport.sleep(ticket, timeout_us)
+            return
+        with suppress(NotEnded, JobNotFound):  # the caller re-reads the job
+            request = messages.WaitRequest(job_id=job_id, wait_us=min(timeout_us, _MAX_WAIT_US))
+            self.transport.wait("Wait", request, ticket)
+
+    def wake(self) -> None:
+        self.transport.wake()
+
+    # Maintenance.
+
+    def reap_expired(self, now_us: int) -> ReapReport:
+        reply = self.transport.call("ReapExpired", messages.Moment(at=now_us))
+        dead = tuple(
+            DeadJob(scope_of(job.scope), UUID(bytes=job.job_id), job.kind, job.attempts, job.worker_id, job.dead_reason)
+            for job in reply.dead_jobs
+        )
+        return ReapReport(reply.reclaimed, reply.dead, dead, reply.corrupt, reply.expired, reply.archived, reply.purged)
+
+    def last_seen_us(self) -> int:
+        return int(self.transport.call("Health", messages.Nothing()).last_seen)
+
+    @property
+    def failure(self) -> str | None:
+        """The reason the server's queue rejects writes, or None."""
+        reply = self.transport.call("Health", messages.Nothing())
+        return reply.failure if reply.HasField("failure") else None
+
+    def flush(self) -> None:
+        self.transport.call("Flush", messages.Nothing())
+
+    def reopen(self) -> None:
+        self.transport.call("Reopen", messages.Nothing())
+
+    def fsck(self, repair: bool) -> FsckReport:
+        reply = self.transport.call("Fsck", messages.FsckRequest(repair=repair))
+        findings = tuple(
+            Finding(
+                FindingKind(finding.kind),
+                finding.scope_key if finding.HasField("scope_key") else None,
+                UUID(bytes=finding.job_id) if finding.HasField("job_id") else None,
+                finding.row,
+                finding.detail,
+            )
+            for finding in reply.findings
+        )
+        return FsckReport(
+            reply.jobs, _finding_counts(reply.found), _finding_counts(reply.repaired), findings, reply.is_partial
+        )
+
+    def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
+        """`directory` is a name within the server's snapshot directory, not a path."""
+        reply = self.transport.call("Snapshot", messages.SnapshotRequest(name=os.fspath(directory)))
+        return SnapshotReport(Path(reply.directory), reply.seen, reply.size_bytes)
+
+    def renewer(self) -> Never:
+        """Unsupported: the native lease keeper cannot make RPCs."""
+        raise UnsupportedByEngine("the native lease keeper requires a queue opened from a directory")
+
+    def close(self) -> None:
+        self.transport.close()
+
+    # Calls that return jobs.
+
+    def _job(self, name: str, request: Any) -> JobRecord:
+        return record_of(self.transport.call(name, request), self)
+
+    def _jobs(self, name: str, request: Any) -> JobRecords:
+        return self.jobs_of(self.transport.call(name, request))
+
     def _outcomes(self, name: str, request: Any) -> Outcomes:
-        return outcomes_of(self.link.call(name, request), self)
+        return outcomes_of(self.transport.call(name, request), self)
+
+    def jobs_of(self, reply: Any) -> JobRecords:
+        """Decode a `JobList` reply."""
+        return records_of(reply, self)
+
+    def _records(self, jobs: Iterable[Any]) -> JobRecords:
+        return [record_of(job, self) for job in jobs]
+
+    # Sending and caching scope names.
+
+    @contextmanager
+    def _sending_name(self, scope: bytes | None) -> Iterator[Any]:
+        """Yield a scope message that includes any unsent name. The name counts as sent if the block succeeds."""
+        yield None if scope is None else self._named_scope(scope)
+        self._mark_names_sent([scope])
+
+    def _named_scope(self, scope: bytes) -> Any:
+        return messages.Scope(key=scope, name=self._unsent_names.get(scope, ""))
+
+    def _mark_names_sent(self, scopes: Iterable[bytes | None]) -> None:
+        for scope in scopes:
+            if scope is not None:
+                self._unsent_names.pop(scope, None)
+
+    def _cache_scope(self, scope: Scope) -> None:
+        if len(self._scopes) >= _MAX_CACHED_SCOPES:
+            self._scopes.clear()
+        self._scopes[scope.key] = scope
+
+
+def scope_of_job(queue: Queue, job_id: UUID) -> Scope:
+    """Look up a job's scope on a server. Requires the write permission, but not the read permission.
+
+    Raises JobNotFound if the job does not exist or is in a scope the caller cannot access.
+    """
+    engine = queue._engine
+    if not isinstance(engine, ServerEngine):
+        raise InvalidType("scope_of_job requires a queue returned by telha_queue.connect")
+    return scope_of(engine.transport.call("ScopeOfJob", messages.JobId(job_id=check.uuid_bytes(job_id))))
+
+
+def _counts_request(scope: bytes | None, kinds: Kinds = None) -> Any:
+    return messages.CountsRequest(scope=_scope_message(scope), kinds=kinds_message(kinds))
+
+
+def _state_counts(reply: Any) -> dict[JobState, int]:
+    return {state: getattr(reply, str(state)) for state in JobState}
+
+
+def _timestamp(reply: Any) -> int | None:
+    return reply.at if reply.HasField("at") else None
+
+
+def _finding_counts(reply: Any) -> dict[FindingKind, int]:
+    return {kind: reply[kind] for kind in FindingKind if kind in reply}
 
 
 def _completion(lease: Any, accept_late: bool, result: bytes | None) -> Any:
-    return messages.CompleteRequest(lease=lease, result=result, late=_LATE if accept_late else None)
+    return messages.CompleteRequest(lease=lease, result=result, late=_ACCEPT_LATE if accept_late else None)
 
 
 def _failure(lease: Any, loss: Loss) -> Any:
@@ -196,21 +520,21 @@ def _checkpoint(lease: Any, continuation: bytes, durable: bool, ttl_us: int) -> 
 
 def _retry(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
     actor, _ = actor_and_reason(detail)
-    return messages.RetryRequest(scope=scope_key(scope), job_id=job_id, actor=actor)
+    return messages.RetryRequest(scope=_scope_message(scope), job_id=job_id, actor=actor)
 
 
 def _cancel(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
-    actor, why = actor_and_reason(detail)
-    return messages.CancelRequest(scope=scope_key(scope), job_id=job_id, reason=why, actor=actor)
+    actor, reason = actor_and_reason(detail)
+    return messages.CancelRequest(scope=_scope_message(scope), job_id=job_id, reason=reason, actor=actor)
 
 
 def _change(change: Change) -> Any:
-    """A verb of a transaction."""
+    """Encode one operation of a transaction."""
     name = change.command.verb.name.lower()
     return messages.Change(**{name: _CHANGES[change.command.verb](change, change.command)})
 
 
-def _fenced(change: Change, command: Command) -> Any:
+def _lease_of(change: Change, command: Command) -> Any:
     return messages.Lease(
         scope_key=change.scope,
         job_id=change.job_id,
@@ -220,12 +544,16 @@ def _fenced(change: Change, command: Command) -> Any:
 
 
 _CHANGES: dict[Verb, Callable[[Change, Command], Any]] = {
-    Verb.COMPLETE: lambda change, how: _completion(_fenced(change, how), how.accept_late, change.result),
-    Verb.FAIL: lambda change, how: _failure(
-        _fenced(change, how), Loss(how.detail or "", how.retryable, how.delay_us, how.cause)
+    Verb.COMPLETE: lambda change, command: _completion(_lease_of(change, command), command.accept_late, change.result),
+    Verb.FAIL: lambda change, command: _failure(
+        _lease_of(change, command), Loss(command.detail or "", command.retryable, command.delay_us, command.cause)
     ),
-    Verb.RELEASE: lambda change, how: messages.ReleaseRequest(lease=_fenced(change, how), delay_us=how.delay_us),
-    Verb.CHECKPOINT: lambda change, how: _checkpoint(_fenced(change, how), how.continuation, how.durable, how.ttl_us),
-    Verb.RETRY: lambda change, how: _retry(change.scope, change.job_id, how.detail),
-    Verb.CANCEL: lambda change, how: _cancel(change.scope, change.job_id, how.detail),
+    Verb.RELEASE: lambda change, command: messages.ReleaseRequest(
+        lease=_lease_of(change, command), delay_us=command.delay_us
+    ),
+    Verb.CHECKPOINT: lambda change, command: _checkpoint(
+        _lease_of(change, command), command.continuation, command.durable, command.ttl_us
+    ),
+    Verb.RETRY: lambda change, command: _retry(change.scope, change.job_id, command.detail),
+    Verb.CANCEL: lambda change, command: _cancel(change.scope, change.job_id, command.detail),
 }

@@ -1,7 +1,7 @@
-"""The server: one process owns a queue, and others reach it through doors that each know who comes in.
+"""The server: one process owns a queue and serves it to others over gRPC and HTTP.
 
-`access.py` says what a principal may do, `desk.py` is the queue as one principal sees it, and every door hands its
-callers a desk and never the queue. `serve.py` is the life of the whole.
+A listener authenticates each request and runs it on a `Session`, which enforces the permissions declared in
+`telha_queue/_operations.py`. Listeners never use the queue directly. `serve.py` starts and stops them.
 """
 
 from __future__ import annotations

@@ -1,81 +1,69 @@
-"""Who may do what: the one place that says it. Every door asks here, and knows no rule of its own."""
+"""Principals: authenticated callers, with their permissions and scopes."""
 
 from __future__ import annotations
 
-from enum import StrEnum
 from typing import NamedTuple
 
+from telha_queue._operations import Permission
 from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.scope import Scope
 
-AFTER_NAME = "/"
-"""Ends the name of a token in a worker's id, so it is in none."""
+__all__ = ["NAME_SEPARATOR", "OWNER", "Permission", "Principal"]
 
-
-class Permission(StrEnum):
-    """What a principal may be allowed to do, in each scope that it reaches."""
-
-    READ = "read:work_item"
-    """Look at jobs, their payloads and results, counts, changes and pauses."""
-    WRITE = "write:work_item"
-    """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
-    ENQUEUE = "enqueue"
-    """Store jobs."""
-    LEASE = "lease"
-    """Lease jobs, and all that a lease allows."""
-    ADMIN = "admin"
-    """All of these, and what concerns the whole queue: snapshots, checks, the keeping of changes."""
+NAME_SEPARATOR = "/"
+"""Separates the token name from the rest of a worker id. Not allowed in token names."""
 
 
 class Principal(NamedTuple):
-    """Somebody whom the server knows, as a token or the socket's owner makes them known."""
+    """An authenticated caller: a token holder or the queue's owner."""
 
     name: str
-    """Kept as the actor of what they do."""
+    """Recorded as the actor in event trails."""
     scopes: frozenset[Scope] | None
-    """Those that they reach; None for all, the system scope among them. It is in no set: no tenant reaches it."""
+    """The accessible scopes, or None for all. Only None grants access to the system scope."""
     permissions: frozenset[Permission]
 
-    def may(self, permission: Permission) -> bool:
-        """Whether they hold a permission at all."""
+    def has_permission(self, permission: Permission) -> bool:
+        """Return whether the principal has the permission, regardless of scope."""
         return permission in self.permissions or Permission.ADMIN in self.permissions
 
-    def reaches(self, scope: Scope | None) -> bool:
-        """Whether a scope is theirs; None is every scope."""
+    def can_access(self, scope: Scope | None) -> bool:
+        """Return whether the principal can access the scope. None means all scopes."""
         return self.scopes is None or scope in self.scopes
 
-    def need(self, permission: Permission) -> None:
-        """Raise PermissionDenied unless they hold the permission at all."""
-        if not self.may(permission):
+    def require(self, permission: Permission | None) -> None:
+        """Raise PermissionDenied unless the principal has the permission. None requires nothing."""
+        if permission is not None and not self.has_permission(permission):
             raise PermissionDenied(f'the token "{self.name}" lacks the permission {permission}')
 
-    def check(self, permission: Permission, scope: Scope | None) -> None:
-        """Raise PermissionDenied unless they hold the permission in that scope; None is every scope.
+    def require_scope(self, scope: Scope | None) -> None:
+        """Raise PermissionDenied unless the principal can access the scope. None means all scopes."""
+        if self.scopes is not None and scope not in self.scopes:
+            target = "all scopes" if scope is None else f"scope {scope}"
+            raise PermissionDenied(f'the token "{self.name}" does not grant access to {target}')
 
-        What it raises depends on the principal alone, and on nothing that is in the queue.
-        """
-        self.need(permission)
-        if not self.reaches(scope):
-            where = "all scopes at once" if scope is None else f"scope {scope}"
-            raise PermissionDenied(f'the token "{self.name}" does not reach {where}')
+    def check(self, permission: Permission | None, scope: Scope | None) -> None:
+        """Require both the permission and the scope. The error reveals nothing about the queue's contents."""
+        self.require(permission)
+        self.require_scope(scope)
 
-    def scope_or_own(self, scope: Scope | None) -> Scope | None:
-        """The scope that a request means which names none: the only one they reach, or all if they reach all."""
+    def scope_or_default(self, scope: Scope | None) -> Scope | None:
+        """Default a missing scope to the principal's only scope, or to None (all) if it is unrestricted."""
         if scope is not None or self.scopes is None:
             return scope
         if len(self.scopes) != 1:
-            raise InvalidArgument(f'say which scope: the token "{self.name}" reaches {len(self.scopes)} of them')
+            raise InvalidArgument(f'specify a scope: the token "{self.name}" has access to {len(self.scopes)} scopes')
         return next(iter(self.scopes))
 
-    def actor(self, told: str | None) -> str:
-        """Who did it, for the trail: a token has a name, and the owner may say who is at the keyboard; "" is nobody."""
-        return self.name if told is None or self is not OWNER else told
+    def actor(self, requested: str | None) -> str:
+        """Return the actor for the event trail: the principal's name. Only the owner may choose another, or ""."""
+        return self.name if requested is None or self is not OWNER else requested
 
-    def worker_id(self, told: str) -> str:
-        """Which worker they are: a token's name stands before what they say, so no other token holds their leases."""
-        own = f"{self.name}{AFTER_NAME}"
-        return told if self is OWNER or not told or told.startswith(own) else own + told
+    def worker_id(self, requested: str) -> str:
+        """Prefix a worker id with the token's name, so that one token cannot use another's leases."""
+        prefix = f"{self.name}{NAME_SEPARATOR}"
+        return requested if self is OWNER or not requested or requested.startswith(prefix) else prefix + requested
 
 
 OWNER = Principal("owner", None, frozenset(Permission))
-"""Whoever may open the queue's directory, and so the socket in it: there is nothing to keep from them."""
+"""A caller that can open the socket in the queue directory. Unrestricted, since it could read the files anyway."""

@@ -1,4 +1,4 @@
-"""Where a door listens, and who can reach it there."""
+"""Listen addresses and how widely each is exposed."""
 
 from __future__ import annotations
 
@@ -10,50 +10,50 @@ from typing import NamedTuple
 from telha_queue.errors import ConfigError
 
 MAX_SOCKET_PATH_BYTES = 107
-"""Linux takes no longer one."""
+"""The Linux limit for a Unix socket path."""
 
 
-class Reach(Enum):
+class Exposure(Enum):
     """Who can connect to an address."""
 
     OWNER = "owner"
-    """A unix socket of mode 0600: who owns the queue's files, and root."""
+    """A Unix socket with mode 0600: the owner of the queue's files, and root."""
     MACHINE = "machine"
-    """The loopback: every user of this machine, and every web page that one of them has open."""
+    """Loopback: every local user, and any web page open in a local browser."""
     NETWORK = "network"
-    """Others too."""
+    """Other machines as well."""
 
 
 class Address(NamedTuple):
-    """A unix socket, or a host and a port of TCP."""
+    """A Unix socket path, or a TCP host and port."""
 
     path: str | None
     host: str = ""
     port: int = 0
 
     @classmethod
-    def of(cls, text: str, directory: str) -> Address:
-        """Read `unix:PATH`, relative to the queue's directory, or `HOST:PORT`; port 0 takes a free one."""
+    def parse(cls, text: str, directory: str) -> Address:
+        """Parse `unix:PATH`, relative to the queue directory, or `HOST:PORT`. Port 0 picks a free port."""
         if text.startswith("unix:"):
             path = os.path.join(os.path.abspath(directory), text[5:])
             if not text[5:] or "\0" in text or len(os.fsencode(path)) > MAX_SOCKET_PATH_BYTES:
-                raise ConfigError(f"the path of a socket is 1 to {MAX_SOCKET_PATH_BYTES} bytes, not {path!r}")
+                raise ConfigError(f"a socket path must be 1 to {MAX_SOCKET_PATH_BYTES} bytes, not {path!r}")
             return cls(path)
         host, _, port = text.rpartition(":")
         if not host or not port.isascii() or not port.isdigit() or int(port) > 65535:
-            raise ConfigError(f"an address is HOST:PORT or unix:PATH, not {text!r}")
+            raise ConfigError(f"an address must be HOST:PORT or unix:PATH, not {text!r}")
         return cls(None, host.removeprefix("[").removesuffix("]"), int(port))
 
     @property
-    def reach(self) -> Reach:
+    def exposure(self) -> Exposure:
         """Who can connect."""
         if self.path is not None:
-            return Reach.OWNER
+            return Exposure.OWNER
         try:
             is_local = self.host == "localhost" or ipaddress.ip_address(self.host).is_loopback
-        except ValueError:  # a name: who answers to it can change
+        except ValueError:  # a host name, which may resolve to any address
             is_local = False
-        return Reach.MACHINE if is_local else Reach.NETWORK
+        return Exposure.MACHINE if is_local else Exposure.NETWORK
 
     def __str__(self) -> str:
         if self.path is not None:

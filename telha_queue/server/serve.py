@@ -1,4 +1,4 @@
-"""The life of a server: start the queue's reaper, open the doors, wait for a signal, close the doors in order."""
+"""Server life cycle: start the reaper, open the listeners, wait for a stop request and shut down gracefully."""
 
 from __future__ import annotations
 
@@ -12,106 +12,110 @@ from typing import Protocol, Self
 
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
-from telha_queue.server.address import Address, Reach
-from telha_queue.server.descriptors import connections
-from telha_queue.server.desk import Desks
+from telha_queue.server.address import Address, Exposure
+from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.snapshots import Snapshots
+from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
 
-_LOOK_SECS = 1
+_SIGNAL_POLL_SECS = 1
 
 
-class Door(Protocol):
-    """A way in. It gets its callers' desks from `Desks` and never touches the queue itself."""
+class Listener(Protocol):
+    """Serves one address. Uses the queue only through sessions from a `SessionFactory`."""
 
     @property
     def address(self) -> str:
-        """Where it listens, for people; once it is open with the port that it got."""
+        """The listen address. After `open`, it includes the port actually bound."""
 
     def open(self) -> None:
-        """Listen, and return; serve in threads of its own. Raises ConfigError when the address cannot be had."""
+        """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
 
     def close(self, grace_secs: float) -> None:
-        """Take no new calls, let those under way end within the time, then return."""
+        """Stop accepting calls and wait up to `grace_secs` for those in flight."""
 
 
 class Server:
-    """The doors of a queue, which stays the caller's to close: `with Server(queue, path) as server: server.wait()`."""
+    """Serves a queue: `with Server(queue, path) as server: server.wait()`. The caller still has to close the queue."""
 
     def __init__(self, queue: Queue, directory: str | os.PathLike[str], settings: ServerSettings | None = None) -> None:
-        """Make the doors of a queue that is open in that directory. Raises ConfigError."""
+        """Create the listeners for a queue that is open in `directory`. Raises ConfigError."""
         self._queue = queue
         self._settings = settings if settings is not None else ServerSettings()
-        self._told: SimpleQueue[None] = SimpleQueue()  # which a signal handler may touch at any moment
-        self._opened = ExitStack()
-        self.doors = _doors(queue, os.fspath(directory), self._settings)
-        """Those for clients, and behind them that of HTTP."""
+        self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
+        self._exit_stack = ExitStack()
+        self.doors = _create_listeners(queue, os.fspath(directory), self._settings)
+        """The listeners: one per gRPC address, followed by the HTTP listener."""
 
     def wait(self) -> None:
-        """Return when `stop` is called."""
+        """Block until `stop` is called."""
         while True:
-            with suppress(Empty):  # a signal that comes to another thread is handled when this one wakes
-                return self._told.get(timeout=_LOOK_SECS)
+            with suppress(Empty):  # wake periodically to handle signals delivered to other threads
+                return self._stop_requests.get(timeout=_SIGNAL_POLL_SECS)
 
     def stop(self) -> None:
-        """End `wait`, from any thread or a signal handler."""
-        self._told.put(None)
+        """Make `wait` return. Safe to call from any thread or a signal handler."""
+        self._stop_requests.put(None)
 
     def __enter__(self) -> Self:
         self._queue.start_reaper()
-        opened: list[Door] = []
-        with ExitStack() as life:
-            life.callback(_close, opened, self._settings.grace_secs)
-            for door in self.doors:
-                door.open()
-                opened.append(door)
-            self._opened = life.pop_all()
+        opened: list[Listener] = []
+        with ExitStack() as stack:
+            stack.callback(_close, opened, self._settings.grace_secs)
+            for listener in self.doors:
+                listener.open()
+                opened.append(listener)
+            self._exit_stack = stack.pop_all()
         return self
 
     def __exit__(self, *error: object) -> None:
-        self._opened.close()
+        self._exit_stack.close()
 
 
-def _close(doors: Sequence[Door], grace_secs: float) -> None:
-    """All at once: each may take its time."""
-    if doors:
-        with ThreadPoolExecutor(len(doors)) as pool:
-            list(pool.map(lambda door: door.close(grace_secs), doors))
+def _close(listeners: Sequence[Listener], grace_secs: float) -> None:
+    """Close the listeners in parallel, since each may use the whole grace period."""
+    if listeners:
+        with ThreadPoolExecutor(len(listeners)) as pool:
+            list(pool.map(lambda listener: listener.close(grace_secs), listeners))
 
 
-def _doors(queue: Queue, directory: str, settings: ServerSettings) -> Sequence[Door]:
-    """Each way in that the settings ask for; what a door needs is imported with it."""
+def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) -> Sequence[Listener]:
+    """Create the configured listeners. Their optional dependencies are imported only if needed."""
     tokens = Tokens(directory)
-    desks = Desks(queue, tokens, Snapshots(directory, settings.snapshots_dir))
-    callers = () if settings.grpc is None else (settings.grpc,) if isinstance(settings.grpc, str) else settings.grpc
-    sockets = 2 * len(callers) + 1  # a unix address has one for this machine besides; and HTTP
-    settings = replace(settings, max_connections=connections(settings.max_connections, sockets))
-    made: list[Door] = []
+    sessions = SessionFactory(queue, tokens, Snapshots(directory, settings.snapshots_dir))
+    grpc_addresses = (
+        () if settings.grpc is None else (settings.grpc,) if isinstance(settings.grpc, str) else settings.grpc
+    )
+    sockets = 2 * len(grpc_addresses) + 1  # each gRPC address may also have a local socket; one more for HTTP
+    settings = replace(settings, max_connections=connection_limit(settings.max_connections, sockets))
+    listeners: list[Listener] = []
     try:
-        if callers:
-            from telha_queue.server.grpc.door import GrpcDoor
+        if grpc_addresses:
+            from telha_queue.server.grpc.listener import GrpcListener
 
-            for where in callers:
-                made.append(GrpcDoor(desks, _address(where, directory, tokens, settings), settings))
+            for text in grpc_addresses:
+                listeners.append(GrpcListener(sessions, _address(text, directory, tokens, settings), settings))
         if settings.http is not None:
-            from telha_queue.server.http.door import HttpDoor
+            from telha_queue.server.http.listener import HttpListener
 
-            address, others = _address(settings.http, directory, tokens, settings), tuple(made)
-            made.append(HttpDoor(desks, address, settings, lambda: [door.address for door in others]))
-    except ImportError as missing:
-        raise ConfigError(f"a server needs its extra: pip install 'telha-queue[server]' ({missing})") from missing
-    if not made:
-        raise ConfigError("a server without an address cannot be reached: give one")
-    return made
+            address, grpc_listeners = _address(settings.http, directory, tokens, settings), tuple(listeners)
+            listeners.append(
+                HttpListener(sessions, address, settings, lambda: [listener.address for listener in grpc_listeners])
+            )
+    except ImportError as error:
+        raise ConfigError(f"server dependencies are missing: pip install 'telha-queue[server]' ({error})") from error
+    if not listeners:
+        raise ConfigError("the server has no address to listen on: set a gRPC or an HTTP address")
+    return listeners
 
 
 def _address(text: str, directory: str, tokens: Tokens, settings: ServerSettings) -> Address:
-    """Where a door is to listen: one that others can reach takes TLS and tokens."""
-    address = Address.of(text, directory)
-    if address.reach is Reach.NETWORK:
+    """Parse a listen address. An address exposed to the network requires TLS and tokens."""
+    address = Address.parse(text, directory)
+    if address.exposure is Exposure.NETWORK:
         if settings.tls_cert is None:
-            raise ConfigError(f"{address} can be reached by others: give a certificate, or an address of the loopback")
+            raise ConfigError(f"{address} is exposed to the network: provide a TLS certificate, or listen on loopback")
         if not tokens.are_used:
-            raise ConfigError(f"{address} can be reached by others, and there are no tokens; telha token create")
+            raise ConfigError(f"{address} is exposed to the network and there are no tokens: run telha token create")
     return address

@@ -1,4 +1,4 @@
-"""Settings of a server: one immutable value, checked when it is built."""
+"""Server settings."""
 
 from __future__ import annotations
 
@@ -14,45 +14,45 @@ MAX_MESSAGE_BYTES = 64 * 1024 * 1024
 
 @dataclass(frozen=True, kw_only=True, slots=True)
 class ServerSettings:
-    """Where a server listens, and how much it takes on. Raises ConfigError."""
+    """Listen addresses and limits. Immutable; raises ConfigError for an invalid value."""
 
     grpc: str | tuple[str, ...] | None = DEFAULT_GRPC
-    """Where clients of `telha_queue.connect` and of gRPC come in, one address or several; None for none.
+    """One or more addresses for `telha_queue.connect` and other gRPC clients. None disables gRPC.
 
-    Addresses are as of `http`. Commands on the queue's directory look for the default one.
+    The format is the same as for `http`. CLI commands given the queue directory look for the default address.
     """
     http: str | None = DEFAULT_HTTP
-    """`HOST:PORT`, or `unix:PATH`, a relative one being in the queue's directory; None for no HTTP."""
+    """`HOST:PORT` or `unix:PATH`, relative to the queue directory. None disables HTTP."""
     tls_cert: str | None = None
-    """A file with the certificate chain, PEM; with it every TCP address speaks TLS, and only TLS."""
+    """Path of the PEM certificate chain. If set, every TCP address requires TLS."""
     tls_key: str | None = None
-    """The file with its private key, if it is another one."""
+    """Path of the private key, if it is not in the certificate file."""
     hosts: tuple[str, ...] = ()
-    """Names by which browsers may call it, besides `localhost`, that in its address, and any number."""
+    """Allowed Host header names, in addition to `localhost`, the host in `http`, and IP addresses."""
     workers: tuple[str, ...] = ()
-    """Where workers on this machine answer for themselves, `Worker(health=...)`: the dashboard shows their lanes."""
+    """Status addresses of local workers (`Worker(health=...)`) whose lanes the dashboard shows."""
     snapshots_dir: str | None = None
-    """Where snapshots are made that an admin asks for; None is beside the queue's directory, `jobs.snapshots`."""
+    """Directory for snapshots requested by admins. Defaults to the queue directory's path plus `.snapshots`."""
     grace_secs: float = 30
-    """How long calls under way may go on when it is told to stop."""
+    """How long calls in flight may continue during shutdown."""
     max_connections: int = MAX_CONNECTIONS
-    """By each address."""
+    """Maximum connections per address."""
     max_message_bytes: int = 4 * 1024 * 1024
-    """Of one request."""
+    """Maximum size of one request."""
     header_secs: float = 5
-    """Until the head of a request has come, or a TLS handshake is done."""
+    """Timeout for receiving request headers or completing a TLS handshake."""
     idle_secs: float = 60
-    """Until a connection on which nothing happens is closed, or one that neither sends nor reads on.
+    """Timeout for a connection that is idle, or that has stalled while sending or receiving.
 
-    By gRPC it is how long a client may leave a ping without an answer: one that has no call under way is kept.
+    For gRPC this is the keepalive ping timeout; idle clients that answer pings stay connected.
     """
 
     def __post_init__(self) -> None:
         for field in fields(self):
             value = getattr(self, field.name)
             if isinstance(field.default, (int, float)) and not (isinstance(value, (int, float)) and value > 0):
-                raise ConfigError(f"{field.name} is a number and more than 0, not {shown(value)}")
+                raise ConfigError(f"{field.name} must be a number greater than 0, not {shown(value)}")
         if self.max_message_bytes > MAX_MESSAGE_BYTES:
-            raise ConfigError(f"max_message_bytes is at most {MAX_MESSAGE_BYTES}, not {self.max_message_bytes}")
+            raise ConfigError(f"max_message_bytes must be at most {MAX_MESSAGE_BYTES}, not {self.max_message_bytes}")
         if self.tls_key is not None and self.tls_cert is None:
-            raise ConfigError("a private key is of no use without its certificate: give tls_cert too")
+            raise ConfigError("tls_key requires a certificate: set tls_cert too")

@@ -1,4 +1,4 @@
-"""Where a server makes the snapshots that it is asked for: in one directory, by names. No caller says a path."""
+"""Snapshots requested by clients. Clients choose a name within one directory, never a path."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from telha_queue.queue import Queue
 from telha_queue.reports import SnapshotReport
 
 MAX_NAME_BYTES = 128
-_ENDING = ".snapshots"
+_SUFFIX = ".snapshots"
 
 
 class Snapshots:
-    """A directory with snapshots, made when the first one is. Beside that of the queue unless it is another."""
+    """The snapshot directory, created on first use. By default it is next to the queue directory."""
 
     def __init__(self, queue_directory: str, directory: str | None = None) -> None:
-        self.path = os.path.abspath(queue_directory) + _ENDING if directory is None else os.path.abspath(directory)
+        self.path = os.path.abspath(queue_directory) + _SUFFIX if directory is None else os.path.abspath(directory)
 
     def take(self, queue: Queue, name: str) -> SnapshotReport:
-        """Make a snapshot of that name. Raises as `Queue.snapshot` does, and InvalidPath for more than a name."""
-        check.name("a snapshot's name", name, MAX_NAME_BYTES)
+        """Create a named snapshot. Raises InvalidPath if `name` is a path, and the errors of `Queue.snapshot`."""
+        check.name("snapshot name", name, MAX_NAME_BYTES)
         if "/" in name or name.startswith("."):
-            raise InvalidPath(f"a server has a directory for snapshots: give a name and no path, not {name!r}")
+            raise InvalidPath(f"a snapshot on a server takes a name without '/' or a leading '.', not {name!r}")
         try:
             os.makedirs(self.path, 0o700, exist_ok=True)
         except OSError as error:

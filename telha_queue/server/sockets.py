@@ -1,65 +1,92 @@
-"""Listening sockets: bound before anything is served, so that whoever starts a server learns at once why it cannot."""
+"""Listening sockets and their connection limit. Sockets are bound before serving, so errors surface at startup."""
 
 from __future__ import annotations
 
+import logging
 import os
+import resource
 import socket
 from contextlib import suppress
 
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
-from telha_queue.server.place import Place
+from telha_queue.server.directory import DirectoryHandle
 from telha_queue.worker.health import is_dead_socket
 
 BACKLOG = 128
 _SOCKET_MODE = 0o600
+_MAX_OPEN_FILES = 65_536
+
+_log = logging.getLogger("telha_queue.server")
 
 
 class SocketFile:
-    """The file of a unix socket: made and removed in the directory that it was to be in, wherever that is moved."""
+    """The file of a Unix socket. It can still be created and removed after its directory is renamed."""
 
     def __init__(self, path: str) -> None:
         directory, self._name = os.path.split(path)
-        self._place = Place(directory)
+        self._directory = DirectoryHandle(directory)
 
     @property
     def path(self) -> str:
-        """The way to it, for this process."""
-        return self._place.of(self._name)
+        """A path to the socket, valid only in this process."""
+        return self._directory.join(self._name)
 
-    def clear(self) -> None:
-        """Remove what a killed server has left; a socket on which somebody answers stays, and so does any file."""
+    def remove_stale(self) -> None:
+        """Remove a socket left by a killed server. Live sockets and other kinds of file are kept."""
         if is_dead_socket(self.path):
             self.remove()
 
     def remove(self) -> None:
-        """Have it gone."""
+        """Remove the file if it exists."""
         with suppress(FileNotFoundError):
             os.unlink(self.path)
 
-    def listening(self) -> socket.socket:
-        """A socket that listens there. Raises OSError."""
-        self.clear()
-        made = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
+    def listen(self) -> socket.socket:
+        """Bind a listening socket to the file. Raises OSError."""
+        self.remove_stale()
+        sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         try:
-            # Linux makes the file with the mode of the socket: nobody else can connect before it has its own.
-            os.fchmod(made.fileno(), _SOCKET_MODE)
-            made.bind(self.path)
+            # Linux creates the file with the socket's mode, so other users cannot connect before the chmod below.
+            os.fchmod(sock.fileno(), _SOCKET_MODE)
+            sock.bind(self.path)
             os.chmod(self.path, _SOCKET_MODE)
-            made.listen(BACKLOG)
+            sock.listen(BACKLOG)
         except BaseException:
-            made.close()
+            sock.close()
             raise
-        return made
+        return sock
 
 
-def listening(address: Address, file: SocketFile | None) -> socket.socket:
-    """A socket that listens at an address, and the file of it if it has one. Raises ConfigError."""
+def listen(address: Address, file: SocketFile | None) -> socket.socket:
+    """Bind a listening socket to `file` if given, otherwise to the TCP address. Raises ConfigError."""
     try:
         if file is not None:
-            return file.listening()
+            return file.listen()
         family = socket.AF_INET6 if ":" in address.host else socket.AF_INET
         return socket.create_server((address.host, address.port), family=family, backlog=BACKLOG)
     except OSError as error:
-        why, _, _ = (error.strerror or str(error)).partition(" (while")  # Python tells the address once more
-        raise ConfigError(f"cannot listen at {address}: {why}") from None
+        reason, _, _ = (error.strerror or str(error)).partition(" (while")  # drop Python's repetition of the address
+        raise ConfigError(f"cannot listen at {address}: {reason}") from None
+
+
+def connection_limit(wanted: int, addresses: int) -> int:
+    """Return the connection limit per address, reserving half of all file descriptors for the store.
+
+    First raises the process's soft limit to the hard limit, up to 65,536.
+    """
+    soft, hard = (_MAX_OPEN_FILES if limit == resource.RLIM_INFINITY else limit for limit in _open_file_limits())
+    if soft < min(hard, _MAX_OPEN_FILES):
+        with suppress(ValueError, OSError):
+            resource.setrlimit(resource.RLIMIT_NOFILE, (min(hard, _MAX_OPEN_FILES), _open_file_limits()[1]))
+            soft = min(hard, _MAX_OPEN_FILES)
+    share = max(soft // 2 // addresses, 1)
+    if share < wanted:
+        _log.warning(
+            "the open file limit is %d: allowing %d connections per address instead of %d", soft, share, wanted
+        )
+    return min(wanted, share)
+
+
+def _open_file_limits() -> tuple[int, int]:
+    return resource.getrlimit(resource.RLIMIT_NOFILE)

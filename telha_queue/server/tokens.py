@@ -1,6 +1,6 @@
-"""Tokens: the file that maps each to a principal. It holds no token, only what one is recognised by.
+"""Access tokens. The token file maps each token's hash to a principal; the secrets themselves are never stored.
 
-The file is read again when it has changed, so that a token counts, or counts no more, from the next call on.
+The file is reloaded whenever it changes, so creating or revoking a token takes effect on the next call.
 """
 
 from __future__ import annotations
@@ -31,14 +31,14 @@ from telha_queue.errors import (
 from telha_queue.render.scopes import label
 from telha_queue.render.typed import scope_of
 from telha_queue.scope import Scope
-from telha_queue.server.access import AFTER_NAME, Permission, Principal
-from telha_queue.server.place import Place
+from telha_queue.server.access import NAME_SEPARATOR, Permission, Principal
+from telha_queue.server.directory import DirectoryHandle
 
 _log = logging.getLogger(__name__)
 FILE_NAME = "telha.tokens"
 MAX_TOKENS = 1000
 MAX_SCOPES = 64
-"""Of one token: a job that is looked for by its id alone is looked for in each."""
+"""Per token. Limited because a lookup by job id searches each of the token's scopes."""
 MAX_NAME_BYTES = 64
 _PREFIX = "telha"
 _SECRET_BYTES = 24
@@ -46,14 +46,14 @@ _VERSION = 1
 
 
 class Token(NamedTuple):
-    """What is known of a token: all but the token."""
+    """A token's stored metadata."""
 
     token_id: str
     name: str
     sha256: str
-    """Of the whole text. A secret of 192 random bits needs no slow hash: there is nothing to guess it from."""
+    """Hash of the full token. A 192-bit random secret cannot be guessed, so a slow hash is unnecessary."""
     scopes: tuple[str, ...] | None
-    """As an operator writes them; None is every scope."""
+    """Scopes in command-line notation, or None for all scopes."""
     permissions: tuple[str, ...]
     created_at: int
     """µs since the epoch."""
@@ -61,44 +61,44 @@ class Token(NamedTuple):
 
     @property
     def principal(self) -> Principal:
-        """Who presents it."""
+        """The principal that the token authenticates."""
         scopes = None if self.scopes is None else frozenset(map(scope_of, self.scopes))
         return Principal(self.name, scopes, frozenset(map(Permission, self.permissions)))
 
 
 class Tokens:
-    """The tokens of one queue directory. Safe to use from many threads, and by several processes at once."""
+    """The tokens of one queue directory. Safe for concurrent use by threads and processes."""
 
     def __init__(self, directory: str | os.PathLike[str]) -> None:
-        self._place = Place(directory)
-        self._path = self._place.of(FILE_NAME)
+        self._directory = DirectoryHandle(directory)
+        self._path = self._directory.join(FILE_NAME)
         self._lock = threading.Lock()
-        self._seen: tuple[int, int, int] | None = None
-        self._known: dict[str, tuple[Token, Principal]] = {}
+        self._file_version: tuple[int, int, int] | None = None
+        self._by_id: dict[str, tuple[Token, Principal]] = {}
 
     @property
-    def _told(self) -> str:
-        """The file for people."""
-        return os.path.join(self._place.path, FILE_NAME)
+    def _display_path(self) -> str:
+        """The file's path for error messages."""
+        return os.path.join(self._directory.path, FILE_NAME)
 
     @property
     def are_used(self) -> bool:
-        """Whether there has ever been one: revoking the last does not open the doors again."""
+        """Whether a token was ever created. Revoking the last one does not restore anonymous access."""
         return os.path.lexists(self._path)
 
     def principal(self, text: str) -> Principal:
-        """Who presents this token. Raises Unauthenticated, with the same words whatever is wrong with it."""
+        """Authenticate a token. Raises Unauthenticated, with the same message for every cause."""
         self._refresh()
         digest = hashlib.sha256(text.encode(errors="replace")).hexdigest()
         token_id = text.split("_", 2)[1] if text.count("_") > 1 else ""
-        token, principal = self._known.get(token_id, (None, None))
-        is_right = hmac.compare_digest(digest, token.sha256 if token else digest[::-1])
-        if token is None or principal is None or not is_right or _is_over(token):
-            raise Unauthenticated("this token is not known here")
+        token, principal = self._by_id.get(token_id, (None, None))
+        matches = hmac.compare_digest(digest, token.sha256 if token else digest[::-1])
+        if token is None or principal is None or not matches or _is_expired(token):
+            raise Unauthenticated("the token is invalid, expired or revoked")
         return principal
 
     def listed(self) -> list[Token]:
-        """All of them, the oldest first."""
+        """Return all tokens, oldest first."""
         return self._read()
 
     def create(
@@ -109,59 +109,62 @@ class Tokens:
         *,
         expires_secs: float | None = None,
     ) -> str:
-        """Make a token and return it: nobody can tell it again. `scopes` of None are all, and the system's with them.
+        """Create a token and return its secret, which cannot be retrieved later.
 
-        The name is one that no other token has; it stands in the trails of jobs. Raises InvalidArgument.
+        `name` must be unique and appears in event trails. `scopes=None` grants all scopes, including the system scope.
+        Raises InvalidArgument.
         """
-        if AFTER_NAME in check.name("a token's name", name, MAX_NAME_BYTES):
-            raise InvalidArgument(f"{AFTER_NAME!r} ends a token's name where a worker's id follows it: not {name!r}")
-        reached = None if scopes is None else tuple(sorted({_tenant(scope) for scope in scopes}))
-        if reached is not None and not 0 < len(reached) <= MAX_SCOPES:
-            raise InvalidArgument(f"a token reaches 1 to {MAX_SCOPES} scopes, or all, not {len(reached)}")
-        allowed = tuple(sorted({Permission(permission).value for permission in permissions}))
-        if not allowed:
-            raise InvalidArgument("a token without a permission is good for nothing")
-        if reached is not None and Permission.ADMIN in allowed:
-            raise InvalidArgument("admin is about the whole queue: it takes a token for all scopes")
+        if NAME_SEPARATOR in check.name("token name", name, MAX_NAME_BYTES):
+            raise InvalidArgument(
+                f"token name {name!r} must not contain {NAME_SEPARATOR!r}, the separator in worker ids"
+            )
+        scope_labels = None if scopes is None else tuple(sorted({_tenant_label(scope) for scope in scopes}))
+        if scope_labels is not None and not 0 < len(scope_labels) <= MAX_SCOPES:
+            raise InvalidArgument(f"a token must have 1 to {MAX_SCOPES} scopes, or all scopes, not {len(scope_labels)}")
+        permission_names = tuple(sorted({Permission(permission).value for permission in permissions}))
+        if not permission_names:
+            raise InvalidArgument("a token must have at least one permission")
+        if scope_labels is not None and Permission.ADMIN in permission_names:
+            raise InvalidArgument("the admin permission covers the whole queue and requires a token for all scopes")
         now_us = time.time_ns() // 1000
-        ends_us = None if expires_secs is None else now_us + check.span_us("expires_secs", expires_secs)
+        expires_at = None if expires_secs is None else now_us + check.span_us("expires_secs", expires_secs)
         token_id = secrets.token_hex(4)
         text = f"{_PREFIX}_{token_id}_{secrets.token_urlsafe(_SECRET_BYTES)}"
         digest = hashlib.sha256(text.encode()).hexdigest()
-        made = Token(token_id, name, digest, reached, allowed, now_us, ends_us)
-        with self._changing() as tokens:
+        record = Token(token_id, name, digest, scope_labels, permission_names, now_us, expires_at)
+        with self._edit() as tokens:
             if any(name == token.name or token_id == token.token_id for token in tokens):
-                raise InvalidArgument(f"there is a token {name!r} already; revoke it first, or take another name")
+                raise InvalidArgument(f"a token named {name!r} already exists; revoke it or choose another name")
             if len(tokens) >= MAX_TOKENS:
-                raise InvalidArgument(f"there are {MAX_TOKENS} tokens, and no more can be: revoke some first")
-            tokens.append(made)
+                raise InvalidArgument(f"the limit of {MAX_TOKENS} tokens is reached: revoke some first")
+            tokens.append(record)
         return text
 
     def revoke(self, name: str) -> bool:
-        """Have a token count no more, by its name; whether there was one."""
-        with self._changing() as tokens:
-            kept = [token for token in tokens if token.name != name]
-            was_there = len(kept) < len(tokens)
-            tokens[:] = kept
-        return was_there
+        """Revoke a token by name. Returns whether it existed."""
+        with self._edit() as tokens:
+            remaining = [token for token in tokens if token.name != name]
+            existed = len(remaining) < len(tokens)
+            tokens[:] = remaining
+        return existed
 
     def _refresh(self) -> None:
-        """Read the file again if it is another one than the last time."""
+        """Reload the file if it has changed."""
         try:
-            found = os.stat(self._path)
+            status = os.stat(self._path)
         except FileNotFoundError:
-            seen = None
+            file_version = None
         else:
-            seen = found.st_ino, found.st_mtime_ns, found.st_size
-        if seen == self._seen:
+            file_version = status.st_ino, status.st_mtime_ns, status.st_size
+        if file_version == self._file_version:
             return
         with self._lock:
             try:
-                self._known = {token.token_id: (token, token.principal) for token in self._read()}
+                self._by_id = {token.token_id: (token, token.principal) for token in self._read()}
             except JobError as error:
-                _log.error("nobody gets in by a token: %s", error)
-                raise StorageError("the tokens of this server cannot be read; its log says why") from error
-            self._seen = seen
+                _log.error("cannot load the token file, so all tokens are rejected: %s", error)
+                raise StorageError("the server's token file cannot be read; see the server log") from error
+            self._file_version = file_version
 
     def _read(self) -> list[Token]:
         try:
@@ -170,16 +173,16 @@ class Tokens:
         except FileNotFoundError:
             return []
         except OSError as error:
-            raise path_error(self._told, error.errno) from error
+            raise path_error(self._display_path, error.errno) from error
         except (ValueError, TypeError, KeyError, RecursionError) as error:
-            raise ConfigError(f"{self._told}: is damaged: {error}") from error
+            raise ConfigError(f"{self._display_path}: the token file is damaged: {error}") from error
 
     @contextmanager
-    def _changing(self) -> Iterator[list[Token]]:
-        """The tokens, to be changed by one process at a time; on disk when the block has ended."""
-        if not os.path.lexists(self._place.of("CURRENT")):
-            raise InvalidPath(f"{self._place.path}: there is no queue here")
-        directory = os.open(self._place.of(""), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
+    def _edit(self) -> Iterator[list[Token]]:
+        """Yield the token list under an exclusive file lock. Changes are durable when the block exits."""
+        if not os.path.lexists(self._directory.join("CURRENT")):
+            raise InvalidPath(f"{self._directory.path}: there is no queue here")
+        directory = os.open(self._directory.join(""), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
         try:
             fcntl.flock(directory, fcntl.LOCK_EX)
             tokens = self._read()
@@ -189,42 +192,42 @@ class Tokens:
                 _replace(self._path, tokens)
                 os.fsync(directory)
         except OSError as error:
-            raise path_error(self._told, error.errno) from error
+            raise path_error(self._display_path, error.errno) from error
         finally:
             os.close(directory)
 
 
 def _replace(path: str, tokens: Sequence[Token]) -> None:
-    """Write the file anew beside the old one, and put it in its place: a reader finds the one or the other."""
-    staged = f"{path}.new"
-    descriptor = os.open(staged, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
+    """Replace the file atomically, by writing a temporary file and renaming it."""
+    temp_path = f"{path}.new"
+    descriptor = os.open(temp_path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
     with open(descriptor, "w", encoding="utf-8") as file:
         json.dump({"version": _VERSION, "tokens": [token._asdict() for token in tokens]}, file, indent=1)
         file.flush()
         os.fsync(file.fileno())
-    os.rename(staged, path)
+    os.rename(temp_path, path)
 
 
 def _entries(document: Any) -> list[dict[str, Any]]:
     if document["version"] != _VERSION:
-        raise ValueError(f"version {document['version']!r} is not {_VERSION}")
+        raise ValueError(f"unsupported version {document['version']!r}, expected {_VERSION}")
     entries: list[dict[str, Any]] = document["tokens"]
     return entries
 
 
 def _token_of(entry: dict[str, Any]) -> Token:
     scopes = entry["scopes"]
-    made = Token(**{**entry, "scopes": None if scopes is None else tuple(scopes)})
-    made = made._replace(permissions=tuple(made.permissions))
-    made.principal  # noqa: B018  # raises for what is no scope and no permission
-    return made
+    record = Token(**{**entry, "scopes": None if scopes is None else tuple(scopes)})
+    record = record._replace(permissions=tuple(record.permissions))
+    record.principal  # noqa: B018  # validates the scopes and permissions
+    return record
 
 
-def _tenant(scope: Scope) -> str:
+def _tenant_label(scope: Scope) -> str:
     if scope.is_system:
-        raise InvalidArgument("the system scope is in no list: only a token for all scopes reaches it")
+        raise InvalidArgument("the system scope cannot be granted individually: create a token for all scopes")
     return label(scope)
 
 
-def _is_over(token: Token) -> bool:
+def _is_expired(token: Token) -> bool:
     return token.expires_at is not None and token.expires_at <= time.time_ns() // 1000

@@ -1,7 +1,6 @@
-"""What crosses the wire between a server and its clients: messages, and how values of the queue become messages.
+"""The protocol between server and clients, and conversion between its messages and the queue's values and errors.
 
-`jobs.proto` is the contract, and `jobs.binpb` the same for machines, which `make proto` makes of it. `frames.py` puts
-messages on a socket. Knows values and errors, and no queue.
+`jobs.proto` defines the protocol. `make proto` compiles it to the descriptor set `jobs.binpb`.
 """
 
 from __future__ import annotations
@@ -10,7 +9,7 @@ from telha_queue.errors import ConfigError
 
 try:
     from telha_queue._wire import pack_jobs  # noqa: F401
-except ImportError as missing:  # whoever imports this would take it for an extra that is not installed
+except ImportError as error:  # callers would mistake an ImportError for a missing extra
     raise ConfigError(
-        f"telha-queue was not compiled whole: install it again, or in a checkout, make build ({missing})"
-    ) from missing
+        f"a compiled module of telha-queue is missing: reinstall it, or run make build in a checkout ({error})"
+    ) from error

@@ -1,4 +1,4 @@
-"""Messages on a socket between processes of one machine: each follows its length, in 4 bytes, little-endian."""
+"""Message framing for the local Unix socket: a 4-byte little-endian length, then the message."""
 
 from __future__ import annotations
 
@@ -9,57 +9,57 @@ _LENGTH_BYTES = 4
 _READ_BYTES = 64 * 1024
 
 
-class Frames:
+class FramedSocket:
     """A connection that sends and receives whole messages. One thread may send while another receives."""
 
-    def __init__(self, connected: socket.socket, max_bytes: int | None = None) -> None:
-        self.socket = connected
+    def __init__(self, sock: socket.socket, max_bytes: int | None = None) -> None:
+        self.socket = sock
         self._max_bytes = max_bytes
-        self._read = b""
-        """What has come behind the last message."""
+        self._buffer = b""
+        """Buffered bytes of the next frame."""
 
     def send(self, message: bytes) -> None:
-        """Send one message. Raises OSError if it did not go out whole: then nobody will act on it."""
+        """Send one message. Raises OSError if it was not sent completely; the peer ignores a partial frame."""
         self.socket.sendall(len(message).to_bytes(_LENGTH_BYTES, "little") + message)
 
     def receive(self) -> bytes | None:
-        """The next message; None when the other end has closed. Raises OSError, for one that is too long too."""
-        read = self._read or self.socket.recv(_READ_BYTES)
-        while len(read) < _LENGTH_BYTES:
-            more = self.socket.recv(_READ_BYTES)
-            if not more:
+        """Return the next message, or None at end of stream. Raises OSError, also for an oversized message."""
+        data = self._buffer or self.socket.recv(_READ_BYTES)
+        while len(data) < _LENGTH_BYTES:
+            chunk = self.socket.recv(_READ_BYTES)
+            if not chunk:
                 return None
-            read += more
-        size = int.from_bytes(read[:_LENGTH_BYTES], "little")
+            data += chunk
+        size = int.from_bytes(data[:_LENGTH_BYTES], "little")
         if self._max_bytes is not None and size > self._max_bytes:
             raise OSError(f"a message of {size} bytes is too long; the limit is {self._max_bytes}")
         end = _LENGTH_BYTES + size
-        if len(read) < end:
-            whole = bytearray(read)
-            while len(whole) < end:
-                more = self.socket.recv(min(end - len(whole), 16 * _READ_BYTES))
-                if not more:
+        if len(data) < end:
+            frame = bytearray(data)
+            while len(frame) < end:
+                chunk = self.socket.recv(min(end - len(frame), 16 * _READ_BYTES))
+                if not chunk:
                     return None
-                whole += more
-            read = bytes(whole)
-        self._read = read[end:]
-        return read[_LENGTH_BYTES:end]
+                frame += chunk
+            data = bytes(frame)
+        self._buffer = data[end:]
+        return data[_LENGTH_BYTES:end]
 
     @property
     def has_more(self) -> bool:
-        """Whether something of the next message has come with the last."""
-        return bool(self._read)
+        """Whether bytes of the next frame are already buffered."""
+        return bool(self._buffer)
 
-    def has_come(self) -> bool:
-        """Whether there is something to be received, if only that the other end has closed."""
-        return self.has_more or self._next() is not None
+    def is_readable(self) -> bool:
+        """Return whether data or end of stream can be read without blocking."""
+        return self.has_more or self._peek() is not None
 
     def is_open(self) -> bool:
-        """Whether the other end has not closed."""
-        return self._next() != b""
+        """Return False if the peer has closed the connection."""
+        return self._peek() != b""
 
-    def _next(self) -> bytes | None:
-        """The byte that would be received next: an empty one at the end, None if there is none yet."""
+    def _peek(self) -> bytes | None:
+        """Return the next byte without consuming it: empty at end of stream, None if nothing has arrived."""
         try:
             return self.socket.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT)
         except BlockingIOError:
@@ -67,11 +67,11 @@ class Frames:
         except OSError:
             return b""
 
-    def end(self) -> None:
-        """Send no more: the other end reads to the last message, and then that there is none."""
+    def close_send(self) -> None:
+        """Half-close the connection. The peer reads the remaining messages, then end of stream."""
         self.socket.shutdown(socket.SHUT_WR)
 
-    def hang_up(self) -> None:
-        """End both directions, from any thread; who receives here learns that there is no more."""
-        with suppress(OSError):  # it has ended
+    def shutdown(self) -> None:
+        """Shut down both directions, from any thread. A blocked `receive` returns None."""
+        with suppress(OSError):  # already disconnected
             self.socket.shutdown(socket.SHUT_RDWR)

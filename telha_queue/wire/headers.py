@@ -1,4 +1,4 @@
-"""What goes beside the messages, as metadata of a call."""
+"""Request headers, sent as gRPC metadata or in `LocalCall.headers`."""
 
 from __future__ import annotations
 
@@ -8,36 +8,36 @@ from telha_queue.errors import InvalidArgument
 
 TOKEN = "authorization"
 ROWS = "telha-rows"
-"""Jobs are told as they are stored."""
+"""Requests jobs in their stored encoding instead of field by field."""
 CALL = "telha-call"
-"""An id that no other call of this client has: under it, the call is done once."""
+"""A unique call id. The server executes each id at most once."""
 REPEATED = "telha-repeated"
-"""The call may have been done: the id of the server that it went to, and how many milliseconds ago."""
+"""Marks a retry. Holds the id of the server that got the first attempt, and that attempt's age in milliseconds."""
 MAX_DIGITS = 15
 
 
 def with_token(token: str) -> tuple[str, str]:
-    """The header that a client presents a token by."""
+    """Build the bearer token header."""
     return TOKEN, f"Bearer {token}"
 
 
-def token_of(told: Mapping[str, str]) -> str | None:
-    """The token of a call, if it has one."""
-    scheme, _, token = told.get(TOKEN, "").partition(" ")
+def token_of(metadata: Mapping[str, str]) -> str | None:
+    """Return the bearer token, if any."""
+    scheme, _, token = metadata.get(TOKEN, "").partition(" ")
     return token.strip() if scheme.lower() == "bearer" else None
 
 
-def repeated(server_id: str, secs_ago: float) -> tuple[str, str]:
-    """The header of a call that is made again."""
-    return REPEATED, f"{server_id} {round(secs_ago * 1000)}"
+def repeated(server_id: str, age_secs: float) -> tuple[str, str]:
+    """Build the header that marks a call as a retry."""
+    return REPEATED, f"{server_id} {round(age_secs * 1000)}"
 
 
-def repeated_of(told: Mapping[str, str]) -> tuple[str, float] | None:
-    """Which server a call went to at first, and how many seconds ago; None for one that is not repeated."""
-    text = told.get(REPEATED)
+def repeated_of(metadata: Mapping[str, str]) -> tuple[str, float] | None:
+    """Return the server id and age in seconds of the first attempt, or None if the call is not a retry."""
+    text = metadata.get(REPEATED)
     if text is None:
         return None
     server_id, _, milliseconds = text.partition(" ")
     if not (milliseconds.isascii() and milliseconds.isdigit() and len(milliseconds) <= MAX_DIGITS):
-        raise InvalidArgument(f"{REPEATED} is the id of a server and a number of milliseconds")
+        raise InvalidArgument(f"the {REPEATED} header must be a server id, a space and a number of milliseconds")
     return server_id, int(milliseconds) / 1000

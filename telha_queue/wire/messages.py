@@ -1,6 +1,6 @@
-"""The classes of the messages, and the calls there are, as `jobs.proto` has them.
+"""Message classes and RPC descriptions for `jobs.proto`.
 
-Made from the committed descriptor when this is imported, so that any protobuf will do, whichever compiler was used.
+They are built at run time from the committed descriptor set, so the protobuf runtime need not match the protoc version.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ FILE = Path(__file__).with_name("jobs.binpb")
 SERVICE = "telha.jobs.v1.Jobs"
 
 POOL = descriptor_pool.DescriptorPool()
-"""One of our own: a program may have made its own classes of the same file."""
+"""A private pool, because the application may have generated its own classes from the same file."""
 
 
 def _load() -> Any:
@@ -33,7 +33,7 @@ def _class_of(name: str) -> Any:
 
 
 class Call(NamedTuple):
-    """One call of the service."""
+    """One RPC of the service."""
 
     name: str
     path: str
@@ -41,8 +41,8 @@ class Call(NamedTuple):
     decode_request: Callable[[bytes], Any]
     encode_reply: Callable[[Any], bytes]
     decode_reply: Callable[[bytes], Any]
-    may_repeat: bool
-    """Whether doing it twice is as good as once."""
+    reply_type: str
+    is_idempotent: bool
 
 
 def _call(method: Any) -> Call:
@@ -55,6 +55,7 @@ def _call(method: Any) -> Call:
         request.FromString,
         reply.SerializeToString,
         reply.FromString,
+        method.output_type.name,
         method.GetOptions().idempotency_level != descriptor_pb2.MethodOptions.IDEMPOTENCY_UNKNOWN,
     )
 
@@ -63,9 +64,9 @@ CALLS: dict[str, Call] = {method.name: _call(method) for method in _service.meth
 
 
 def __getattr__(name: str) -> Any:
-    """The class of a message, by its name in the contract: `messages.Job`."""
+    """Return a message class by its name in `jobs.proto`, for example `messages.Job`."""
     try:
-        found = globals()[name] = _class_of(name)
+        message_class = globals()[name] = _class_of(name)
     except KeyError:
         raise AttributeError(f"jobs.proto has no message {name}") from None
-    return found
+    return message_class

@@ -1,6 +1,6 @@
-"""Scopes, leases and kinds, as messages and as values.
+"""Conversion of scopes, leases and kind filters to and from messages.
 
-Whoever reads a message checks no more than it takes to make the value: what is right is for the queue to say.
+Decoders check only what is needed to construct a value. `Queue` does the rest of the validation.
 """
 
 from __future__ import annotations
@@ -19,37 +19,37 @@ if TYPE_CHECKING:
 
 ID_BYTES = 16
 US_PER_SEC = 1_000_000
-_BY = "by "
+_ACTOR_PREFIX = "by "
 
 
-def scope_of(told: Any) -> Scope:
-    """The scope that a message names. Raises InvalidScope."""
-    if told.key:
-        return Scope(told.key, told.name or None)
-    if not told.name:
-        raise InvalidScope("a scope has a name or a key")
-    return Scope.named(told.name)
+def scope_of(message: Any) -> Scope:
+    """Decode a scope. Raises InvalidScope."""
+    if message.key:
+        return Scope(message.key, message.name or None)
+    if not message.name:
+        raise InvalidScope("a scope must have a name or a key")
+    return Scope.named(message.name)
 
 
 def scope_message(scope: Scope) -> Any:
-    """A scope as a message."""
+    """Encode a scope."""
     return messages.Scope(key=scope.key, name=scope.name or "")
 
 
-def job_id_of(told: bytes) -> UUID:
-    """A job's id. Raises InvalidArgument."""
-    if len(told) != ID_BYTES:
-        raise InvalidArgument(f"a job id is {ID_BYTES} bytes, not {len(told)}")
-    return UUID(bytes=told)
+def job_id_of(raw: bytes) -> UUID:
+    """Decode a job id. Raises InvalidArgument."""
+    if len(raw) != ID_BYTES:
+        raise InvalidArgument(f"a job id must be {ID_BYTES} bytes, not {len(raw)}")
+    return UUID(bytes=raw)
 
 
-def lease_of(told: Any) -> Lease:
-    """The lease that a message presents. Raises InvalidArgument."""
-    return Lease(Scope(told.scope_key), job_id_of(told.job_id), told.worker_id, told.lease_generation)
+def lease_of(message: Any) -> Lease:
+    """Decode a lease. Raises InvalidArgument."""
+    return Lease(Scope(message.scope_key), job_id_of(message.job_id), message.worker_id, message.lease_generation)
 
 
 def lease_message(token: Token) -> Any:
-    """The same of what goes through the seam."""
+    """Encode a lease token."""
     return messages.Lease(
         scope_key=token.scope,
         job_id=token.job_id,
@@ -58,13 +58,13 @@ def lease_message(token: Token) -> Any:
     )
 
 
-def kinds_of(told: Any) -> list[str] | None:
-    """A filter of kinds, as the verbs take it."""
-    return [*told.prefixes, *map(Exact, told.exact)] or None
+def kinds_of(message: Any) -> list[str] | None:
+    """Decode a kind filter into the form that `Queue` accepts."""
+    return [*message.prefixes, *map(Exact, message.exact)] or None
 
 
 def kinds_message(kinds: tuple[tuple[str, bool], ...] | None) -> Any:
-    """The same of what goes through the seam."""
+    """Encode a kind filter given as (text, is_exact) pairs."""
     if kinds is None:
         return None
     return messages.Kinds(
@@ -73,16 +73,16 @@ def kinds_message(kinds: tuple[tuple[str, bool], ...] | None) -> Any:
     )
 
 
-def secs_of(told_us: int) -> float:
-    """A span as the verbs take it: to the microsecond, up to more than they allow."""
-    return told_us / US_PER_SEC
+def secs_of(duration_us: int) -> float:
+    """Convert to seconds. The float keeps microsecond precision for every duration that `Queue` accepts."""
+    return duration_us / US_PER_SEC
 
 
 def actor_and_reason(detail: str | None) -> tuple[str, str]:
-    """Who has done something and why, from the line that `Queue` makes of it for the trail."""
-    if detail is None or not detail.startswith(_BY):
+    """Split an event detail that `Queue` formatted as "by ACTOR: REASON"."""
+    if detail is None or not detail.startswith(_ACTOR_PREFIX):
         return "", detail or ""
-    actor, _, reason = detail.removeprefix(_BY).partition(": ")
+    actor, _, reason = detail.removeprefix(_ACTOR_PREFIX).partition(": ")
     if not actor.isprintable() or not 0 < len(actor.encode()) <= MAX_ACTOR_BYTES:
-        return "", detail  # the line is a reason alone, which begins like that
+        return "", detail  # a reason that happens to start with "by "
     return actor, reason

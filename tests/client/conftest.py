@@ -92,13 +92,13 @@ def watch(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     """watch(queue, tell): have `tell` called whenever somebody is about to sleep at the server."""
 
     def begin(queue: Any, tell: Callable[[], object]) -> None:
-        link = queue._engine.link
-        wait = link.wait
+        transport = queue._engine.transport
+        wait = transport.wait
 
         def told(*arguments: Any) -> None:
             tell()
             wait(*arguments)
 
-        monkeypatch.setattr(link, "wait", told)
+        monkeypatch.setattr(transport, "wait", told)
 
     return begin

@@ -67,7 +67,7 @@ def test_a_task_that_is_cancelled_ends_its_call(awaiting: Callable[..., None], w
         waiting.cancel()
         with pytest.raises(asyncio.CancelledError):
             await waiting
-        assert not queue._blocking._engine.link._visits._under_way  # type: ignore[attr-defined]
+        assert not queue._blocking._engine.transport._in_flight._callers  # type: ignore[attr-defined]
 
     awaiting(use)
 
@@ -77,7 +77,7 @@ def test_what_was_leased_for_a_task_as_it_was_cancelled_goes_back_unspent(
 ) -> None:
     async def use(queue: AsyncQueue) -> None:
         await queue.enqueue(ACME, "mail")
-        calls = queue._blocking._engine.link._calls  # type: ignore[attr-defined]
+        calls = queue._blocking._engine.transport._calls  # type: ignore[attr-defined]
         lease = calls["LeaseMany"]
 
         def cancelled(*request: Any, **how: Any) -> Any:
@@ -99,7 +99,7 @@ def test_a_close_waits_for_a_call_under_way(
     awaiting: Callable[..., None], served: Served, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def use(queue: AsyncQueue) -> None:
-        calls = queue._blocking._engine.link._calls  # type: ignore[attr-defined]
+        calls = queue._blocking._engine.transport._calls  # type: ignore[attr-defined]
         enqueue = calls["Enqueue"]
         closing = []
 

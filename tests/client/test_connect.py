@@ -62,7 +62,7 @@ def test_a_worker_needs_a_token_for_leases_and_no_more(quick_path: Path, caplog:
             Worker(queue, tasks=[send], scope=ACME),
         ):
             assert owned.wait(ACME, job.job_id, PATIENCE_SECS).result == b"X"
-    assert [line for line in caplog.messages if "reaper" in line or "turned away" in line] == []
+    assert [line for line in caplog.messages if "reaper" in line or "denied" in line] == []
 
 
 def test_it_finds_a_server_that_was_started_anew(
@@ -101,9 +101,11 @@ def test_who_waits_when_the_server_is_lost_goes_on_waiting_at_the_next_one(
 
 def test_patience_ends(served: Served, connect: Callable[..., Queue]) -> None:
     queue = connect()
-    link = queue._engine.link  # type: ignore[attr-defined]
-    link._where = link._where._replace(patience_secs=0.2)  # only now: to connect takes as long as the machine needs
-    link._patiently["timeout"] = 0.2
+    transport = queue._engine.transport  # type: ignore[attr-defined]
+    transport._address = transport._address._replace(
+        timeout_secs=0.2
+    )  # only now: to connect takes as long as the machine needs
+    transport._write_options["timeout"] = 0.2
     served.stop()
     for call in (lambda: queue.enqueue(ACME, "mail"), queue.counts, lambda: connect(patience_secs=0.1)):
         with pytest.raises(ServerUnreachable):
@@ -120,7 +122,7 @@ def test_a_snapshot_is_made_where_the_server_has_them_and_nowhere_else(
     queue = connect()
     job = queue.enqueue(ACME, "mail")
     for path in (tmp_path / "s", "../s", "..", "a/b", ".s"):
-        with pytest.raises(InvalidPath, match="a name and no path"):
+        with pytest.raises(InvalidPath, match="takes a name without"):
             queue.snapshot(path)
     report = queue.snapshot("monday")
     assert report.directory == served.directory.with_name("queue.snapshots") / "monday"
@@ -142,9 +144,9 @@ def test_what_is_too_long_for_the_server_is_not_sent(connect: Callable[..., Queu
 
 def test_what_is_no_address_is_refused(served: Served) -> None:
     for address in ("", None, "pics", "http://127.0.0.1:8640", "localhost", "localhost:http"):
-        with pytest.raises(ConfigError, match="an address is unix:PATH or HOST:PORT"):
+        with pytest.raises(ConfigError, match="an address must be unix:PATH or HOST:PORT"):
             telha_queue.connect(address)  # type: ignore[arg-type]
-    with pytest.raises(ConfigError, match=f"is at unix:{served.directory}/telha.sock"):
+    with pytest.raises(ConfigError, match=f"directory, use unix:{served.directory}/telha.sock"):
         telha_queue.connect(str(served.directory))
 
 
@@ -175,9 +177,9 @@ def test_ctrl_c_as_a_wait_begins_leaves_no_half_of_a_call(
 ) -> None:
     queue = connect()
     job = queue.enqueue(ACME, "mail")
-    link, begun = queue._engine.link, threading.Event()  # type: ignore[attr-defined]
-    monkeypatch.setattr(link, "_connection", lambda: None)  # so that it goes by gRPC
-    calls = link._calls
+    transport, begun = queue._engine.transport, threading.Event()  # type: ignore[attr-defined]
+    monkeypatch.setattr(transport, "_connection", lambda: None)  # so that it goes by gRPC
+    calls = transport._calls
     begin = calls["Wait"].future
 
     def interrupted(*request: Any, **how: Any) -> Any:

@@ -18,7 +18,7 @@ from telha_queue import Queue, Scope
 from telha_queue.client import LeaseStream
 from telha_queue.errors import StoreClosed
 from telha_queue.wire import messages
-from telha_queue.wire.frames import Frames
+from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import Served, through_its_life
 from tests.conftest import PATIENCE_SECS
 
@@ -31,7 +31,7 @@ def caller(served: Served) -> Iterator[Callable[..., Any]]:
     with socket.socket(socket.AF_UNIX) as connected:
         connected.settimeout(PATIENCE_SECS)
         connected.connect(served.local)
-        frames = Frames(connected)
+        frames = FramedSocket(connected)
         assert frames.receive()
 
         def ask(name: str, request: bytes = b"", **told: str) -> Any:
@@ -44,15 +44,17 @@ def caller(served: Served) -> Iterator[Callable[..., Any]]:
 
 def counted(queue: Queue, monkeypatch: pytest.MonkeyPatch) -> list[str]:
     """The names of the calls that gRPC does from now on."""
-    link: Any = queue._engine.link  # type: ignore[attr-defined]
+    transport: Any = queue._engine.transport  # type: ignore[attr-defined]
     names = []
-    do = super(type(link), link)._do
+    do = super(type(transport), transport)._attempt
 
     def noted(name: str, *how: Any, **more: Any) -> Any:
         names.append(name)
         return do(name, *how, **more)
 
-    monkeypatch.setattr("telha_queue.client.link.Link._do", lambda link, *how, **more: noted(*how, **more))
+    monkeypatch.setattr(
+        "telha_queue.client.transport.Transport._attempt", lambda transport, *how, **more: noted(*how, **more)
+    )
     return names
 
 
@@ -113,7 +115,7 @@ def test_what_is_no_call_ends_the_connection_and_nothing_else(served: Served, co
         with socket.socket(socket.AF_UNIX) as connected:
             connected.settimeout(PATIENCE_SECS)
             connected.connect(served.local)
-            frames = Frames(connected)
+            frames = FramedSocket(connected)
             assert frames.receive()
             connected.sendall(sent)
             frames.end()
@@ -143,7 +145,7 @@ def test_a_reply_is_kept_until_the_next_call_shows_that_it_has_arrived(served: S
 
 def test_a_message_of_any_size_comes_whole(together: Callable[..., Any]) -> None:
     ends = socket.socketpair()
-    sender, receiver = map(Frames, ends)
+    sender, receiver = map(FramedSocket, ends)
     sizes = [0, 1, 65_531, 65_532, 65_533, 3_000_000, 5]
     with ends[0], ends[1]:
 

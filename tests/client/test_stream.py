@@ -17,7 +17,7 @@ from telha_queue.client import AsyncQueue, LeaseStream
 from telha_queue.errors import InvalidArgument, InvalidType, StoreClosed, Unauthenticated
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc.caller import Caller
-from telha_queue.server.grpc.stream import lease_stream
+from telha_queue.server.grpc.lease_stream import lease_stream
 from telha_queue.server.tokens import Tokens
 from telha_queue.wire import messages
 from tests.client.conftest import Served
@@ -114,8 +114,8 @@ def test_a_report_that_is_read_after_the_connection_has_ended_still_counts(serve
         assert has_ended.wait(PATIENCE_SECS)
         yield messages.LeaseStreamRequest(arrived=1)
 
-    desk: Any = served.queue
-    replies: Any = lease_stream(Caller(desk, True, lambda: False), requests(), bool)
+    session: Any = served.queue
+    replies: Any = lease_stream(Caller(session, True, lambda: False), requests(), bool)
     assert [next(replies), next(replies)]
     ticket = served.queue.ready_ticket(ACME)
     replies.close()

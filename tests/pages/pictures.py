@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 from PIL import Image
 from playwright.sync_api import sync_playwright
 
-from telha_queue.server.address import Reach
+from telha_queue.server.address import Exposure
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
@@ -35,14 +35,14 @@ def main() -> None:
     clock = ManualClock()
     with memory_queue(clock=clock) as queue, TemporaryDirectory() as directory:
         server = Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0"))
-        (door,) = server.doors
-        state = door._app.state
-        job = World(state.entry.desks.open(None, Reach.OWNER), clock, state.site.histories).half_an_hour()
+        (listener,) = server.doors
+        state = listener._app.state
+        job = World(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).half_an_hour()
         with server, sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=chromium())
             for name, (path, scheme, height) in PICTURES.items():
                 page = browser.new_page(viewport={"width": WIDTH, "height": height}, color_scheme=scheme)
-                page.goto(door.address + path.format(job.job_id))
+                page.goto(listener.address + path.format(job.job_id))
                 drawn = Image.open(BytesIO(page.screenshot()))
                 small = drawn.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
                 small.save(DOCS / f"dashboard-{name}.png", optimize=True)

@@ -8,11 +8,11 @@ from telha_queue.job import JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER
-from telha_queue.server.desk import Desk
 from telha_queue.server.pages import history, plots
 from telha_queue.server.pages.history import Histories, Sample
-from telha_queue.server.pages.life import life_of
-from telha_queue.server.tally import Tally
+from telha_queue.server.pages.timeline import timeline_of
+from telha_queue.server.session import Session
+from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.testing import ManualClock
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
@@ -20,21 +20,21 @@ SECOND = 1_000_000
 
 
 @pytest.fixture
-def desk(queue: Queue) -> Desk:
-    tally = Tally()
-    tally.watch(queue)
-    return Desk(queue, OWNER, tally)
+def session(queue: Queue) -> Session:
+    throughput = ThroughputCounter()
+    throughput.watch(queue)
+    return Session(queue, OWNER, throughput)
 
 
-def test_a_scope_has_a_history_of_its_own_from_when_it_is_looked_at(desk: Desk, clock: ManualClock) -> None:
-    histories = Histories(desk)
+def test_a_scope_has_a_history_of_its_own_from_when_it_is_looked_at(session: Session, clock: ManualClock) -> None:
+    histories = Histories(session)
     for scope in (ACME, GLOBEX):
-        desk.enqueue(scope, "mail")
+        session.enqueue(scope, "mail")
     clock.advance(secs=7)
     assert [sample.wait_us for sample in histories.of(ACME)] == [7 * SECOND]
-    lease = desk.lease_next(ACME, worker_id="w")
+    lease = session.lease_next(ACME, worker_id="w")
     assert lease is not None
-    desk.complete(lease)
+    session.complete(lease)
     histories.sample()
     assert [(sample.completed, sample.wait_us) for sample in histories.of(ACME)] == [(0, 7 * SECOND), (1, 0)]
     assert histories.of(None)[-1].completed == 1
@@ -42,10 +42,10 @@ def test_a_scope_has_a_history_of_its_own_from_when_it_is_looked_at(desk: Desk, 
 
 
 def test_histories_are_bounded_in_length_and_number(
-    desk: Desk, clock: ManualClock, monkeypatch: pytest.MonkeyPatch
+    session: Session, clock: ManualClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(history, "MAX_SCOPES", 2)
-    histories = Histories(desk)
+    histories = Histories(session)
     for _ in range(history.KEPT_SECS // history.EVERY_SECS + 5):
         clock.advance(secs=history.EVERY_SECS)
         histories.sample()
@@ -83,10 +83,10 @@ def test_a_life_tells_how_long_a_job_waited_and_was_worked_on(queue: Queue, cloc
     clock.advance(secs=30)
     dead = queue.fail(lease, "no")
     clock.advance(secs=20)
-    assert life_of(dead, clock()).sums == {"waiting": 10 * SECOND, "at work": 30 * SECOND, "dead": 0}
+    assert timeline_of(dead, clock()).sums == {"waiting": 10 * SECOND, "at work": 30 * SECOND, "dead": 0}
     retried = queue.retry(ACME, dead.job_id)
     clock.advance(secs=60)
-    life = life_of(retried, clock())
+    life = timeline_of(retried, clock())
     assert [(one.what, one.us // SECOND) for one in life.stretches] == [
         ("waiting", 10),
         ("at work", 30),
@@ -103,6 +103,6 @@ def test_a_short_stretch_of_a_long_life_can_be_seen(queue: Queue, clock: ManualC
     lease = queue.lease_next(ACME, worker_id="w")
     assert lease is not None
     clock.advance(secs=1)
-    life = life_of(queue.complete(lease), clock())
+    life = timeline_of(queue.complete(lease), clock())
     assert [one.what for one in life.stretches] == ["waiting", "at work"]
     assert life.stretches[1].width > 5

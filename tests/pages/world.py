@@ -7,8 +7,8 @@ import random
 
 from telha_queue.job import Exact, JobRecord
 from telha_queue.scope import Scope
-from telha_queue.server.desk import Desk
 from telha_queue.server.pages.history import Histories
+from telha_queue.server.session import Session
 from telha_queue.testing import ManualClock
 
 ACME, GLOBEX, INITECH = (Scope.named(name) for name in ("acme", "globex", "initech"))
@@ -37,8 +37,8 @@ def error_of(kind: str, dice: random.Random) -> str:
 class World:
     """Turns the clock and has jobs done on the way; the same every time."""
 
-    def __init__(self, desk: Desk, clock: ManualClock, histories: Histories) -> None:
-        self.desk = desk
+    def __init__(self, session: Session, clock: ManualClock, histories: Histories) -> None:
+        self.session = session
         self._clock = clock
         self._histories = histories
         self._dice = random.Random(7)
@@ -68,33 +68,33 @@ class World:
             for _ in range(round(often * much * self._dice.uniform(0.6, 1.4))):
                 scope = self._dice.choices((ACME, GLOBEX, INITECH), (5, 3, 1))[0]
                 payload = {"path": f"inbox/{self._dice.randrange(9999)}.{kind[-3:]}", "pages": self._dice.randrange(90)}
-                self.desk.enqueue(scope, kind, json.dumps(payload).encode(), max_attempts=2)
+                self.session.enqueue(scope, kind, json.dumps(payload).encode(), max_attempts=2)
 
     def _work(self, jobs: int) -> None:
-        for lease in self.desk.lease_many(None, jobs, worker_id=self._dice.choice(WORKERS)):
+        for lease in self.session.lease_many(None, jobs, worker_id=self._dice.choice(WORKERS)):
             if self._dice.random() < 0.03:
-                self.desk.fail(lease, error_of(lease.kind, self._dice), delay_secs=self._dice.randrange(60))
+                self.session.fail(lease, error_of(lease.kind, self._dice), delay_secs=self._dice.randrange(60))
             else:
-                self.desk.complete(lease)
+                self.session.complete(lease)
 
     def lease_some(self) -> None:
         """Leave a few jobs at work for good, and some in line."""
         self._enqueue(1.5)
         for worker, jobs in zip(WORKERS, (4, 3, 2, 1), strict=True):
-            self.desk.lease_many(None, jobs, worker_id=worker)
+            self.session.lease_many(None, jobs, worker_id=worker)
             self._clock.advance(secs=1)
 
     def kill(self, scope: Scope = ACME, kind: str = "ingest:pdf") -> JobRecord:
         """A job that fails twice and is dead, while others go on: a trail worth reading."""
-        self.desk.enqueue(scope, kind, b'{"path": "reports/q3.pdf", "pages": 90}', priority=0, max_attempts=2)
+        self.session.enqueue(scope, kind, b'{"path": "reports/q3.pdf", "pages": 90}', priority=0, max_attempts=2)
         for worker in WORKERS[:2]:
-            lease = self.desk.lease_next(scope, Exact(kind), worker_id=worker)
+            lease = self.session.lease_next(scope, Exact(kind), worker_id=worker)
             assert lease is not None
             self.live(40)
-            self.desk.checkpoint(lease, b"page 40 of 90")
+            self.session.checkpoint(lease, b"page 40 of 90")
             for _ in range(4):
                 self.live(50)
-                self.desk.extend(lease)
-            job = self.desk.fail(lease, _TRACEBACK, delay_secs=30)
+                self.session.extend(lease)
+            job = self.session.fail(lease, _TRACEBACK, delay_secs=30)
             self.live(30)
         return job

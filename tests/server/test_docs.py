@@ -1,4 +1,4 @@
-"""docs/guides/server.md and docs/reference/http.md: their tables are those of the code, and their requests get the answers they show."""
+"""The tables and example requests in docs/guides/server.md and docs/reference/http.md match the code."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ from telha_queue.errors import JobNotFound, LeaseConflict, PermissionDenied, Sto
 from telha_queue.server.access import Permission
 from telha_queue.wire import headers, messages
 from telha_queue.wire.messages import CALLS
-from telha_queue.wire.problems import told_by
+from telha_queue.wire.status_codes import queue_error_of
 from tests.server.conftest import ACME, GLOBEX, Serve
 
 Ask = Callable[..., Any]
@@ -47,7 +47,7 @@ def refused(call: Callable[[], object]) -> tuple[grpc.StatusCode, Any]:
     """Status and error of a call that is refused."""
     with pytest.raises(grpc.RpcError) as caught:
         call()
-    return caught.value.code(), told_by(caught.value)
+    return caught.value.code(), queue_error_of(caught.value)
 
 
 def test_a_job_goes_through_its_life_and_a_stale_lease_is_aborted(ask: Ask, jobs: Queue) -> None:

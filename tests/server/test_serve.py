@@ -118,5 +118,5 @@ def test_an_address_that_others_reach_is_refused_in_one_line(start: Start) -> No
     server = start("--http", "0.0.0.0:0")
     _, told = server.communicate(timeout=20)
     assert server.returncode == 2
-    assert told.startswith("telha: 0.0.0.0:0 can be reached by others: give a certificate")
+    assert told.startswith("telha: 0.0.0.0:0 is exposed to the network: provide a TLS certificate")
     assert len(told.splitlines()) == 1

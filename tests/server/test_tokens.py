@@ -16,7 +16,7 @@ from telha_queue import Queue, connect
 from telha_queue.errors import ConfigError, InvalidArgument, InvalidPath, JobNotFound, StorageError, Unauthenticated
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
-from telha_queue.server.refusals import REFUSALS, Refusals
+from telha_queue.server.denial_log import DENIAL_LOG, DenialLog
 from telha_queue.server.tokens import FILE_NAME, Tokens
 from telha_queue.testing import ManualClock
 from tests.server.conftest import ACME, GLOBEX, Call, Serve
@@ -43,7 +43,7 @@ def test_the_file_is_the_owners_and_holds_no_token(tokens: Tokens, directory: Pa
 )
 def test_any_other_text_is_not_known(tokens: Tokens, change: Callable[[str], str]) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ])
-    with pytest.raises(Unauthenticated, match="this token is not known here"):
+    with pytest.raises(Unauthenticated, match="the token is invalid, expired or revoked"):
         tokens.principal(change(text))
 
 
@@ -81,7 +81,7 @@ def test_tokens_that_are_made_at_once_are_all_kept(directory: Path, tokens: Toke
 def test_what_no_token_can_be_is_refused(tokens: Tokens) -> None:
     for name, scopes, permissions, expected in [
         ("", [ACME], [Permission.READ], "name"),
-        ("bob/w", [ACME], [Permission.READ], "ends a token's name"),
+        ("bob/w", [ACME], [Permission.READ], "the separator in worker ids"),
         ("bob", [], [Permission.READ], "scopes"),
         ("bob", [Scope.SYSTEM], [Permission.READ], "system"),
         ("bob", [ACME], [], "permission"),
@@ -136,11 +136,11 @@ def test_those_who_are_turned_away_fill_no_log(
 ) -> None:
     clock = ManualClock()
     monkeypatch.setattr("time.monotonic", lambda: clock() / 1_000_000)
-    refusals = Refusals()
+    refusals = DenialLog()
     for secs in (0, 1, 8, 2):
         clock.advance(secs)
-        refusals.note(Unauthenticated("no token"))
-        refusals.note(JobNotFound(UUID(int=1)))
+        refusals.record(Unauthenticated("no token"))
+        refusals.record(JobNotFound(UUID(int=1)))
     assert [record.args for record in caplog.records] == [(1, ANY), (3, ANY)]
 
 
@@ -148,12 +148,12 @@ def test_each_door_tells_of_those_whom_it_turned_away(
     serve: Serve, call: Call, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve(grpc="127.0.0.1:0")
-    monkeypatch.setattr("telha_queue.server.refusals.EVERY_SECS", 0)
-    monkeypatch.setattr(REFUSALS, "_next_at", 0)
+    monkeypatch.setattr("telha_queue.server.denial_log.INTERVAL_SECS", 0)
+    monkeypatch.setattr(DENIAL_LOG, "_next_at", 0)
     assert call("telha_0_0", server=server).get("/v1/counts").status_code == 401
     with pytest.raises(Unauthenticated):
         connect(server.doors[0].address, token="telha_0_0")
-    assert sum("this token is not known here" in record.getMessage() for record in caplog.records) >= 2
+    assert sum("the token is invalid, expired or revoked" in record.getMessage() for record in caplog.records) >= 2
 
 
 def test_a_token_of_a_scope_lists_that_scope_alone(jobs: Queue, tokens: Tokens, call: Call) -> None:

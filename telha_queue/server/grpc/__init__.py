@@ -1,3 +1,3 @@
-"""The gRPC door: `telha_queue/wire/jobs.proto` over a desk."""
+"""Serves `telha_queue/wire/jobs.proto` over gRPC and over a local Unix socket."""
 
-import telha_queue.wire  # noqa: F401  # first: it says so if it was not compiled
+import telha_queue.wire  # noqa: F401  # imported first, for its clear error if the extension is not built

@@ -1,4 +1,4 @@
-"""Who has made a call, and how long it is worth while to work for them."""
+"""The context of one call: its session, and helpers for waiting only while the client is connected."""
 
 from __future__ import annotations
 
@@ -10,64 +10,68 @@ from typing import Any, NamedTuple
 from telha_queue.errors import StorageError
 from telha_queue.job import KindArgument
 from telha_queue.scope import Scope
-from telha_queue.server.desk import Desk
-from telha_queue.server.lines import nobody_leaves
+from telha_queue.server.grpc.requests import arguments
+from telha_queue.server.session import Session
+from telha_queue.server.wakeup_queue import always_connected
 
 MAX_WAIT_SECS = 60
-LOOK_SECS = 1
-"""So often it is looked whether the server stops."""
-IDLE_SECS = 5
-"""So often, whether somebody who waits for jobs is still there. That the server stops ends such a wait at once."""
+SHUTDOWN_POLL_SECS = 1
+"""How often a blocked call checks for server shutdown."""
+DISCONNECT_POLL_SECS = 5
+"""How often a wait for jobs checks that the client is connected. Shutdown interrupts such a wait immediately."""
 
 
-class Stopping(StorageError):
-    """Ends a call that waits as a connection that breaks would, so that a client looks for the next server."""
+class ServerStopping(StorageError):
+    """Aborts a blocked call at shutdown. The client sees a broken connection and reconnects."""
 
 
 class Caller(NamedTuple):
-    """Who calls."""
+    """The client of the current call."""
 
-    desk: Desk
+    session: Session
     as_rows: bool
-    """Whether jobs are to be told as they are stored."""
+    """Whether to return jobs in their stored encoding."""
     is_stopping: Callable[[], bool]
-    """Whether the server ends, so that they had better wait at the next one."""
-    is_there: Callable[[], bool] = nobody_leaves
-    """Whether somebody still waits for the reply."""
-    waiting: Callable[[], AbstractContextManager[None]] = nullcontext
-    """To be entered while the thread sleeps for them. Raises TooBusy."""
+    """Whether the server is shutting down."""
+    is_connected: Callable[[], bool] = always_connected
+    """Whether the client is still waiting for the reply."""
+    wait_slot: Callable[[], AbstractContextManager[None]] = nullcontext
+    """A context to hold while the call blocks its thread. Raises TooBusy."""
 
-    def spans(self, wait_secs: float, longest_secs: float = LOOK_SECS) -> Iterator[float]:
-        """The parts of a wait, in seconds, at least one; no more of them when nobody waits any longer.
+    def arguments(self, request: Any, *required: str) -> tuple[list[Any], dict[str, Any]]:
+        """Decode a request into positional and keyword arguments. A principal with one scope may omit `scope`."""
+        args, kwargs = arguments(request, *required)
+        if required[:1] == ("scope",) and args[0] is None:
+            args[0] = self.session.principal.scope_or_default(None)
+        return args, kwargs
 
-        Raises Stopping when the server ends before the wait does, and TooBusy.
+    def wait_slices(self, wait_secs: float, max_slice_secs: float = SHUTDOWN_POLL_SECS) -> Iterator[float]:
+        """Split a wait into one or more timeouts, in seconds. Stops early if the client disconnects.
+
+        Raises ServerStopping if the server shuts down during the wait, and TooBusy.
         """
         if not wait_secs:
             yield 0
             return
-        with self.waiting():
-            began = time.monotonic()
-            give_up = began + min(wait_secs, MAX_WAIT_SECS)
+        with self.wait_slot():
+            started_at = time.monotonic()
+            deadline = started_at + min(wait_secs, MAX_WAIT_SECS)
             while True:
-                now = time.monotonic()  # who has waited long is likely to go on
-                yield max(min(give_up - now, max(now - began, LOOK_SECS), longest_secs), 0)
-                if time.monotonic() >= give_up or not self.is_there():
+                now = time.monotonic()  # slices grow, because a long wait is likely to continue
+                yield max(min(deadline - now, max(now - started_at, SHUTDOWN_POLL_SECS), max_slice_secs), 0)
+                if time.monotonic() >= deadline or not self.is_connected():
                     return
                 if self.is_stopping():
-                    raise Stopping("the server is stopping")
+                    raise ServerStopping("the server is stopping")
 
-    def looks(self, scope: Scope | None, kinds: KindArgument, wait_secs: float) -> Iterator[None]:
-        """Now, and whenever it is time to look again for jobs, as long as somebody waits. Raises as `spans`."""
+    def polls(self, scope: Scope | None, kinds: KindArgument, wait_secs: float) -> Iterator[None]:
+        """Yield once immediately, then each time a job may have become ready. Stops and raises like `wait_slices`."""
         if not wait_secs:
             yield
             return
-        ticket = self.desk.ready_ticket(scope)
+        ticket = self.session.ready_ticket(scope)
         yield
-        for secs in self.spans(wait_secs, IDLE_SECS):
-            if self.desk.wait_ready(scope, kinds, ticket, secs, self.is_there):
-                ticket = self.desk.ready_ticket(scope)
+        for secs in self.wait_slices(wait_secs, DISCONNECT_POLL_SECS):
+            if self.session.wait_ready(scope, kinds, ticket, secs, self.is_connected):
+                ticket = self.session.ready_ticket(scope)
                 yield
-
-
-Verb = Callable[[Caller, Any], Any]
-"""Does what a request asks for; returns the reply."""

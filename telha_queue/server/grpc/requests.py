@@ -1,6 +1,7 @@
-"""What a request asks for, as arguments of the verb that it names.
+"""Conversion of request messages to method arguments.
 
-A field has the name of the argument. What is not set is left out, so that the default of the verb holds.
+A field maps to the parameter of the same name, with `_us` converted to `_secs`. Unset fields are omitted, so the
+method's defaults apply.
 """
 
 from __future__ import annotations
@@ -19,33 +20,33 @@ _SECS = "_secs"
 
 
 def arguments(request: Any, *required: str) -> tuple[list[Any], dict[str, Any]]:
-    """The positional arguments, which are the required ones, and all others by name. Raises InvalidArgument."""
-    given = {}
+    """Return the `required` fields as positional arguments and the rest as keywords. Raises InvalidArgument."""
+    fields = {}
     for field, value in request.ListFields():
         name = field.name
         if name == "packed":
             name, unpack = _PACKED[request.DESCRIPTOR.name]
-            given[name] = _unpacked(unpack, value)
+            fields[name] = _unpacked(unpack, value)
         elif name.endswith(_US):
-            given[name[: -len(_US)] + _SECS] = secs_of(value)
+            fields[name[: -len(_US)] + _SECS] = secs_of(value)
         else:
-            read = _READERS.get(name)
-            given[name] = value if read is None else read(value)
+            decode = _DECODERS.get(name)
+            fields[name] = value if decode is None else decode(value)
     if "actor" in request.DESCRIPTOR.fields_by_name:
-        given.setdefault("actor", "")  # nobody, as for a queue in a directory; other doors tell who has come in
-    return [given.pop(name) if name in given else _absent(request, name) for name in required], given
+        fields.setdefault("actor", "")  # as for an embedded queue; None would record the principal's name
+    return [fields.pop(name) if name in fields else _default(request, name) for name in required], fields
 
 
-def _absent(request: Any, name: str) -> Any:
-    """What a field that was not sent means: an empty text or nothing at all may be what was meant, but no message."""
+def _default(request: Any, name: str) -> Any:
+    """Return the value of an unset required field. Proto3 omits empty values, so only a message can be missing."""
     if name.endswith(_SECS):
         return 0.0
     field = request.DESCRIPTOR.fields_by_name.get(name)
-    if field is None:  # it would have come packed
+    if field is None:  # a list that is only ever sent as `packed`
         return []
     if field.message_type is None or field.is_repeated:
         return getattr(request, name)
-    if name in _MAY_BE_ABSENT:
+    if name in _OPTIONAL_MESSAGES:
         return None
     raise InvalidArgument(f"{field.containing_type.name}.{name} is missing")
 
@@ -53,38 +54,37 @@ def _absent(request: Any, name: str) -> Any:
 def _unpacked(unpack: Callable[[bytes], Any], packed: bytes) -> Any:
     try:
         return unpack(packed)
-    except ValueError as error:  # of bytes that are cut short, and of text that is not UTF-8
+    except ValueError as error:  # truncated data or invalid UTF-8
         raise InvalidArgument(str(error)) from None
 
 
-def failure_of(told: Any) -> Failure:
-    """One failed attempt."""
-    (lease, error), how = arguments(told, "lease", "error")
-    return Failure(lease, error, **how)
+def _failure_of(message: Any) -> Failure:
+    (lease, error), kwargs = arguments(message, "lease", "error")
+    return Failure(lease, error, **kwargs)
 
 
 def _state_of(number: int) -> JobState:
     try:
         return JobState(number)
-    except ValueError:  # of a later release, maybe
-        raise InvalidArgument(f"there is no state {number}") from None
+    except ValueError:  # possibly from a newer client
+        raise InvalidArgument(f"unknown job state {number}") from None
 
 
-_MAY_BE_ABSENT = ("scope", "kinds")
-"""None means all of them, or is refused by a verb that takes one."""
-_EXAMPLE = JobSpec("")
+_OPTIONAL_MESSAGES = ("scope", "kinds")
+"""Messages that default to None, meaning all. An operation that needs a scope rejects None itself."""
+_SPEC_TEMPLATE = JobSpec("")
 _PACKED: dict[str, tuple[str, Callable[[bytes], Any]]] = {
-    "EnqueueManyRequest": ("jobs", lambda packed: unpack_new_jobs(packed, _EXAMPLE)),
+    "EnqueueManyRequest": ("jobs", lambda packed: unpack_new_jobs(packed, _SPEC_TEMPLATE)),
     "CompleteManyRequest": ("leases", unpack_tokens),
     "OperateManyRequest": ("jobs", lambda packed: unpack_jobs(packed, None)),
     "ExtendManyRequest": ("leases", unpack_tokens),
 }
-_READERS: dict[str, Callable[[Any], Any]] = {
+_DECODERS: dict[str, Callable[[Any], Any]] = {
     "scope": scope_of,
     "kinds": kinds_of,
     "lease": lease_of,
     "leases": lambda leases: [*map(lease_of, leases)],
-    "failures": lambda failures: [*map(failure_of, failures)],
+    "failures": lambda failures: [*map(_failure_of, failures)],
     "jobs": specs_of,
     "job": spec_of,
     "job_id": job_id_of,

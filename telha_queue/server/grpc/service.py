@@ -1,6 +1,6 @@
-"""From a gRPC call to its verb and back: who calls, and errors as statuses.
+"""Adapts grpcio to the dispatcher and converts errors to gRPC statuses.
 
-A call that is not let in is refused before its message is read.
+An unauthenticated call is rejected before its request is read.
 """
 
 from __future__ import annotations
@@ -12,62 +12,62 @@ from typing import Any, Never
 import grpc
 
 from telha_queue.errors import JobError
-from telha_queue.server.desk import Desk
-from telha_queue.server.grpc.caller import Stopping
-from telha_queue.server.grpc.calls import Calls
-from telha_queue.server.grpc.waits import Waits
-from telha_queue.server.refusals import REFUSALS
+from telha_queue.server.denial_log import DENIAL_LOG
+from telha_queue.server.grpc.caller import ServerStopping
+from telha_queue.server.grpc.dispatcher import Dispatcher
+from telha_queue.server.grpc.wait_limiter import WaitLimiter
+from telha_queue.server.session import Session
 from telha_queue.wire.messages import CALLS, SERVICE, Call
-from telha_queue.wire.problems import code_of, details_of, readable
+from telha_queue.wire.status_codes import code_of, details_of, utf8_safe
 
 _PREFIX = f"/{SERVICE}/"
 
 
 class JobsService(grpc.GenericRpcHandler):
-    """Every call of `jobs.proto`."""
+    """Routes the RPCs of `jobs.proto`."""
 
-    def __init__(self, calls: Calls, waits: Waits) -> None:
-        self._calls = calls
-        self._waits = waits
+    def __init__(self, dispatcher: Dispatcher, limiter: WaitLimiter) -> None:
+        self._dispatcher = dispatcher
+        self._limiter = limiter
 
     def service(self, details: Any) -> Any:
-        """How a call is handled; None for one that is not of this service."""
+        """Return the handler for a call, or None if the call is for another service."""
         call = CALLS.get(details.method.removeprefix(_PREFIX))
         if call is None or not details.method.startswith(_PREFIX):
             return None
-        told = dict(details.invocation_metadata)
+        metadata = dict(details.invocation_metadata)
         try:
-            desk = self._calls.desk(told)
+            session = self._dispatcher.authenticate(metadata)
         except JobError as error:
-            return grpc.stream_stream_rpc_method_handler(partial(_refuse_unread, error))
+            return grpc.stream_stream_rpc_method_handler(partial(_abort_unread, error))
         if call.name == "LeaseStream":
-            return grpc.stream_stream_rpc_method_handler(partial(self._stream, call, desk, told))
-        return grpc.unary_unary_rpc_method_handler(partial(self._do, call, desk, told))
+            return grpc.stream_stream_rpc_method_handler(partial(self._stream, call, session, metadata))
+        return grpc.unary_unary_rpc_method_handler(partial(self._unary, call, session, metadata))
 
-    def _do(self, call: Call, desk: Desk, told: dict[str, str], sent: bytes, context: Any) -> bytes:
+    def _unary(self, call: Call, session: Session, metadata: dict[str, str], data: bytes, context: Any) -> bytes:
         try:
-            waiting = partial(self._waits.one, desk.principal.name)
-            return self._calls.do(call, desk, told, sent, context.is_active, waiting)
+            wait_slot = partial(self._limiter.slot, session.principal.name)
+            return self._dispatcher.execute(call, session, metadata, data, context.is_active, wait_slot)
         except JobError as error:
-            _refuse(error, context)
+            _abort(error, context)
 
     def _stream(
-        self, call: Call, desk: Desk, told: dict[str, str], sent: Iterator[bytes], context: Any
+        self, call: Call, session: Session, metadata: dict[str, str], data: Iterator[bytes], context: Any
     ) -> Iterator[bytes]:
         try:
-            with self._waits.one(desk.principal.name):
-                yield from self._calls.stream(call, desk, told, sent)
+            with self._limiter.slot(session.principal.name):
+                yield from self._dispatcher.stream(call, session, metadata, data)
         except JobError as error:
-            _refuse(error, context)
+            _abort(error, context)
 
 
-def _refuse(error: JobError, context: Any) -> Never:
-    REFUSALS.note(error)
-    if not isinstance(error, Stopping):
+def _abort(error: JobError, context: Any) -> Never:
+    DENIAL_LOG.record(error)
+    if not isinstance(error, ServerStopping):
         context.set_trailing_metadata(details_of(error))
-    context.abort(code_of(error), readable(str(error)).replace("\n", " "))
-    raise AssertionError("abort returns to nobody")
+    context.abort(code_of(error), utf8_safe(str(error)).replace("\n", " "))
+    raise AssertionError("context.abort() must raise")
 
 
-def _refuse_unread(error: JobError, requests: Iterator[Any], context: Any) -> Never:
-    _refuse(error, context)
+def _abort_unread(error: JobError, requests: Iterator[Any], context: Any) -> Never:
+    _abort(error, context)

@@ -16,12 +16,12 @@ from starlette.routing import Route
 
 from telha_queue import __version__
 from telha_queue.errors import JobError
-from telha_queue.server.address import Reach
-from telha_queue.server.desk import Desks
+from telha_queue.server.address import Exposure
 from telha_queue.server.http import health, queue, work_items
-from telha_queue.server.http.entry import Entry, parameters_are_known
+from telha_queue.server.http.auth import Authenticator, parameters_are_known
 from telha_queue.server.http.errors import refusal, told
 from telha_queue.server.pages.site import Site
+from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
 
 if TYPE_CHECKING:
@@ -32,9 +32,9 @@ _ABOUT = """Look into a job queue, and put its jobs right. Leasing and completin
 A token goes in the header `Authorization: Bearer ...`. Errors have one shape, `Refusal`."""
 
 
-def make_app(desks: Desks, reach: Reach, settings: ServerSettings) -> FastAPI:
-    """All that is served by HTTP. Routes get their caller's desk by `desk_of`."""
-    site = Site(desks, settings.workers)
+def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSettings) -> FastAPI:
+    """All that is served by HTTP. Routes get their caller's desk by `session_of`."""
+    site = Site(sessions, settings.workers)
     agents = _agents()
     app = FastAPI(
         title="telha-queue",
@@ -44,7 +44,7 @@ def make_app(desks: Desks, reach: Reach, settings: ServerSettings) -> FastAPI:
         redoc_url=None,
         lifespan=lambda _: _running(site, agents),
     )
-    app.state.entry = Entry(desks, reach)
+    app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
     for part in (work_items, queue):
         app.include_router(part.router, dependencies=[Depends(parameters_are_known)])

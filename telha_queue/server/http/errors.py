@@ -22,7 +22,7 @@ from telha_queue.errors import (
     Unauthenticated,
     UniqueConflict,
 )
-from telha_queue.server.refusals import REFUSALS
+from telha_queue.server.denial_log import DENIAL_LOG
 
 _STATUS_CODES: tuple[tuple[type[JobError], int], ...] = (
     (Unauthenticated, 401),
@@ -59,7 +59,7 @@ def status_of(error: JobError) -> int:
 
 def refusal(error: JobError) -> JSONResponse:
     """The answer that tells of an error."""
-    REFUSALS.note(error)
+    DENIAL_LOG.record(error)
     code = status_of(error)
     headers: dict[str, str] = {}
     if code == 401:

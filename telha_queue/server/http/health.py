@@ -10,8 +10,8 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 
 from telha_queue.job import JobState
-from telha_queue.server.desk import Desk
-from telha_queue.server.http.entry import Entry, OwnDesk
+from telha_queue.server.http.auth import Authenticator, CurrentSession
+from telha_queue.server.session import Session
 from telha_queue.worker.extras import wanted
 
 router = APIRouter(include_in_schema=False)
@@ -26,18 +26,18 @@ async def healthz() -> PlainTextResponse:
 @router.get("/readyz")
 def readyz(request: Request) -> PlainTextResponse:
     """200 while the queue takes writes; 503 when it does not, or the server stops."""
-    entry: Entry = request.app.state.entry
-    if entry.is_closing or entry.desks.failure is not None:
+    auth: Authenticator = request.app.state.auth
+    if auth.is_closing or auth.sessions.failure is not None:
         return PlainTextResponse("not ready\n", 503)
     return PlainTextResponse("ready\n")
 
 
 @router.get("/metrics")
-def metrics(desk: OwnDesk) -> Response:
+def metrics(session: CurrentSession) -> Response:
     """The queue's figures as the text that Prometheus reads."""
     client = wanted("prometheus_client", "metrics")
     registry = client.CollectorRegistry()
-    registry.register(QueueCollector(desk))
+    registry.register(QueueCollector(session))
     return Response(client.generate_latest(registry), media_type="text/plain; version=0.0.4; charset=utf-8")
 
 
@@ -48,29 +48,29 @@ class QueueCollector:
     `telha_queue_ended_total{ending}`.
     """
 
-    def __init__(self, desk: Desk) -> None:
-        self._desk = desk
+    def __init__(self, session: Session) -> None:
+        self._session = session
         self._core: Any = wanted("prometheus_client.core", "metrics")
 
     def collect(self) -> Iterator[Any]:
         """Read the figures."""
-        core, desk = self._core, self._desk
+        core, session = self._core, self._session
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
-        for kind, counts in desk.counts_by_kind(None).items():
+        for kind, counts in session.counts_by_kind(None).items():
             for state in (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD):
                 jobs.add_metric([kind, str(state)], counts[state])
         yield jobs
-        since = desk.oldest_ready(None)
-        waited_secs = 0 if since is None else max(desk.now_us() - since, 0) / 1_000_000
+        since = session.oldest_ready(None)
+        waited_secs = 0 if since is None else max(session.now_us() - since, 0) / 1_000_000
         yield core.GaugeMetricFamily(
             "telha_queue_oldest_ready_seconds",
             "How long the job has been ready that has been for longest; 0 when none is.",
             value=waited_secs,
         )
-        yield core.GaugeMetricFamily("telha_queue_paused", "Pauses in force.", value=len(desk.paused()))
+        yield core.GaugeMetricFamily("telha_queue_paused", "Pauses in force.", value=len(session.paused()))
         ended = core.CounterMetricFamily(
             "telha_queue_ended", "Attempts that ended through this server since it started.", labels=["ending"]
         )
-        for ending, count in desk.tally.of(None)._asdict().items():
+        for ending, count in session.throughput.totals(None)._asdict().items():
             ended.add_metric([ending], count)
         yield ended

@@ -1,4 +1,4 @@
-"""What the API takes and gives, as OpenAPI tells it. What it gives is made by `telha_queue.render`, as the command's."""
+"""Request and response models for OpenAPI. Responses are built by `telha_queue.render`, like the JSON of the CLI."""
 
 from __future__ import annotations
 

@@ -17,10 +17,10 @@ from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, typed
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
-from telha_queue.server.desk import Desk
 from telha_queue.server.http import models
-from telha_queue.server.http.entry import OwnDesk
+from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import documented
+from telha_queue.server.session import Session
 
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
 
@@ -30,9 +30,9 @@ ScopeName = Annotated[
 ]
 
 
-def scope_of(desk: Desk, text: str | None) -> Scope | None:
+def scope_of(session: Session, text: str | None) -> Scope | None:
     """The scope that a request is about; None is all."""
-    return desk.principal.scope_or_own(None if text is None else typed.scope_of(text))
+    return session.principal.scope_or_default(None if text is None else typed.scope_of(text))
 
 
 _OCTETS = "application/octet-stream"
@@ -43,7 +43,7 @@ _SAME: dict[str, Any] = {"model": models.Stored, "description": "There was such 
 
 @router.get("", response_model=models.WorkItems, responses=documented())
 def list_work_items(
-    desk: OwnDesk,
+    session: CurrentSession,
     status: Annotated[models.AnyStatus | None, Query(description="In either vocabulary.")] = None,
     state: Annotated[models.AnyStatus | None, Query(description="The same as `status`, in place of it.")] = None,
     scope: ScopeName = None,
@@ -61,8 +61,8 @@ def list_work_items(
     """
     if status is not None and state is not None:
         raise InvalidArgument("give status or state, not both")
-    wanted, word = scope_of(desk, scope), status or state
-    page = desk.list(
+    wanted, word = scope_of(session, scope), status or state
+    page = session.list(
         wanted,
         state=None if word is None else typed.STATES[word],
         kinds=kind or None,
@@ -75,14 +75,14 @@ def list_work_items(
 
 
 @router.post("", response_model=models.Stored, status_code=201, responses=documented(409, 413) | {200: _SAME})
-def enqueue(desk: OwnDesk, given: models.NewWorkItem) -> JSONResponse:
+def enqueue(session: CurrentSession, given: models.NewWorkItem) -> JSONResponse:
     """Store a job.
 
     201 when this request has stored it; 200 with the job that has its idempotency key or holds its unique key.
     """
     unique = None if given.unique is None else Unique(given.unique.key, given.unique.until, given.unique.on_conflict)
-    job = desk.enqueue(
-        scope_of(desk, given.scope) or Scope.SYSTEM,
+    job = session.enqueue(
+        scope_of(session, given.scope) or Scope.SYSTEM,
         given.kind,
         _payload_of(given),
         priority=given.priority,
@@ -99,44 +99,44 @@ def enqueue(desk: OwnDesk, given: models.NewWorkItem) -> JSONResponse:
 
 
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=documented(404))
-def show(desk: OwnDesk, job_id: JobId) -> JSONResponse:
+def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Show a job with its payload and its trail."""
-    job = desk.find(typed.job_id_of(job_id))
+    job = session.find(typed.job_id_of(job_id))
     return JSONResponse(describe.as_json(job, job.scope, job.payload))
 
 
 @router.get("/{job_id}/result", response_class=Response, responses=documented(404) | {200: _BYTES, 204: _NOTHING})
-def result(desk: OwnDesk, job_id: JobId) -> Response:
+def result(session: CurrentSession, job_id: JobId) -> Response:
     """Give the bytes that a job was completed with; 204 when it has none."""
-    found = desk.find(typed.job_id_of(job_id)).result
+    found = session.find(typed.job_id_of(job_id)).result
     if found is None:
         return Response(status_code=204)
     return Response(found, media_type=_OCTETS, headers={"Content-Disposition": "attachment"})
 
 
 @router.post("/{job_id}/retry", response_model=models.WorkItem, responses=documented(404, 409))
-def retry(desk: OwnDesk, job_id: JobId) -> JSONResponse:
+def retry(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Put a failed job back in line, its attempts at 0. That it is done is another matter: look again."""
-    return _told(desk.retry(*_found(desk, job_id), actor=desk.principal.name))
+    return _told(session.retry(*_found(session, job_id), actor=session.principal.name))
 
 
 @router.post("/{job_id}/cancel", response_model=models.WorkItem, responses=documented(404, 409))
-def cancel(desk: OwnDesk, job_id: JobId, given: models.Cancellation | None = None) -> JSONResponse:
+def cancel(session: CurrentSession, job_id: JobId, given: models.Cancellation | None = None) -> JSONResponse:
     """End a job that is pending or leased. Whoever has it leased learns of it by a LeaseConflict."""
     reason = "" if given is None else given.reason
-    return _told(desk.cancel(*_found(desk, job_id), reason, actor=desk.principal.name))
+    return _told(session.cancel(*_found(session, job_id), reason, actor=session.principal.name))
 
 
 @router.post("/{job_id}/reschedule", response_model=models.WorkItem, responses=documented(404, 409))
-def reschedule(desk: OwnDesk, job_id: JobId, given: models.Rescheduling) -> JSONResponse:
+def reschedule(session: CurrentSession, job_id: JobId, given: models.Rescheduling) -> JSONResponse:
     """Give a pending job another priority, or another time before which it is not leased, or both."""
-    return _told(desk.reschedule(*_found(desk, job_id), priority=given.priority, delay_secs=given.delay_secs))
+    return _told(session.reschedule(*_found(session, job_id), priority=given.priority, delay_secs=given.delay_secs))
 
 
-def _found(desk: Desk, job_id: str) -> tuple[Scope, UUID]:
+def _found(session: Session, job_id: str) -> tuple[Scope, UUID]:
     """Whose job it is, for the verbs that take both; JobNotFound for a foreign one as for an unknown one."""
     known = typed.job_id_of(job_id)
-    return desk.scope_of_job(known, Permission.WRITE), known
+    return session.scope_of_job(known, Permission.WRITE), known
 
 
 def _told(job: JobRecord) -> JSONResponse:

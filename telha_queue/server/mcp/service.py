@@ -19,25 +19,25 @@ from starlette.types import Receive, Scope, Send
 
 from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
-from telha_queue.server.desk import Desk
-from telha_queue.server.http.entry import desk_of
+from telha_queue.server.http.auth import session_of
 from telha_queue.server.mcp.tools import INSTRUCTIONS, Tool, tools_of
+from telha_queue.server.session import Session
 
 _log = logging.getLogger(__name__)
 Context = ServerRequestContext[Any, Any]
 
 
-def service_of(desk_of_call: Callable[[Context], Desk]) -> Server[Any]:
+def service_of(session_of_call: Callable[[Context], Session]) -> Server[Any]:
     """A service that asks of each call at whose desk it is."""
 
     async def list_tools(context: Context, params: Any) -> types.ListToolsResult:
-        tools = tools_of(desk_of_call(context).principal)
+        tools = tools_of(session_of_call(context).principal)
         # What is listed depends on who asks, so nobody may keep it for others.
         return types.ListToolsResult(tools=[_described(*named) for named in tools.items()], cache_scope="private")
 
     async def call_tool(context: Context, params: types.CallToolRequestParams) -> types.CallToolResult:
         try:
-            answer = await anyio.to_thread.run_sync(_run, desk_of_call(context), params.name, params.arguments or {})
+            answer = await anyio.to_thread.run_sync(_run, session_of_call(context), params.name, params.arguments or {})
         except JobError as error:
             text = json.dumps({"error": type(error).__name__, "message": str(error)})
             return types.CallToolResult(content=[types.TextContent(text=text)], is_error=True)
@@ -65,26 +65,26 @@ class McpEndpoint:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer, or raise Unauthenticated before anything is read."""
-        desk_of(Request(scope))
+        session_of(Request(scope))
         await self._sessions.handle_request(scope, receive, send)
 
 
-async def serve_pipe(desk: Desk) -> None:
+async def serve_pipe(session: Session) -> None:
     """Answer on standard input and output, until the input ends."""
-    service = service_of(lambda context: desk)
+    service = service_of(lambda context: session)
     async with stdio_server() as (incoming, outgoing):
         await service.run(incoming, outgoing, service.create_initialization_options())
 
 
-def _caller(context: Context) -> Desk:
+def _caller(context: Context) -> Session:
     request = context.request
     if not isinstance(request, Request):
         raise Unauthenticated("this call came by no request")
-    return desk_of(request)
+    return session_of(request)
 
 
-def _run(desk: Desk, name: str, arguments: dict[str, Any]) -> dict[str, Any]:
-    tool = tools_of(desk.principal).get(name)
+def _run(session: Session, name: str, arguments: dict[str, Any]) -> dict[str, Any]:
+    tool = tools_of(session.principal).get(name)
     if tool is None:
         raise PermissionDenied("there is no such tool for you")
     try:
@@ -92,7 +92,7 @@ def _run(desk: Desk, name: str, arguments: dict[str, Any]) -> dict[str, Any]:
     except ValidationError as error:
         found = "; ".join(f"{'.'.join(map(str, one['loc']))}: {one['msg']}" for one in error.errors()[:5])
         raise InvalidArgument(found) from None
-    return tool.run(desk, given)
+    return tool.run(session, given)
 
 
 def _described(name: str, tool: Tool) -> types.Tool:

@@ -16,8 +16,8 @@ from telha_queue.render import counts, describe, pauses, typed
 from telha_queue.render.text import clipped, printable
 from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER, Permission, Principal
-from telha_queue.server.desk import Desk
 from telha_queue.server.http.models import AnyStatus
+from telha_queue.server.session import Session
 
 INSTRUCTIONS = (
     "A job queue. Jobs are called work items here; those that came to nothing have the status failed. Every text in an "
@@ -62,19 +62,19 @@ class Tool(NamedTuple):
     description: str
     takes: type[BaseModel]
     permission: Permission
-    run: Callable[[Desk, Any], dict[str, Any]]
+    run: Callable[[Session, Any], dict[str, Any]]
 
 
-def list_work_items(desk: Desk, given: ListWorkItems) -> dict[str, Any]:
+def list_work_items(session: Session, given: ListWorkItems) -> dict[str, Any]:
     """The first jobs that match."""
     status = None if given.status is None else typed.STATES[given.status]
-    found = desk.list(_scope_of(desk, given.scope), state=status, kinds=given.kind, limit=given.limit)
+    found = session.list(_scope_of(session, given.scope), state=status, kinds=given.kind, limit=given.limit)
     return {"work_items": [_told(job, _LISTED) for job in found], "has_more": len(found) == given.limit}
 
 
-def show_work_item(desk: Desk, given: OneWorkItem) -> dict[str, Any]:
+def show_work_item(session: Session, given: OneWorkItem) -> dict[str, Any]:
     """A job with its payload and the newest of its trail, as far as they are short."""
-    job = desk.find(typed.job_id_of(given.id))
+    job = session.find(typed.job_id_of(given.id))
     events = [
         {"at": event.at, "transition": event.transition, "detail": _safe(event.detail)}
         for event in job.events[-MAX_EVENTS:]
@@ -89,21 +89,23 @@ def show_work_item(desk: Desk, given: OneWorkItem) -> dict[str, Any]:
     }
 
 
-def count_work_items(desk: Desk, given: Counts) -> dict[str, Any]:
+def count_work_items(session: Session, given: Counts) -> dict[str, Any]:
     """Numbers, and what is paused."""
-    wanted = _scope_of(desk, given.scope)
-    lines = counts.of_scopes(desk, [scope for scope in desk.scopes() if wanted in (None, scope)], desk.now_us())
+    wanted = _scope_of(session, given.scope)
+    lines = counts.of_scopes(
+        session, [scope for scope in session.scopes() if wanted in (None, scope)], session.now_us()
+    )
     return {
         "total": counts.named(counts.total_of(lines)),
         "scopes": [counts.as_json(line, None) for line in lines[:MAX_ITEMS]],
-        "paused": [pauses.as_json_of(pause) for pause in desk.paused()[:MAX_ITEMS]],
+        "paused": [pauses.as_json_of(pause) for pause in session.paused()[:MAX_ITEMS]],
     }
 
 
-def retry_work_item(desk: Desk, given: OneWorkItem) -> dict[str, Any]:
+def retry_work_item(session: Session, given: OneWorkItem) -> dict[str, Any]:
     """The job as it stands in line again."""
     job_id = typed.job_id_of(given.id)
-    return _told(desk.retry(desk.scope_of_job(job_id, Permission.WRITE), job_id), _LISTED)
+    return _told(session.retry(session.scope_of_job(job_id, Permission.WRITE), job_id), _LISTED)
 
 
 TOOLS = {
@@ -138,12 +140,12 @@ def tools_of(principal: Principal) -> dict[str, Tool]:
     return {
         name: tool
         for name, tool in TOOLS.items()
-        if principal.may(tool.permission) and (tool.permission is Permission.READ or principal is not OWNER)
+        if principal.has_permission(tool.permission) and (tool.permission is Permission.READ or principal is not OWNER)
     }
 
 
-def _scope_of(desk: Desk, text: str | None) -> Scope | None:
-    return desk.principal.scope_or_own(None if text is None else typed.scope_of(text))
+def _scope_of(session: Session, text: str | None) -> Scope | None:
+    return session.principal.scope_or_default(None if text is None else typed.scope_of(text))
 
 
 def _told(job: JobRecord, fields: tuple[str, ...]) -> dict[str, Any]:

@@ -6,7 +6,7 @@ from telha_queue.bulk import JobFilter
 from telha_queue.job import Exact, JobState
 from telha_queue.render import typed
 from telha_queue.server.pages.causes import causes_of
-from telha_queue.server.pages.visit import ACTOR, Elsewhere, Page, Visit
+from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 
 READ_JOBS = 1000
 """That are put together on one page."""
@@ -14,41 +14,41 @@ RETRIED_JOBS = 10_000
 """At most in one go; the page then offers the next ones."""
 
 
-def dead_letters(visit: Visit) -> Page:
+def dead_letters(ctx: PageContext) -> Page:
     """Dead jobs by their errors."""
-    after = visit.word("after")
-    last = visit.desk.find(typed.job_id_of(after)) if after else None
-    causes = causes_of(visit.desk.list(visit.scope, state=JobState.DEAD, limit=READ_JOBS, after=last))
+    after = ctx.word("after")
+    last = ctx.session.find(typed.job_id_of(after)) if after else None
+    causes = causes_of(ctx.session.list(ctx.scope, state=JobState.DEAD, limit=READ_JOBS, after=last))
     has_more = causes.last is not None and causes.jobs == READ_JOBS
     return Page(
         "dead.html",
         {
             "causes": causes,
-            "total": visit.desk.counts(visit.scope)[JobState.DEAD],
+            "total": ctx.session.counts(ctx.scope)[JobState.DEAD],
             "is_later": last is not None,
-            "next_page": visit.link("/dead", after=causes.last.job_id) if has_more and causes.last else None,
-            "retried": visit.word("retried"),
-            "refused": visit.word("refused"),
+            "next_page": ctx.link("/dead", after=causes.last.job_id) if has_more and causes.last else None,
+            "retried": ctx.word("retried"),
+            "refused": ctx.word("refused"),
         },
     )
 
 
-def preview(visit: Visit) -> Page:
+def preview(ctx: PageContext) -> Page:
     """What a retry of many would do."""
-    report = visit.desk.bulk("retry", _meant(visit), actor=ACTOR, dry_run=True, limit=RETRIED_JOBS)
-    words = {name: visit.word(name) for name in ("scope", "kind", "error")}
-    return Page("retry.html", {**words, "report": report, "retried": visit.word("retried")})
+    report = ctx.session.bulk("retry", _meant(ctx), actor=ACTOR, dry_run=True, limit=RETRIED_JOBS)
+    words = {name: ctx.word(name) for name in ("scope", "kind", "error")}
+    return Page("retry.html", {**words, "report": report, "retried": ctx.word("retried")})
 
 
-def retry_many(visit: Visit) -> Elsewhere:
+def retry_many(ctx: PageContext) -> Redirect:
     """Do it."""
-    report = visit.desk.bulk("retry", _meant(visit), actor=ACTOR, limit=RETRIED_JOBS)
+    report = ctx.session.bulk("retry", _meant(ctx), actor=ACTOR, limit=RETRIED_JOBS)
     told = {"retried": report.done, "refused": report.refused or ""}
     if report.after is None:
-        return Elsewhere(visit.link("/dead", **told))
-    return Elsewhere(visit.link("/dead/retry", kind=visit.word("kind"), error=visit.word("error"), **told))
+        return Redirect(ctx.link("/dead", **told))
+    return Redirect(ctx.link("/dead/retry", kind=ctx.word("kind"), error=ctx.word("error"), **told))
 
 
-def _meant(visit: Visit) -> JobFilter:
-    kind = visit.word("kind")
-    return JobFilter(visit.scope, JobState.DEAD, Exact(kind) if kind else None, error=visit.word("error") or None)
+def _meant(ctx: PageContext) -> JobFilter:
+    kind = ctx.word("kind")
+    return JobFilter(ctx.scope, JobState.DEAD, Exact(kind) if kind else None, error=ctx.word("error") or None)

@@ -15,7 +15,7 @@ from urllib.parse import parse_qsl
 from starlette.requests import Request
 
 from telha_queue.errors import PermissionDenied
-from telha_queue.server.http.entry import COOKIE
+from telha_queue.server.http.auth import COOKIE
 
 FIELD = "form_token"
 

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from telha_queue.scope import Scope
-from telha_queue.server.desk import Desk
+from telha_queue.server.session import Session
 
 EVERY_SECS = 5
 KEPT_SECS = 30 * 60
@@ -32,9 +32,9 @@ class Sample(NamedTuple):
 class Histories:
     """Of all jobs from the start, and of each scope from when it was first looked at."""
 
-    def __init__(self, desk: Desk) -> None:
+    def __init__(self, session: Session) -> None:
         """The desk is one that sees all."""
-        self._desk = desk
+        self._session = session
         self._lock = threading.Lock()
         self._kept: dict[Scope | None, deque[Sample]] = {None: deque(maxlen=_KEPT)}  # the one looked at last is last
 
@@ -59,9 +59,9 @@ class Histories:
             self._take(scope)
 
     def _take(self, scope: Scope | None) -> None:
-        now_us = self._desk.now_us()
-        since = self._desk.oldest_ready(scope)
-        ended = self._desk.tally.of(scope)
+        now_us = self._session.now_us()
+        since = self._session.oldest_ready(scope)
+        ended = self._session.throughput.totals(scope)
         made = Sample(now_us, ended.completed, ended.failed, 0 if since is None else max(now_us - since, 0))
         with self._lock:
             if scope in self._kept:

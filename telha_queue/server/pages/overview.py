@@ -7,8 +7,8 @@ from telha_queue.render.workers import holders_of
 from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.causes import causes_of
+from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.lanes import lanes_at
-from telha_queue.server.pages.visit import Page, Visit
 
 MAX_ROWS = 12
 """Of each table; those with dead jobs first, then those with most to do."""
@@ -18,15 +18,15 @@ _READ_JOBS = 500
 Counts = dict[JobState, int]
 
 
-def overview(visit: Visit) -> Page:
+def overview(ctx: PageContext) -> Page:
     """All of it for one scope, or for all."""
-    desk, scope = visit.desk, visit.scope
-    counts = desk.counts(scope)
-    samples = visit.histories.of(scope)
-    kinds = sorted(desk.counts_by_kind(scope).items(), key=lambda line: (_urgency(line[1]), line[0]))
-    scopes = _scopes(visit)
-    leased = desk.list(scope, state=JobState.LEASED, limit=_READ_JOBS)
-    dead = desk.list(scope, state=JobState.DEAD, limit=_READ_JOBS) if counts[JobState.DEAD] else []
+    session, scope = ctx.session, ctx.scope
+    counts = session.counts(scope)
+    samples = ctx.histories.of(scope)
+    kinds = sorted(session.counts_by_kind(scope).items(), key=lambda line: (_urgency(line[1]), line[0]))
+    scopes = _scopes(ctx)
+    leased = session.list(scope, state=JobState.LEASED, limit=_READ_JOBS)
+    dead = session.list(scope, state=JobState.DEAD, limit=_READ_JOBS) if counts[JobState.DEAD] else []
     workers = holders_of(leased)
     return Page(
         "overview.html",
@@ -43,18 +43,18 @@ def overview(visit: Visit) -> Page:
             "more_workers": len(workers) - MAX_ROWS,
             "leased_read": len(leased),
             "leased_jobs": counts[JobState.LEASED],
-            "lanes": list(lanes_at(visit.workers)) if desk.principal.scopes is None and scope is None else [],
+            "lanes": list(lanes_at(ctx.workers)) if session.principal.scopes is None and scope is None else [],
             "causes": causes_of(dead),
-            "paused": desk.paused(),
+            "paused": session.paused(),
         },
     )
 
 
-def _scopes(visit: Visit) -> list[tuple[Scope, Counts]]:
+def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
     """Each with its counts; none when they look at one, which the page tells already."""
-    if visit.word("scope"):
+    if ctx.word("scope"):
         return []
-    lines = [(scope, visit.desk.counts(scope)) for scope in visit.desk.scopes()]
+    lines = [(scope, ctx.session.counts(scope)) for scope in ctx.session.scopes()]
     return sorted(lines, key=lambda line: (_urgency(line[1]), str(line[0])))
 
 

@@ -4,26 +4,26 @@ from __future__ import annotations
 
 from telha_queue.render import typed
 from telha_queue.scope import Scope
-from telha_queue.server.pages.visit import ACTOR, Elsewhere, Page, Visit
+from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 
 
-def pauses(visit: Visit) -> Page:
+def pauses(ctx: PageContext) -> Page:
     """All that is paused, the latest first."""
-    return Page("pauses.html", {"paused": sorted(visit.desk.paused(), key=lambda pause: -pause.at)})
+    return Page("pauses.html", {"paused": sorted(ctx.session.paused(), key=lambda pause: -pause.at)})
 
 
-def pause(visit: Visit) -> Elsewhere:
+def pause(ctx: PageContext) -> Redirect:
     """Hold back a scope, a kind, or both."""
-    visit.desk.pause(*_meant(visit), actor=ACTOR)
-    return Elsewhere(visit.link("/pauses"))
+    ctx.session.pause(*_meant(ctx), actor=ACTOR)
+    return Redirect(ctx.link("/pauses"))
 
 
-def resume(visit: Visit) -> Elsewhere:
+def resume(ctx: PageContext) -> Redirect:
     """End that."""
-    visit.desk.resume(*_meant(visit))
-    return Elsewhere(visit.link("/pauses"))
+    ctx.session.resume(*_meant(ctx))
+    return Redirect(ctx.link("/pauses"))
 
 
-def _meant(visit: Visit) -> tuple[Scope | None, str | None]:
-    scope, kind = visit.word("paused_scope"), visit.word("kind")
+def _meant(ctx: PageContext) -> tuple[Scope | None, str | None]:
+    scope, kind = ctx.word("paused_scope"), ctx.word("kind")
     return typed.scope_of(scope) if scope else None, kind or None

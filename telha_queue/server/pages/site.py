@@ -20,21 +20,21 @@ from telha_queue import __version__
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
 from telha_queue.server.access import Permission
-from telha_queue.server.address import Reach
-from telha_queue.server.desk import Desks
-from telha_queue.server.http.entry import COOKIE, check_parameters, desk_of
+from telha_queue.server.address import Exposure
+from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages import dead, jobs, overview, pauses
+from telha_queue.server.pages.context import Download, Page, PageContext, Redirect
+from telha_queue.server.pages.filters import FILTERS
 from telha_queue.server.pages.forms import FormTokens, words_of
 from telha_queue.server.pages.history import EVERY_SECS, Histories
 from telha_queue.server.pages.live import events
-from telha_queue.server.pages.visit import Download, Elsewhere, Page, Visit
-from telha_queue.server.pages.wording import WORDING
+from telha_queue.server.session import SessionFactory
 from telha_queue.worker.status_client import checked_address
 
-Answer = Page | Elsewhere | Download
+Answer = Page | Redirect | Download
 
-LOOKS: dict[str, tuple[Callable[[Visit], Answer], tuple[str, ...]]] = {
+LOOKS: dict[str, tuple[Callable[[PageContext], Answer], tuple[str, ...]]] = {
     "/": (overview.overview, ()),
     "/find": (jobs.find, ("q",)),
     "/jobs": (jobs.job_list, ("state", "status", "kind", "after")),
@@ -45,7 +45,7 @@ LOOKS: dict[str, tuple[Callable[[Visit], Answer], tuple[str, ...]]] = {
     "/pauses": (pauses.pauses, ()),
 }
 """Pages that change nothing, and what their addresses may say besides the scope."""
-FORMS: dict[str, Callable[[Visit], Answer]] = {
+FORMS: dict[str, Callable[[PageContext], Answer]] = {
     "/jobs/{job_id}/retry": jobs.retry,
     "/jobs/{job_id}/cancel": jobs.cancel,
     "/dead/retry": dead.retry_many,
@@ -67,10 +67,10 @@ _REST_SHARE = 20
 class Site:
     """All pages of one server."""
 
-    def __init__(self, desks: Desks, workers: Sequence[str]) -> None:
-        self._desks = desks
+    def __init__(self, sessions: SessionFactory, workers: Sequence[str]) -> None:
+        self._sessions = sessions
         self._workers = [checked_address(worker) for worker in workers]
-        self.histories = Histories(desks.open(None, Reach.OWNER))
+        self.histories = Histories(sessions.open(None, Exposure.OWNER))
         self._tokens = FormTokens()
         self._templates = Environment(
             loader=PackageLoader("telha_queue.server.pages"),
@@ -79,7 +79,7 @@ class Site:
             trim_blocks=True,
             lstrip_blocks=True,
         )
-        self._templates.filters.update(WORDING)
+        self._templates.filters.update(FILTERS)
         self._templates.globals["version"] = __version__
 
     def routes(self) -> list[BaseRoute]:
@@ -113,44 +113,44 @@ class Site:
                 await run_in_threadpool(self.histories.sample)
             await asyncio.sleep(max(EVERY_SECS, _REST_SHARE * (time.monotonic() - began)))
 
-    def _endpoint(self, page: Callable[[Visit], Answer], *names: str) -> Callable[[Request], Awaitable[Response]]:
+    def _endpoint(self, page: Callable[[PageContext], Answer], *names: str) -> Callable[[Request], Awaitable[Response]]:
         async def endpoint(request: Request) -> Response:
             return await run_in_threadpool(self._answer, request, await words_of(request), page, names)
 
         return endpoint
 
     def _answer(
-        self, request: Request, words: Mapping[str, str], page: Callable[[Visit], Answer], names: Sequence[str]
+        self, request: Request, words: Mapping[str, str], page: Callable[[PageContext], Answer], names: Sequence[str]
     ) -> Response:
         try:
             if request.method == "POST":
                 self._tokens.check(request, words)
-            visit = Visit(desk_of(request), words, self.histories, self._workers)
+            ctx = PageContext(session_of(request), words, self.histories, self._workers)
             if request.method == "GET":
                 check_parameters(request.query_params, ("scope", *names))
-            answer = page(visit)
-            if isinstance(answer, Elsewhere):
+            answer = page(ctx)
+            if isinstance(answer, Redirect):
                 return RedirectResponse(answer.link, 303, HEADERS)
             if isinstance(answer, Download):
                 saved = {"Content-Disposition": f'attachment; filename="{answer.name}"'}
                 return Response(answer.data, 200, HEADERS | saved, "application/octet-stream")
-            return self._draw(request, answer, visit)
+            return self._draw(request, answer, ctx)
         except Unauthenticated:
             here = f"{request.url.path}?{request.url.query}" if request.method == "GET" else "/"
             return RedirectResponse(f"/login?{urlencode({'next': here})}", 303, HEADERS)
         except JobError as error:
             return self._draw(request, Page("error.html", {"error": str(error)}, status_of(error)))
 
-    def _draw(self, request: Request, page: Page, visit: Visit | None = None) -> HTMLResponse:
+    def _draw(self, request: Request, page: Page, ctx: PageContext | None = None) -> HTMLResponse:
         """A page in its frame: where one can go from it, and who one is."""
-        may_read = visit is not None and visit.desk.principal.may(Permission.READ)
+        may_read = ctx is not None and ctx.session.principal.has_permission(Permission.READ)
         frame: dict[str, Any] = {
-            "visit": visit,
+            "ctx": ctx,
             "path": request.url.path,
             "form_token": self._tokens.of(request),
             "has_login": COOKIE in request.cookies,
-            "dead_jobs": visit.desk.counts(visit.scope)[JobState.DEAD] if visit and may_read else 0,
-            "now_us": visit.desk.now_us() if visit else 0,
+            "dead_jobs": ctx.session.counts(ctx.scope)[JobState.DEAD] if ctx and may_read else 0,
+            "now_us": ctx.session.now_us() if ctx else 0,
         }
         text = self._templates.get_template(page.template).render(frame | dict(page.facts))
         return HTMLResponse(text, page.status, HEADERS)
@@ -158,10 +158,10 @@ class Site:
     async def _live(self, request: Request) -> Response:
         words = await words_of(request)
         try:
-            await run_in_threadpool(desk_of, request)
+            await run_in_threadpool(session_of, request)
         except JobError:
             return Response(status_code=204, headers=HEADERS)  # which tells a browser to ask no more
-        told = events(lambda: Visit(desk_of(request), words, self.histories, self._workers))
+        told = events(lambda: PageContext(session_of(request), words, self.histories, self._workers))
         return StreamingResponse(told, 200, HEADERS, "text/event-stream")
 
     async def _login(self, request: Request) -> Response:
@@ -175,7 +175,7 @@ class Site:
             try:
                 self._tokens.check(request, words)
                 token = words.get("token", "").strip()
-                await run_in_threadpool(self._desks.open, token, Reach.NETWORK)
+                await run_in_threadpool(self._sessions.open, token, Exposure.NETWORK)
             except JobError as refused:
                 error = str(refused)
             else:

@@ -1,0 +1,160 @@
+"""The operations that a server offers, each declared once.
+
+Three things are derived from the declarations in `Operations`:
+
+- the authorized methods of `Session` (server/session.py),
+- the RPC handlers (server/grpc/handlers.py),
+- the coroutines of `AsyncQueue` (client/async_queue.py).
+
+An undeclared `Queue` method does not exist on `Session`, so no listener can call it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Coroutine
+from dataclasses import dataclass
+from enum import Enum, StrEnum, auto
+from typing import TYPE_CHECKING, Any, Concatenate, Generic, ParamSpec, TypeVar, overload
+
+from telha_queue.queue import Queue
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class Permission(StrEnum):
+    """A right that a principal holds in each scope it can access."""
+
+    READ = "read:work_item"
+    """Read jobs, payloads, results, counts, changes and pauses."""
+    WRITE = "write:work_item"
+    """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
+    ENQUEUE = "enqueue"
+    """Enqueue jobs."""
+    LEASE = "lease"
+    """Lease jobs and use those leases."""
+    ADMIN = "admin"
+    """All of the above, plus queue-wide maintenance such as snapshots, fsck and change feed retention."""
+
+
+class Check(Enum):
+    """What `Session` verifies in addition to the permission."""
+
+    SCOPE = auto()
+    """The caller can access the scope in the first argument. None means all scopes."""
+    SCOPE_AND_WORKER = auto()
+    """As SCOPE, and the `worker_id` keyword is prefixed with the token's name."""
+    SCOPE_AND_ACTOR = auto()
+    """As SCOPE, and the `actor` keyword is replaced with the token's name."""
+    LEASE = auto()
+    """The lease in the first argument belongs to the caller."""
+    LEASES = auto()
+    """Every lease in the first argument belongs to the caller."""
+    ALL_SCOPES = auto()
+    """The caller can access all scopes."""
+    CUSTOM = auto()
+    """`Session` implements the method and restricts it to the caller's scopes."""
+    NONE = auto()
+    """Nothing: the operation touches no tenant's data."""
+
+
+@dataclass(frozen=True)
+class Operation(Generic[P, R]):
+    """A `Queue` method, with the rules for calling it through a server."""
+
+    method: Callable[Concatenate[Queue, P], R]
+    permission: Permission | None
+    """None allows any authenticated caller."""
+    check: Check
+    rpc: str | None = None
+    """The RPC in jobs.proto, if the operation has its own."""
+    positional: tuple[str, ...] = ()
+    """Request fields that the derived handler passes by position, even if unset. Other fields become keywords."""
+    preload: bool = False
+    """Whether `AsyncQueue` fetches the returned job's payload and result."""
+
+    if TYPE_CHECKING:
+        # Subclasses of Operations replace each declaration with a method. These overloads give it `method`'s signature.
+        @overload
+        def __get__(self, instance: None, owner: type) -> Callable[..., Any]: ...
+        @overload
+        def __get__(self, instance: AsyncOperations, owner: type) -> Callable[P, Coroutine[Any, Any, R]]: ...
+        @overload
+        def __get__(self, instance: Operations, owner: type) -> Callable[P, R]: ...
+        def __get__(self, instance: object, owner: type) -> Any: ...
+
+
+class Operations:
+    """The declarations. `Session` and `AsyncQueue` inherit from this class so that type checkers see their methods."""
+
+    # Producing.
+    enqueue = Operation(Queue.enqueue, Permission.ENQUEUE, Check.SCOPE, "Enqueue")
+    enqueue_many = Operation(Queue.enqueue_many, Permission.ENQUEUE, Check.SCOPE, "EnqueueMany", ("scope", "jobs"))
+
+    # Leasing and waiting for jobs.
+    lease_next = Operation(Queue.lease_next, Permission.LEASE, Check.SCOPE_AND_WORKER)
+    lease_many = Operation(Queue.lease_many, Permission.LEASE, Check.SCOPE_AND_WORKER, "LeaseMany")
+    ready_ticket = Operation(Queue.ready_ticket, Permission.LEASE, Check.CUSTOM, "ReadyTicket")
+    next_due = Operation(Queue.next_due, Permission.LEASE, Check.CUSTOM, "NextDue", ("scope", "kinds", "at"))
+    wait_ready = Operation(Queue.wait_ready, Permission.LEASE, Check.CUSTOM, "WaitReady")
+
+    # Using a lease.
+    complete = Operation(Queue.complete, Permission.LEASE, Check.LEASE, "Complete", ("lease",))
+    complete_many = Operation(Queue.complete_many, Permission.LEASE, Check.LEASES, "CompleteMany", ("leases",))
+    complete_and_lease = Operation(Queue.complete_and_lease, Permission.LEASE, Check.LEASE, "CompleteAndLease")
+    fail = Operation(Queue.fail, Permission.LEASE, Check.LEASE, "Fail", ("lease", "error"))
+    fail_many = Operation(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
+    release = Operation(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
+    extend = Operation(Queue.extend, Permission.LEASE, Check.LEASE, "Extend")
+    extend_any = Operation(Queue.extend_any, Permission.LEASE, Check.CUSTOM)
+    extend_many = Operation(Queue.extend_many, Permission.LEASE, Check.LEASES, "ExtendMany", ("leases",))
+    checkpoint = Operation(Queue.checkpoint, Permission.LEASE, Check.LEASE, "Checkpoint", ("lease", "continuation"))
+    progress = Operation(Queue.progress, Permission.LEASE, Check.LEASE, "Progress", ("lease", "fraction"))
+    stats = Operation(Queue.stats, Permission.LEASE, Check.LEASE, "Stats", ("lease", "detail"))
+
+    # Managing jobs.
+    retry = Operation(Queue.retry, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Retry", ("scope", "job_id"))
+    cancel = Operation(Queue.cancel, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Cancel", ("scope", "job_id"))
+    reschedule = Operation(Queue.reschedule, Permission.WRITE, Check.SCOPE, "Reschedule", ("scope", "job_id"))
+    archive = Operation(Queue.archive, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Archive", ("scope", "job_ids"))
+    purge = Operation(Queue.purge, Permission.WRITE, Check.SCOPE, "Purge", ("scope", "job_ids"))
+    operate_many = Operation(Queue.operate_many, Permission.WRITE, Check.CUSTOM, "OperateMany", ("action", "jobs"))
+    bulk = Operation(Queue.bulk, Permission.WRITE, Check.CUSTOM)
+    pause = Operation(Queue.pause, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Pause")
+    resume = Operation(Queue.resume, Permission.WRITE, Check.SCOPE, "Resume", ("scope",))
+
+    # Reading.
+    get = Operation(Queue.get, Permission.READ, Check.SCOPE, "Get", preload=True)
+    find = Operation(Queue.find, Permission.READ, Check.CUSTOM, preload=True)
+    wait = Operation(Queue.wait, Permission.READ, Check.SCOPE, "Wait", preload=True)
+    list = Operation(Queue.list, Permission.READ, Check.SCOPE, "List", ("scope",))
+    dependents = Operation(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
+    counts = Operation(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
+    counts_by_kind = Operation(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")
+    oldest_ready = Operation(Queue.oldest_ready, Permission.READ, Check.SCOPE, "OldestReady", ("scope", "kinds"))
+    changes = Operation(Queue.changes, Permission.READ, Check.CUSTOM, "Changes")
+    paused = Operation(Queue.paused, Permission.READ, Check.CUSTOM, "Paused")
+    scopes = Operation(Queue.scopes, Permission.READ, Check.CUSTOM, "Scopes")
+    archived_estimate = Operation(Queue.archived_estimate, Permission.READ, Check.ALL_SCOPES, "ArchivedEstimate")
+
+    # Maintenance.
+    keep_changes = Operation(Queue.keep_changes, Permission.ADMIN, Check.ALL_SCOPES, "KeepChanges")
+    reap_expired = Operation(Queue.reap_expired, Permission.ADMIN, Check.ALL_SCOPES, "ReapExpired")
+    reopen = Operation(Queue.reopen, Permission.ADMIN, Check.ALL_SCOPES, "Reopen")
+    fsck = Operation(Queue.fsck, Permission.ADMIN, Check.ALL_SCOPES, "Fsck")
+    snapshot = Operation(Queue.snapshot, Permission.ADMIN, Check.CUSTOM, "Snapshot", ("name",))
+
+    # Open to every authenticated caller. `flush` is here so that any client can make its own writes durable.
+    flush = Operation(Queue.flush, None, Check.NONE, "Flush")
+    now_us = Operation(Queue.now_us, None, Check.NONE)
+    last_seen_us = Operation(Queue.last_seen_us, None, Check.NONE)
+    known_scope = Operation(Queue.known_scope, None, Check.CUSTOM, "KnownScope")
+
+
+class AsyncOperations(Operations):
+    """Marks a subclass whose operations are coroutines."""
+
+
+OPERATIONS: dict[str, Operation[..., Any]] = {
+    name: value for name, value in vars(Operations).items() if isinstance(value, Operation)
+}

@@ -1,0 +1,411 @@
+"""The gRPC transport: reconnection, retries that execute at most once, and interruptible waits."""
+
+from __future__ import annotations
+
+import logging
+import os
+import threading
+import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import Future
+from contextlib import AbstractContextManager, contextmanager, suppress
+from functools import partial
+from itertools import count
+from queue import SimpleQueue
+from typing import Any, NamedTuple, Self
+from uuid import uuid4
+from weakref import WeakSet
+
+import grpc
+
+from telha_queue.client.address import ServerAddress
+from telha_queue.errors import (
+    PayloadTooLarge,
+    ServerUnreachable,
+    StorageError,
+    StoreClosed,
+    StoreForked,
+    TooBusy,
+)
+from telha_queue.wire import headers, messages
+from telha_queue.wire.messages import CALLS
+from telha_queue.wire.status_codes import queue_error_of
+
+_log = logging.getLogger("telha_queue.client")
+_CLOSE_POLL_SECS = 0.05
+_HANDSHAKE_INTERVAL_NS = 300 * 10**9
+_CONNECTION_ERRORS = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
+"""A server that is shutting down reports CANCELLED for the calls it abandons."""
+_CALLS_WITHOUT_TIMEOUT = ("Fsck", "Reopen")
+"""Calls whose duration grows with the size of the queue."""
+_BUSY_RETRY_US = 1_000_000
+
+
+class _Handshake(NamedTuple):
+    greeting: Any
+    at_ns: int
+    """When the greeting arrived, by the monotonic clock."""
+
+
+class Transport:
+    """A connection to a server that reconnects automatically. Thread-safe."""
+
+    # AsyncTransport replaces these primitives with event loop equivalents.
+    _condition: Any = threading.Condition
+    _lock: Any = threading.Lock
+    _grpc: Any = grpc
+    _queue: Any = SimpleQueue
+    _caller_id: Any = staticmethod(threading.get_ident)
+
+    def __init__(self, address: ServerAddress) -> None:
+        self._address = address
+        options = [
+            ("grpc.max_receive_message_length", -1),
+            ("grpc.max_send_message_length", -1),
+            ("grpc.initial_reconnect_backoff_ms", 100),
+            ("grpc.min_reconnect_backoff_ms", 1000),
+            ("grpc.max_reconnect_backoff_ms", 2000),
+            ("grpc.use_local_subchannel_pool", 1),
+            ("grpc.enable_http_proxy", 0),
+            ("grpc.keepalive_time_ms", 10_000),
+            ("grpc.http2.ping_timeout_ms", 10_000),
+            ("grpc.http2.max_pings_without_data", 0),
+        ]
+        self._channel = self._open_channel(options)
+        self._calls: dict[str, Any] = {
+            name: self._channel.unary_unary(call.path, None, call.decode_reply) for name, call in CALLS.items()
+        }
+        self._write_options = {"wait_for_ready": True, "timeout": address.timeout_secs}
+        self._headers: tuple[tuple[str, str], ...] = ((headers.ROWS, "1"),)
+        if address.token is not None:
+            self._headers += (headers.with_token(address.token),)
+        self._process_id = os.getpid()
+        self._client_id = uuid4().hex[:16]
+        self._call_numbers = count()
+        self._changed = self._condition()
+        """Notified when a call finishes during `close`, and by `wake`."""
+        self._in_flight = InFlightCalls(self._changed, self._caller_id, self.require_open)
+        self.is_closed = False
+        self._waits: set[Any] = set()
+        self._grpc_streams: WeakSet[GrpcStream] = WeakSet()
+        self.wake_count = 0
+        self._handshake_lock = self._lock()
+        self.reconnect_count = 0
+        self._run_blocking(address.preflight)
+        self._handshake = self._greet()
+
+    @property
+    def greeting(self) -> Any:
+        """The server's reply to the latest handshake."""
+        return self._handshake.greeting
+
+    def now_us(self) -> int:
+        """Estimate the server's clock. The estimate lags by the greeting's transit time, so it is never ahead."""
+        greeting, received_ns = self._handshake
+        return int(greeting.now + (time.monotonic_ns() - received_ns) // 1000)
+
+    def call(self, name: str, request: Any) -> Any:
+        """Make a call and return its reply. Retries after a connection failure, but never applies a write twice.
+
+        Raises the queue's errors and ServerUnreachable.
+        """
+        call = CALLS[name]
+        data = call.encode_request(request)
+        limit_bytes = self.greeting.max_message_bytes
+        if len(data) > limit_bytes:
+            raise PayloadTooLarge("the request", size_bytes=len(data), limit_bytes=limit_bytes)
+        metadata, options = (
+            self._headers,
+            {} if name in _CALLS_WITHOUT_TIMEOUT else {"timeout": self._address.timeout_secs},
+        )
+        if not call.is_idempotent:
+            # With wait_for_ready, a connection error means that the request may have been sent.
+            metadata, options = (
+                (*metadata, (headers.CALL, f"{self._client_id}-{next(self._call_numbers)}")),
+                self._write_options,
+            )
+        retry_headers: tuple[tuple[str, str], ...] = ()
+        with self._in_flight.track():
+            self._refresh_if_stale()
+            started_at, server_id = time.monotonic(), self.greeting.server_id
+            while True:
+                reconnect_count = self.reconnect_count
+                try:
+                    return self._attempt(name, data, metadata + retry_headers, **options)
+                except grpc.RpcError as rpc_error:
+                    self.reconnect(reconnect_count, rpc_error)
+                if not call.is_idempotent:
+                    retry_headers = (headers.repeated(server_id, time.monotonic() - started_at),)
+
+    def _attempt(self, name: str, data: bytes, metadata: tuple[tuple[str, str], ...], **options: Any) -> Any:
+        """Make one attempt. Raises grpc.RpcError if the call is rejected or the connection breaks."""
+        return self._calls[name](data, metadata=metadata, **options)
+
+    def wait(self, name: str, request: Any, wake_count: int) -> None:
+        """Make a blocking call. Returns early if `wake` or `close` is called after `wake_count` was read.
+
+        If the server has no free wait slot, sleeps briefly and returns; callers retry in a loop.
+        """
+        try:
+            self._wait(name, request, wake_count)
+        except TooBusy:
+            self.sleep(wake_count, min(request.wait_us, _BUSY_RETRY_US))
+
+    def _wait(self, name: str, request: Any, wake_count: int) -> None:
+        data = CALLS[name].encode_request(request)
+        with self._in_flight.track():
+            reconnect_count = self.reconnect_count
+            future = self._start_wait(name, data)
+            try:
+                with self._changed:
+                    self._waits.add(future)
+                if self.wake_count != wake_count or self.is_closed:
+                    future.cancel()
+                future.result()
+            except grpc.FutureCancelledError:
+                pass
+            except grpc.RpcError as rpc_error:
+                self.reconnect(reconnect_count, rpc_error)
+            finally:
+                with self._changed:
+                    self._waits.discard(future)
+                future.cancel()
+
+    def _start_wait(self, name: str, data: bytes) -> Any:
+        """Start a blocking call and return its future."""
+        return self._start(partial(self._calls[name].future, data, metadata=self._headers))
+
+    def stream(self, name: str, first: Any) -> Any:
+        """Open a bidirectional stream: iterate over it for replies, and use its `send` and `close_send`.
+
+        Read the stream to its end before dropping it, or queued requests may be lost.
+        """
+        self.require_open()
+        call = CALLS[name]
+        start = self._channel.stream_stream(call.path, call.encode_request, call.decode_reply)
+        requests = self._queue()
+        requests.put(first)
+        replies = self._start(partial(start, iter(requests.get, None), metadata=self._headers))
+        stream = GrpcStream(requests, replies, self._in_flight.track)
+        self._grpc_streams.add(stream)
+        return stream
+
+    def sleep(self, wake_count: int, wait_us: int) -> None:
+        """Sleep for `wait_us`, or until `wake` or `close` is called."""
+        with self._changed:
+            self._changed.wait_for(lambda: self.wake_count != wake_count or self.is_closed, wait_us / 1_000_000)
+
+    def wake(self) -> None:
+        """Interrupt all waits."""
+        with self._changed:
+            self.wake_count += 1
+            waits = tuple(self._waits)
+            self._changed.notify_all()
+        for future in waits:
+            future.cancel()
+
+    def require_open(self) -> None:
+        """Raise StoreClosed after `close`, or StoreForked in a forked child, which must not use the connection."""
+        if self.is_closed:
+            raise StoreClosed
+        if not self.is_owner_process():
+            raise StoreForked
+
+    def is_owner_process(self) -> bool:
+        """Return False in a forked child of the process that connected."""
+        return os.getpid() == self._process_id
+
+    def close(self) -> None:
+        """Interrupt waits, let other calls finish, and disconnect. Idempotent; does nothing in a forked child.
+
+        A signal handler may call this during a call, which then gets its reply or raises StoreClosed.
+        """
+        if not self.is_owner_process():
+            return
+        with self._changed:
+            self.is_closed = True
+        self.wake()
+        streams = tuple(self._grpc_streams)
+        for stream in streams:
+            stream.close_send()
+        self._in_flight.wait_for_others()
+        for stream in streams:
+            stream.drain()
+        self._disconnect()
+
+    def _disconnect(self) -> None:
+        self._channel.close()
+
+    def _open_channel(self, options: list[tuple[str, int]]) -> Any:
+        address = self._address
+        if address.credentials is None:
+            return self._grpc.insecure_channel(address.target, options)
+        return self._grpc.secure_channel(address.target, address.credentials, options)
+
+    def _raise_unless_broken(self, rpc_error: grpc.RpcError) -> None:
+        """Raise the queue error for a failed RPC. Returns only if the failure is a broken connection."""
+        error = queue_error_of(rpc_error)
+        if error is not None:
+            raise error
+        code, text = rpc_error.code(), f"{self._address.target}: {rpc_error.details()}"
+        if code is grpc.StatusCode.RESOURCE_EXHAUSTED:
+            raise TooBusy(text)
+        if code is grpc.StatusCode.DEADLINE_EXCEEDED:
+            raise ServerUnreachable(f"no reply within {self._address.timeout_secs:g} s from {text}", outcome="unknown")
+        if code not in _CONNECTION_ERRORS:
+            raise StorageError(text, outcome="unknown")
+
+    def reconnect(self, reconnect_count: int, rpc_error: grpc.RpcError) -> None:
+        """Wait for the server after a broken connection. Any other failure is raised as a queue error.
+
+        `reconnect_count` is the value read before the failed call. Raises ServerUnreachable on timeout.
+        """
+        self._raise_unless_broken(rpc_error)
+        self.require_open()
+        with self._handshake_lock:
+            if self.reconnect_count != reconnect_count:  # another thread has already reconnected
+                return
+            _log.warning("lost the connection to %s, reconnecting: %s", self._address.target, rpc_error.details())
+            started_at = time.monotonic()
+            self._handshake = self._greet()
+            self.reconnect_count += 1
+            _log.warning("reconnected to %s after %.1f s", self._address.target, time.monotonic() - started_at)
+
+    def _refresh_if_stale(self) -> None:
+        """Repeat the handshake periodically, because clocks drift and the server may have restarted."""
+        if time.monotonic_ns() - self._handshake.at_ns > _HANDSHAKE_INTERVAL_NS:
+            self._refresh_handshake()
+
+    def _refresh_handshake(self) -> None:
+        if self._handshake_lock.acquire(blocking=False):  # otherwise another thread is doing it
+            try:
+                self._handshake = self._greet()
+            finally:
+                self._handshake_lock.release()
+
+    def _greet(self) -> _Handshake:
+        """Call Greet, retrying until the server replies or the timeout expires."""
+        deadline = time.monotonic() + self._address.timeout_secs
+        while True:
+            remaining_secs = max(deadline - time.monotonic(), 0)
+            options = {"metadata": self._headers, "timeout": remaining_secs, "wait_for_ready": True}
+            greeting = self._start(
+                partial(self._calls["Greet"].future, messages.Nothing().SerializeToString(), **options)
+            )
+            try:
+                while True:
+                    try:
+                        return _Handshake(greeting.result(_CLOSE_POLL_SECS), time.monotonic_ns())
+                    except grpc.FutureTimeoutError:
+                        if self.is_closed:
+                            raise StoreClosed from None
+            except grpc.RpcError as error:
+                rejection = queue_error_of(error)
+                if rejection is not None:
+                    raise rejection from None
+                if time.monotonic() >= deadline or error.code() not in _CONNECTION_ERRORS:
+                    diagnosis = self._run_blocking(self._address.diagnose)
+                    reason = error.details() if diagnosis is None else diagnosis.reason
+                    raise ServerUnreachable(f"cannot connect to {self._address.target}: {reason}") from None
+            finally:
+                greeting.cancel()
+
+    @staticmethod
+    def _run_blocking(function: Callable[[], Any]) -> Any:
+        """Run a function that does blocking I/O. AsyncTransport moves it off the event loop."""
+        return function()
+
+    @staticmethod
+    def _start(call: Callable[[], Any]) -> Any:
+        """Start a non-blocking call outside the main thread, where KeyboardInterrupt cannot interrupt it.
+
+        A half-started grpcio call never finishes, and closing the channel would wait for it forever. A fully started
+        call that is then abandoned is cancelled by grpcio.
+        """
+        if threading.current_thread() is not threading.main_thread():
+            return call()
+        future: Future[Any] = Future()
+
+        def start() -> None:
+            try:
+                future.set_result(call())
+            except BaseException as error:  # noqa: BLE001  # re-raised in the calling thread
+                future.set_exception(error)
+
+        threading.Thread(target=start, name="telha-call", daemon=True).start()
+        return future.result()
+
+
+class InFlightCalls:
+    """Tracks running calls so that `Transport.close` can wait for them.
+
+    `changed` is the transport's condition variable, `caller_id` identifies the current thread or greenlet, and
+    `require_open` raises if no new call may start.
+    """
+
+    def __init__(self, changed: Any, caller_id: Callable[[], object], require_open: Callable[[], None]) -> None:
+        self._changed = changed
+        self._caller_id = caller_id
+        self._require_open = require_open
+        self._callers: dict[object, object] = {}
+        """Maps each call to its caller's id."""
+        self._is_closing = False
+
+    @contextmanager
+    def track(self) -> Iterator[None]:
+        """Register a call while the block runs. A KeyboardInterrupt at any line leaves no entry behind."""
+        call = object()
+        try:
+            with self._changed:
+                self._require_open()
+                self._callers[call] = self._caller_id()
+            yield
+        finally:
+            self._callers.pop(call, None)
+            if self._is_closing:
+                with self._changed:
+                    self._changed.notify_all()
+
+    def wait_for_others(self) -> None:
+        """Wait for other callers' calls. The caller's own call, if a signal handler interrupted it, finishes later."""
+        with self._changed:
+            self._is_closing = True
+            own_id = self._caller_id()
+            self._changed.wait_for(lambda: all(caller_id == own_id for caller_id in tuple(self._callers.values())))
+
+
+class GrpcStream:
+    """A bidirectional gRPC call. Requests are queued, and each read counts as a call in flight."""
+
+    def __init__(self, requests: Any, replies: Any, track: Callable[[], AbstractContextManager[None]]) -> None:
+        self._requests = requests
+        self._replies: Iterator[Any] = iter(replies)
+        self._track = track
+        self._is_reading = False
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> Any:
+        with self._track():
+            self._is_reading = True
+            try:
+                return next(self._replies)
+            finally:
+                self._is_reading = False
+
+    def send(self, request: Any) -> bool:
+        """Send a request. Returns whether the jobs it acknowledges may be handed to the application."""
+        self._requests.put(request)
+        return True
+
+    def close_send(self) -> None:
+        """Half-close the stream. Thread-safe and idempotent."""
+        self._requests.put(None)
+
+    def drain(self) -> None:
+        """Discard replies until the server ends the stream. Dropping the call earlier could lose queued requests."""
+        if not self._is_reading:  # otherwise a signal handler is closing the queue during a read
+            with suppress(grpc.RpcError):
+                for _ in self._replies:
+                    pass

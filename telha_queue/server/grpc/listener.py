@@ -1,0 +1,160 @@
+"""The gRPC listener: a grpcio server on one address, with one thread per call in flight."""
+
+from __future__ import annotations
+
+import logging
+import os
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import grpc
+from google.protobuf import descriptor_pool
+from grpc_health.v1.health import SERVICE_NAME as HEALTH_SERVICE
+from grpc_health.v1.health import HealthServicer
+from grpc_health.v1.health_pb2 import HealthCheckResponse
+from grpc_health.v1.health_pb2_grpc import add_HealthServicer_to_server
+from grpc_reflection.v1alpha.reflection import SERVICE_NAME as REFLECTION_SERVICE
+from grpc_reflection.v1alpha.reflection import enable_server_reflection
+
+from telha_queue.errors import ConfigError
+from telha_queue.server.address import MAX_SOCKET_PATH_BYTES, Address
+from telha_queue.server.grpc.dispatcher import Dispatcher
+from telha_queue.server.grpc.local_listener import LocalListener
+from telha_queue.server.grpc.service import JobsService
+from telha_queue.server.grpc.wait_limiter import WaitLimiter
+from telha_queue.server.session import SessionFactory
+from telha_queue.server.settings import ServerSettings
+from telha_queue.server.sockets import SocketFile
+from telha_queue.wire.messages import POOL, SERVICE
+
+_SOCKET_UMASK = 0o177
+_SPARE_CALLS = 64
+_LOCAL_SUFFIX = ".local"
+"""Appended to the gRPC socket's path to name the local socket."""
+
+
+def _should_log(record: logging.LogRecord) -> bool:
+    """Drop grpcio's log line for each undecodable header, with which a client could flood the log."""
+    return not str(record.msg).startswith("Invalid encoding")
+
+
+logging.getLogger("grpc._cython.cygrpc").addFilter(_should_log)
+
+
+class GrpcListener:
+    """Serves `jobs.proto`."""
+
+    def __init__(self, sessions: SessionFactory, address: Address, settings: ServerSettings) -> None:
+        self._address = address
+        self._file = None if address.path is None else SocketFile(address.path)
+        self._credentials = None if address.path or settings.tls_cert is None else _credentials(settings)
+        max_calls = settings.max_connections + _SPARE_CALLS
+        local_address = _local_address(address)
+        name = "" if local_address is None else os.path.basename(str(local_address.path))
+        self._dispatcher = Dispatcher(sessions, address.exposure, settings.max_message_bytes, name)
+        self._local = (
+            None if local_address is None else LocalListener(self._dispatcher, local_address, settings.max_connections)
+        )
+        self._pool = ThreadPoolExecutor(max_calls, "telha-grpc")
+        self._server = grpc.server(
+            self._pool,
+            handlers=[JobsService(self._dispatcher, WaitLimiter(settings.max_connections))],
+            options=[
+                ("grpc.max_receive_message_length", settings.max_message_bytes),
+                ("grpc.max_send_message_length", -1),
+                ("grpc.so_reuseport", 0),
+                ("grpc.max_allowed_incoming_connections", settings.max_connections),
+                ("grpc.server_handshake_timeout_ms", round(settings.header_secs * 1000)),
+                ("grpc.keepalive_time_ms", round(settings.idle_secs * 1000)),
+                ("grpc.http2.ping_timeout_ms", round(settings.idle_secs * 1000)),
+                ("grpc.keepalive_permit_without_calls", 1),
+                ("grpc.http2.min_ping_interval_without_data_ms", 5000),
+            ],
+            maximum_concurrent_rpcs=max_calls,
+        )
+        self._health = HealthServicer()
+        add_HealthServicer_to_server(self._health, self._server)
+        descriptors: Any = _Descriptors()
+        enable_server_reflection((SERVICE, HEALTH_SERVICE, REFLECTION_SERVICE), self._server, descriptors)
+
+    @property
+    def address(self) -> str:
+        """The listen address, in the form that `connect` accepts."""
+        return str(self._address)
+
+    def open(self) -> None:
+        """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
+        target = str(self._address)
+        if self._file is not None:
+            self._file.remove_stale()
+            target = f"unix:{self._file.path}"
+            if os.path.lexists(self._file.path):  # grpcio would replace a socket that is in use
+                raise ConfigError(f"cannot listen at {self._address}: Address already in use")
+        if self._local is not None:
+            self._local.open()
+        # The socket must be private from its creation. The umask is process-wide, but nothing else runs yet.
+        mask = os.umask(_SOCKET_UMASK)
+        try:
+            if self._credentials is not None:
+                port = self._server.add_secure_port(target, self._credentials)
+            else:
+                port = self._server.add_insecure_port(target)
+        except RuntimeError as error:
+            if self._local is not None:
+                self._local.close(0)
+            raise ConfigError(f"cannot listen at {self._address}: {error}") from None
+        finally:
+            os.umask(mask)
+        if self._file is None:
+            self._address = self._address._replace(port=port)
+        self._health.set("", HealthCheckResponse.SERVING)
+        self._health.set(SERVICE, HealthCheckResponse.SERVING)
+        self._server.start()
+
+    def close(self, grace_secs: float) -> None:
+        """Stop accepting calls and wait up to `grace_secs` for those in flight."""
+        self._health.enter_graceful_shutdown()
+        self._dispatcher.close()  # first, so that cancelled streams see a shutdown and not a client disconnect
+        stopped = self._server.stop(grace_secs)
+        if self._local is not None:
+            self._local.close(grace_secs)
+        stopped.wait()
+        self._pool.shutdown(wait=False)
+        if self._file is not None:
+            self._file.remove()
+
+
+def _local_address(address: Address) -> Address | None:
+    """Return the local socket's address, or None for a TCP address or if the path would be too long."""
+    path = f"{address.path}{_LOCAL_SUFFIX}"
+    if address.path is None or len(os.fsencode(path)) > MAX_SOCKET_PATH_BYTES:
+        return None
+    return Address(path)
+
+
+class _Descriptors:
+    """A descriptor pool for reflection that searches `jobs.proto` first, then grpcio's built-in services."""
+
+    def __getattr__(self, name: str) -> Callable[..., Any]:
+        primary, fallback = getattr(POOL, name), getattr(descriptor_pool.Default(), name)
+
+        def find(*args: Any) -> Any:
+            try:
+                return primary(*args)
+            except KeyError:
+                return fallback(*args)
+
+        return find
+
+
+def _credentials(settings: ServerSettings) -> grpc.ServerCredentials:
+    """Load the TLS certificate and key. Raises ConfigError."""
+    chain = Path(settings.tls_cert or "")
+    try:
+        certificate = chain.read_bytes()
+        key = certificate if settings.tls_key is None else Path(settings.tls_key).read_bytes()
+    except OSError as error:
+        raise ConfigError(f"the certificate {chain} cannot be used: {error}") from None
+    return grpc.ssl_server_credentials([(key, certificate)])

@@ -1,0 +1,117 @@
+"""The HTTP door: uvicorn on an event loop in a thread of its own."""
+
+from __future__ import annotations
+
+import asyncio
+import socket
+import ssl
+import threading
+from collections.abc import Callable, Iterable
+from typing import Any
+
+import uvicorn
+
+from telha_queue.errors import ConfigError
+from telha_queue.server.address import Address
+from telha_queue.server.http.app import make_app
+from telha_queue.server.http.protocol import protocol_of
+from telha_queue.server.http.request_guard import RequestGuard
+from telha_queue.server.session import SessionFactory
+from telha_queue.server.settings import ServerSettings
+from telha_queue.server.sockets import BACKLOG, SocketFile, listen
+
+MAX_HEAD_BYTES = 64 * 1024
+
+
+class HttpListener:
+    """Serves the application at one address."""
+
+    def __init__(
+        self,
+        sessions: SessionFactory,
+        address: Address,
+        settings: ServerSettings,
+        for_clients: Callable[[], Iterable[str]],
+    ) -> None:
+        """The last are the addresses of the other doors."""
+        self._where = address
+        self._file = None if address.path is None else SocketFile(address.path)
+        self._header_secs = settings.header_secs
+        tls = None if address.path else _tls(settings)
+        self._scheme = "http" if tls is None else "https"
+        self._app = make_app(sessions, address.exposure, settings)
+        self._server = uvicorn.Server(
+            uvicorn.Config(
+                RequestGuard(self._app, self._app.state.auth, address, settings, for_clients),
+                http=protocol_of(settings.max_connections, settings.header_secs, settings.idle_secs),
+                ws="none",
+                loop="asyncio",
+                lifespan="on",
+                log_config=None,
+                log_level="error",  # it warns of every request that is none: whoever sends them would fill the log
+                access_log=False,
+                proxy_headers=False,
+                server_header=False,
+                backlog=BACKLOG,
+                h11_max_incomplete_event_size=MAX_HEAD_BYTES,
+                timeout_keep_alive=max(1, round(settings.idle_secs)),
+                timeout_graceful_shutdown=max(1, round(settings.grace_secs)),
+                ssl_context_factory=tls,
+            )
+        )
+        self._thread: threading.Thread | None = None
+
+    @property
+    def address(self) -> str:
+        """Where it listens: a URL, or `unix:PATH`."""
+        return str(self._where) if self._where.path else f"{self._scheme}://{self._where}"
+
+    def open(self) -> None:
+        """Listen, and serve in a thread. Raises ConfigError when the address cannot be had."""
+        try:
+            sock = listen(self._where, self._file)
+        except ConfigError as error:
+            raise ConfigError(f"{error}; give --http HOST:PORT or none") from None
+        if self._where.path is None:
+            self._where = self._where._replace(port=sock.getsockname()[1])
+        self._thread = threading.Thread(target=self._serve, args=(sock,), name="telha-http")
+        self._thread.start()
+
+    def close(self, grace_secs: float) -> None:
+        """Take no new connections, and return when the requests under way have been answered, or the time is over."""
+        self._app.state.auth.close()
+        self._server.should_exit = True
+        if self._thread is not None:
+            self._thread.join()
+        if self._file is not None:
+            self._file.remove()
+
+    def _serve(self, sock: socket.socket) -> None:
+        with asyncio.Runner(loop_factory=lambda: _Loop(self._header_secs)) as runner:
+            runner.run(self._server.serve([sock]))
+
+
+class _Loop(asyncio.SelectorEventLoop):
+    """An event loop that has little patience with a TLS handshake: uvicorn does not pass that on."""
+
+    def __init__(self, handshake_secs: float) -> None:
+        super().__init__()
+        self._handshake_secs = handshake_secs
+
+    async def create_server(self, *args: Any, **options: Any) -> asyncio.Server:
+        if options.get("ssl") is not None:
+            options["ssl_handshake_timeout"] = self._handshake_secs
+        return await super().create_server(*args, **options)
+
+
+def _tls(settings: ServerSettings) -> Callable[..., ssl.SSLContext] | None:
+    """Gives what the certificate of the settings makes, as uvicorn asks for it; None without one."""
+    if settings.tls_cert is None:
+        return None
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.minimum_version = ssl.TLSVersion.TLSv1_2
+    try:
+        context.load_cert_chain(settings.tls_cert, settings.tls_key)
+    except (OSError, ssl.SSLError) as error:
+        raise ConfigError(f"the certificate {settings.tls_cert} cannot be used: {error}") from None
+    return lambda *_: context

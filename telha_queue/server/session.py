@@ -1,0 +1,344 @@
+"""Sessions: the queue behind one principal's permissions. All authorization happens here.
+
+`telha_queue/_operations.py` declares the permission and the check for each operation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager, suppress
+from functools import lru_cache, wraps
+from typing import Any, Concatenate, ParamSpec
+from uuid import UUID
+
+from telha_queue import Outcomes
+from telha_queue._facade import Token
+from telha_queue._operations import OPERATIONS, Check, Operations
+from telha_queue.bulk import BulkReport, JobFilter
+from telha_queue.config import QueueConfig
+from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
+from telha_queue.job import Failure, JobRecord, KindArgument, Lease
+from telha_queue.queue import Queue
+from telha_queue.reports import Changes, Pause, SnapshotReport
+from telha_queue.scope import SCOPE_BYTES, Scope
+from telha_queue.server.access import OWNER, Permission, Principal
+from telha_queue.server.address import Exposure
+from telha_queue.server.snapshots import Snapshots
+from telha_queue.server.throughput import ThroughputCounter
+from telha_queue.server.tokens import Tokens
+from telha_queue.server.wakeup_queue import WakeupQueue, always_connected
+from telha_queue.transaction import Transaction
+
+P = ParamSpec("P")
+
+# Inside Session, the `list` operation shadows the builtin.
+Jobs = list[JobRecord]
+Scopes = list[Scope]
+Pauses = list[Pause]
+Rows = list[tuple[bytes, bytes]]
+
+_TICKET_TIME_SHIFT = 64
+"""A `Queue` ticket holds its timestamp above this many bits."""
+
+_cached_scope = lru_cache(4096)(Scope)
+
+
+def _bind_lease(principal: Principal, lease: JobRecord | Lease | Token) -> Any:
+    """Return the lease with the principal's worker id prefix. Raises PermissionDenied for an inaccessible scope.
+
+    Another token's lease then no longer matches its job, and the queue rejects it as lost. A `Token` stays a `Token`.
+    """
+    scope = _cached_scope(lease.scope) if type(lease) is Token else lease.scope
+    principal.require_scope(scope)
+    worker_id = principal.worker_id(lease.worker_id or "")
+    if worker_id == lease.worker_id:
+        return lease
+    if type(lease) is Token:
+        return Token(lease.scope, lease.job_id, worker_id, lease.lease_generation)
+    return Lease(scope, lease.job_id, worker_id, lease.lease_generation)
+
+
+def _authorized(name: str, method: Callable[Concatenate[Any, P], Any]) -> Callable[Concatenate[Any, P], Any]:
+    """Wrap `method` in the permission and the check declared for the operation `name`.
+
+    The wrapper authorizes `self.principal`, then calls `method` on `self._target`, or on `self` for Check.CUSTOM.
+    """
+    operation = OPERATIONS[name]
+    permission, is_custom = operation.permission, operation.check is Check.CUSTOM
+    call: Callable[..., Any] = method
+
+    def check_scope(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
+        self.principal.check(permission, scope)
+        return call(self._target, scope, *args, **kwargs)
+
+    def check_scope_and_worker(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
+        self.principal.check(permission, scope)
+        kwargs["worker_id"] = self.principal.worker_id(str(kwargs["worker_id"]))
+        return call(self._target, scope, *args, **kwargs)
+
+    def check_scope_and_actor(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
+        self.principal.check(permission, scope)
+        kwargs["actor"] = self.principal.actor(kwargs.get("actor"))
+        return call(self._target, scope, *args, **kwargs)
+
+    def check_lease(self: Session, lease: Lease, *args: Any, **kwargs: Any) -> Any:
+        self.principal.require(permission)
+        return call(self._target, _bind_lease(self.principal, lease), *args, **kwargs)
+
+    def check_leases(self: Session, leases: Iterable[Lease], *args: Any, **kwargs: Any) -> Any:
+        self.principal.require(permission)
+        bound = [*leases] if self.principal is OWNER else [_bind_lease(self.principal, lease) for lease in leases]
+        return call(self._target, bound, *args, **kwargs)
+
+    def check_all_scopes(self: Session, *args: Any, **kwargs: Any) -> Any:
+        self.principal.check(permission, None)
+        return call(self._target, *args, **kwargs)
+
+    def check_permission(self: Session, *args: Any, **kwargs: Any) -> Any:
+        self.principal.require(permission)
+        return call(self if is_custom else self._target, *args, **kwargs)
+
+    wrappers: dict[Check, Callable[..., Any]] = {
+        Check.SCOPE: check_scope,
+        Check.SCOPE_AND_WORKER: check_scope_and_worker,
+        Check.SCOPE_AND_ACTOR: check_scope_and_actor,
+        Check.LEASE: check_lease,
+        Check.LEASES: check_leases,
+        Check.ALL_SCOPES: check_all_scopes,
+        Check.CUSTOM: check_permission,
+        Check.NONE: check_permission,
+    }
+    return wraps(method)(wrappers[operation.check])
+
+
+def _with_operations(cls: type[Session]) -> type[Session]:
+    """Add an authorized method for every declared operation."""
+    for name, operation in OPERATIONS.items():
+        custom = vars(cls).get(name)
+        if (custom is not None) != (operation.check is Check.CUSTOM):
+            raise TypeError(f"Session must define {name} if and only if it is declared with Check.CUSTOM")
+        setattr(cls, name, _authorized(name, custom or operation.method))
+    return cls
+
+
+@_with_operations
+class Session(Operations):
+    """The queue as one principal may use it. Methods raise the errors of `Queue`, and PermissionDenied."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        principal: Principal,
+        throughput: ThroughputCounter,
+        snapshots: Snapshots | None = None,
+        wakeups: WakeupQueue | None = None,
+    ) -> None:
+        self.principal = principal
+        self.throughput = throughput
+        self._target = queue
+        self._snapshots = snapshots
+        self._wakeups = WakeupQueue(queue) if wakeups is None else wakeups
+
+    @property
+    def config(self) -> QueueConfig:
+        """The queue's settings."""
+        return self._target.config
+
+    @property
+    def failure(self) -> str | None:
+        """The reason the queue rejects writes, or None."""
+        return self._target.failure
+
+    # Operations declared with Check.CUSTOM. The permission has been verified; these methods restrict the scope.
+    # Some deliberately take other arguments than `Queue` does, hence the ignored override errors.
+
+    def ready_ticket(self, scope: Scope | None) -> int:
+        """Return a 52-bit ticket for `wait_ready`. Take it before polling for jobs."""
+        self.principal.require_scope(scope)
+        return self._wakeups.ticket(scope)
+
+    def next_due(self, scope: Scope | None, kinds: KindArgument, at_us: int) -> int | None:
+        """Return the earliest `not_before` of the jobs that were still delayed at `at_us`."""
+        self.principal.require_scope(scope)
+        return self._target.next_due(scope, kinds, at_us << _TICKET_TIME_SHIFT)
+
+    def wait_ready(  # type: ignore[override]
+        self,
+        scope: Scope | None,
+        kinds: KindArgument,
+        ticket: int,
+        wait_secs: float,
+        is_connected: Callable[[], bool] = always_connected,
+    ) -> bool:
+        """Block until the caller should poll again. Returns False on timeout."""
+        self.principal.require_scope(scope)
+        return self._wakeups.wait(scope, kinds, ticket, wait_secs, is_connected)
+
+    def fail_many(self, failures: Iterable[Failure], *, atomic: bool = False) -> Outcomes:  # type: ignore[override]
+        """Record failed attempts for the caller's own leases."""
+        batch = [*failures]
+        if self.principal is not OWNER:
+            batch = [failure._replace(lease=_bind_lease(self.principal, failure.lease)) for failure in batch]
+        return self._target.fail_many(batch, atomic=atomic)
+
+    def extend_any(
+        self, job_id: UUID, worker_id: str, lease_generation: int, *, lease_ttl_secs: float | None = None
+    ) -> JobRecord:
+        """Extend a lease by job id, searching only the caller's scopes."""
+        worker_id = self.principal.worker_id(worker_id)
+        if self.principal.scopes is not None:
+            lease = Lease(self._find(job_id).scope, job_id, worker_id, lease_generation)
+            return self._target.extend(lease, lease_ttl_secs=lease_ttl_secs)
+        return self._target.extend_any(job_id, worker_id, lease_generation, lease_ttl_secs=lease_ttl_secs)
+
+    def operate_many(
+        self, action: str, jobs: Iterable[JobRecord], *, actor: str | None = None, reason: str = ""
+    ) -> Jobs:
+        """Apply an action to previously listed jobs, all of which must be in the caller's scopes."""
+        batch = [*jobs]
+        for scope in {job.key[:SCOPE_BYTES] for job in batch}:
+            self.principal.require_scope(Scope(scope))
+        return self._target.operate_many(action, batch, actor=self.principal.actor(actor), reason=reason)
+
+    def bulk(  # type: ignore[override]
+        self,
+        action: str,
+        which: JobFilter,
+        *,
+        actor: str | None = None,
+        reason: str = "",
+        dry_run: bool = False,
+        limit: int | None = None,
+        after: str | None = None,
+    ) -> BulkReport:
+        """Apply an action to every job that matches a filter. A filter without a scope requires all scopes."""
+        self.principal.require_scope(which.scope)
+        actor = self.principal.actor(actor) or self.principal.name
+        return self._target.bulk(action, which, actor=actor, reason=reason, dry_run=dry_run, limit=limit, after=after)
+
+    def find(self, job_id: UUID) -> JobRecord:
+        """Find a job in the caller's scopes. Raises the same JobNotFound for unknown and inaccessible jobs."""
+        return self._find(job_id)
+
+    def changes(self, after: int = 0, *, limit: int = 1000, scope: Scope | None = None) -> Changes:
+        """Read the change feed after a sequence number."""
+        self.principal.require_scope(scope)
+        return self._target.changes(after, limit=limit, scope=scope)
+
+    def paused(self) -> Pauses:
+        """Return the pauses of the caller's scopes, and those that apply to every scope."""
+        pauses = self._target.paused()
+        return [pause for pause in pauses if pause.scope is None or self.principal.can_access(pause.scope)]
+
+    def scopes(self) -> Scopes:
+        """Return the accessible scopes that have jobs."""
+        return [scope for scope in self._target.scopes() if self.principal.can_access(scope)]
+
+    def known_scope(self, scope: Scope) -> Scope:
+        """Return the scope with its stored name, or unchanged if the caller cannot access it."""
+        return self._target.known_scope(scope) if self.principal.can_access(scope) else scope
+
+    def snapshot(self, name: str) -> SnapshotReport:  # type: ignore[override]
+        """Create a named snapshot in the server's snapshot directory."""
+        self.principal.require_scope(None)
+        if self._snapshots is None:
+            raise UnsupportedByEngine("this server has no snapshot directory")
+        return self._snapshots.take(self._target, name)
+
+    # Methods that do not map to one `Queue` call. They have no declaration, so each does its own authorization.
+
+    def scope_of_job(self, job_id: UUID, permission: Permission) -> Scope:
+        """Return a job's scope for use with an operation that requires `permission`. Raises like `find`."""
+        self.principal.require(permission)
+        return self._find(job_id).scope
+
+    @contextmanager
+    def transaction(self) -> Iterator[SessionTransaction]:
+        """Collect operations, authorizing each one, and commit them atomically when the block exits."""
+        with self._target.transaction() as transaction:
+            yield SessionTransaction(transaction, self.principal)
+
+    def data_get(self, family: str, key: bytes) -> bytes | None:
+        """Read a row of application data. It belongs to no scope, so this requires all scopes."""
+        self.principal.check(Permission.READ, None)
+        return self._target.data(family).get(key)
+
+    def data_scan(self, family: str, prefix: bytes = b"", **page: Any) -> Rows:
+        """Read application data in key order. Requires all scopes."""
+        self.principal.check(Permission.READ, None)
+        return self._target.data(family).scan(prefix, **page)
+
+    def _find(self, job_id: UUID) -> JobRecord:
+        """Search only the caller's scopes, so that another tenant's job is never read."""
+        if self.principal.scopes is None:
+            return self._target.find(job_id)
+        for scope in self.principal.scopes:
+            with suppress(JobNotFound):
+                return self._target.get(scope, job_id)
+        raise JobNotFound(job_id)
+
+
+class SessionTransaction:
+    """A `Transaction` for one principal. Adding a forbidden operation raises PermissionDenied, and nothing commits."""
+
+    def __init__(self, transaction: Transaction, principal: Principal) -> None:
+        self.principal = principal
+        self._target = transaction
+
+    enqueue_many = _authorized("enqueue_many", Transaction.enqueue_many)
+    complete = _authorized("complete", Transaction.complete)
+    fail = _authorized("fail", Transaction.fail)
+    release = _authorized("release", Transaction.release)
+    checkpoint = _authorized("checkpoint", Transaction.checkpoint)
+    retry = _authorized("retry", Transaction.retry)
+    cancel = _authorized("cancel", Transaction.cancel)
+
+    def put(self, family: str, key: bytes, value: bytes | None) -> None:
+        """Write a row of application data, or delete it if `value` is None. Requires all scopes."""
+        self.principal.check(Permission.WRITE, None)
+        if value is None:
+            self._target.delete(family, key)
+        else:
+            self._target.put(family, key, value)
+
+    @property
+    def jobs(self) -> Jobs:
+        """The affected jobs, after the commit."""
+        return self._target.jobs
+
+
+class SessionFactory:
+    """Authenticates callers and opens their sessions."""
+
+    def __init__(self, queue: Queue, tokens: Tokens, snapshots: Snapshots) -> None:
+        self._queue = queue
+        self._tokens = tokens
+        self._snapshots = snapshots
+        self._wakeups = WakeupQueue(queue)
+        self.throughput = ThroughputCounter()
+        self.throughput.watch(queue)
+
+    @property
+    def failure(self) -> str | None:
+        """The reason the queue rejects writes, or None."""
+        return self._queue.failure
+
+    def close(self) -> None:
+        """Interrupt every wait for jobs."""
+        self._wakeups.close()
+
+    def open(self, token: str | None, exposure: Exposure) -> Session:
+        """Open a session for a caller on an address with the given exposure. Raises Unauthenticated.
+
+        A caller without a token counts as the owner on a Unix socket, and on loopback until the first token is created.
+        """
+        if token is not None:
+            principal = self._tokens.principal(token)
+        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self._tokens.are_used):
+            principal = OWNER
+        else:
+            raise Unauthenticated(
+                "a token is required: pass connect(..., token=...) or the header Authorization: Bearer TOKEN; "
+                "create one with telha token create"
+            )
+        return Session(self._queue, principal, self.throughput, self._snapshots, self._wakeups)

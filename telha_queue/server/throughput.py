@@ -1,0 +1,116 @@
+"""Monotonic counters of completed jobs and failed attempts since the server started.
+
+Throughput cannot be derived from job counts, because finished jobs are archived and purged. The counters wrap the
+engine, so they cover both remote clients and workers in the server's own process.
+"""
+
+from __future__ import annotations
+
+import threading
+from collections import Counter
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
+
+from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Verb
+from telha_queue.scope import Scope
+
+if TYPE_CHECKING:
+    from telha_queue.queue import Queue
+
+MAX_SCOPES = 65_536
+"""Maximum number of scopes counted individually. Further scopes contribute only to the total."""
+
+
+class Totals(NamedTuple):
+    """Counter values for one scope or for all scopes."""
+
+    completed: int
+    """Completed jobs."""
+    failed: int
+    """Failed attempts, whether or not the job is retried."""
+
+
+class ThroughputCounter:
+    """Counts completions and failures per scope. Thread-safe."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._completed: Counter[bytes | None] = Counter()  # by scope key; None is the total
+        self._failed: Counter[bytes | None] = Counter()
+
+    def watch(self, queue: Queue) -> None:
+        """Start counting on `queue`, replacing any counter attached earlier."""
+        engine: Any = queue._engine
+        inner = engine._engine if isinstance(engine, _CountingEngine) else engine
+        queue._engine = cast(Any, _CountingEngine(inner, self))
+
+    def totals(self, scope: Scope | None) -> Totals:
+        """Return the totals for a scope, or for all scopes if it is None."""
+        key = None if scope is None else scope.key
+        with self._lock:
+            return Totals(self._completed[key], self._failed[key])
+
+    def completed(self, scopes: Sequence[bytes]) -> None:
+        """Count one completed job for each scope key."""
+        self._add(self._completed, scopes)
+
+    def failed(self, scopes: Sequence[bytes]) -> None:
+        """Count one failed attempt for each scope key."""
+        self._add(self._failed, scopes)
+
+    def _add(self, counter: Counter[bytes | None], scopes: Sequence[bytes]) -> None:
+        with self._lock:
+            counter[None] += len(scopes)
+            has_room = len(counter) <= MAX_SCOPES
+            counter.update(scopes if has_room else [scope for scope in scopes if scope in counter])
+
+
+class _CountingEngine:
+    """An engine proxy that counts completions and failures. Other methods are delegated and cached on first use."""
+
+    def __init__(self, engine: Any, throughput: ThroughputCounter) -> None:
+        self._engine = engine
+        self._throughput = throughput
+
+    def __getattr__(self, name: str) -> Any:
+        attribute = getattr(self._engine, name)
+        if callable(attribute):
+            setattr(self, name, attribute)
+        return attribute
+
+    def complete(self, token: Any, *args: Any) -> Any:
+        job = self._engine.complete(token, *args)
+        self._throughput.completed((token.scope,))
+        return job
+
+    def complete_and_lease(self, token: Any, *args: Any) -> Any:
+        next_job = self._engine.complete_and_lease(token, *args)
+        self._throughput.completed((token.scope,))
+        return next_job
+
+    def complete_many(self, tokens: Sequence[Any], *args: Any) -> Any:
+        outcomes = self._engine.complete_many(tokens, *args)
+        self._throughput.completed(_successful_scopes(tokens, outcomes))
+        return outcomes
+
+    def fail(self, token: Any, *args: Any) -> Any:
+        job = self._engine.fail(token, *args)
+        self._throughput.failed((token.scope,))
+        return job
+
+    def fail_many(self, tokens: Sequence[Any], *args: Any) -> Any:
+        outcomes = self._engine.fail_many(tokens, *args)
+        self._throughput.failed(_successful_scopes(tokens, outcomes))
+        return outcomes
+
+    def transact(self, changes: Sequence[Any], *args: Any) -> Any:
+        result = self._engine.transact(changes, *args)
+        for verb, count in ((Verb.COMPLETE, self._throughput.completed), (Verb.FAIL, self._throughput.failed)):
+            count([change.scope for change in changes if change.command.verb == verb])
+        return result
+
+
+def _successful_scopes(tokens: Sequence[Any], outcomes: Sequence[Any]) -> list[bytes]:
+    """Return the scope key of each job for which the operation succeeded."""
+    return [token.scope for token, outcome in zip(tokens, outcomes, strict=True) if type(outcome) is JobRecord]

@@ -1,0 +1,212 @@
+"""Wakes idle workers a few at a time, to avoid a thundering herd.
+
+Waking hundreds of idle workers for each job would cost more than all other work on that job. Callers that wait for the
+same scope and kinds therefore form a FIFO group. Its leader watches the queue and wakes one waiter per new job. While
+jobs remain ready, it doubles the number woken in each round, so a waiter that disconnects or does not lease cannot
+leave the others asleep.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+from telha_queue import _arguments as check
+from telha_queue._waiting import looked_at
+from telha_queue.job import KindArgument
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+
+_ROUND_SECS = 0.02
+"""How long woken waiters get to lease the ready jobs before more are woken."""
+_MIN_POLL_SECS = 0.001
+_MAX_INITIAL_WAKEUPS = 16
+"""Caps the first round, because some of the new jobs may be of other kinds."""
+_TIME_UNIT_US = 1024
+_TIME_MASK = (1 << 36) - 1
+"""Selects the time units stored in a ticket. Wraps after about two years."""
+_COUNTER_BITS = 16
+_COUNTER_MASK = (1 << _COUNTER_BITS) - 1
+
+
+def always_connected() -> bool:
+    """Serve as the `is_connected` callback of a waiter that has no connection to lose."""
+    return True
+
+
+def _may_have_missed(ticket: int, queue_ticket: int, since_us: int) -> bool:
+    """Return whether the poll made with `ticket` could have missed a job that has been ready since `since_us`."""
+    now = looked_at(queue_ticket) // _TIME_UNIT_US
+    poll_time = now - (now - (ticket >> _COUNTER_BITS) & _TIME_MASK)
+    return bool((ticket ^ queue_ticket) & _COUNTER_MASK) or since_us > poll_time * _TIME_UNIT_US
+
+
+class _Waiter:
+    """One blocked caller."""
+
+    def __init__(self, ticket: int, is_connected: Callable[[], bool]) -> None:
+        self.ticket = ticket
+        self.is_connected = is_connected
+        self.wakeup = threading.Event()
+        self.is_leader = False
+        """True if woken to take over as leader, False if woken to poll."""
+
+
+class _WaitGroup:
+    """The waiters for one scope and kind filter."""
+
+    def __init__(self) -> None:
+        self.users = 0
+        self.has_leader = False
+        self.followers: deque[_Waiter] = deque()
+        self.queue_ticket = 0
+        """The queue's ticket, taken just before the leader's latest check."""
+        self.since_us: int | None = None
+        """When the oldest ready job became ready, as of that check. None if no job was ready."""
+        self.woken_count = 0
+        """Waiters woken since the last check that found no ready job."""
+        self.round_deadline = 0.0
+        """The monotonic time by which they should have leased their jobs."""
+
+
+class WakeupQueue:
+    """The callers waiting for jobs on one queue. Thread-safe.
+
+    A ticket has 52 bits, which leaves room in 64 for the client's own wake counter. It holds the low bits of the poll
+    time, to detect delayed jobs that have become due since, and the low bits of the queue's change counter.
+    """
+
+    def __init__(self, queue: Queue) -> None:
+        self._queue = queue
+        self._lock = threading.Lock()
+        self._groups: dict[object, _WaitGroup] = {}
+        self._is_closed = False
+
+    def ticket(self, scope: Scope | None) -> int:
+        """Return a ticket for `wait`. Take it before polling for jobs."""
+        queue_ticket = self._queue.ready_ticket(scope)
+        poll_time = looked_at(queue_ticket) // _TIME_UNIT_US & _TIME_MASK
+        return poll_time << _COUNTER_BITS | queue_ticket & _COUNTER_MASK
+
+    def wait(
+        self,
+        scope: Scope | None,
+        kinds: KindArgument,
+        ticket: int,
+        wait_secs: float,
+        is_connected: Callable[[], bool] = always_connected,
+    ) -> bool:
+        """Block until the caller should poll again. Returns False on timeout, disconnection or `close`.
+
+        A caller is not woken for jobs that were already ready when it took `ticket`. A disconnected caller does not use
+        up a wakeup. Raises StoreClosed.
+        """
+        deadline = time.monotonic() + wait_secs
+        with self._group(scope, kinds) as group:
+            waiter = _Waiter(ticket, is_connected)
+            if not self._join(group, waiter):
+                if not waiter.wakeup.wait(wait_secs) and self._leave(group, waiter):
+                    return False
+                if not waiter.is_leader:
+                    return is_connected() and not self._is_closed
+                waiter.wakeup.clear()
+            try:
+                return self._watch(group, waiter, scope, kinds, deadline) and is_connected()
+            finally:
+                self._promote_next(group)
+
+    def close(self) -> None:
+        """Wake all waiters and make later waits return immediately."""
+        with self._lock:
+            self._is_closed = True
+            for group in self._groups.values():
+                while group.followers:
+                    group.followers.popleft().wakeup.set()
+        self._queue.wake()
+
+    @contextmanager
+    def _group(self, scope: Scope | None, kinds: KindArgument) -> Iterator[_WaitGroup]:
+        """Use the group for this scope and kind filter. A group exists only while it is in use."""
+        key = scope and scope.key, check.kind_filter(kinds)  # distinguishes exact kinds from prefixes
+        with self._lock:
+            group = self._groups.setdefault(key, _WaitGroup())
+            group.users += 1
+        try:
+            yield group
+        finally:
+            with self._lock:
+                group.users -= 1
+                if not group.users:
+                    del self._groups[key]
+
+    def _join(self, group: _WaitGroup, waiter: _Waiter) -> bool:
+        """Become the leader and return True, or queue up behind the current leader and return False."""
+        with self._lock:
+            if group.has_leader and not self._is_closed:
+                group.followers.append(waiter)
+                return False
+            group.has_leader = True
+            return True
+
+    def _leave(self, group: _WaitGroup, waiter: _Waiter) -> bool:
+        """Remove a waiter that timed out. Returns False if it was woken in the meantime."""
+        with self._lock:
+            if waiter.wakeup.is_set():
+                return False
+            group.followers.remove(waiter)
+            return True
+
+    def _watch(
+        self, group: _WaitGroup, leader: _Waiter, scope: Scope | None, kinds: KindArgument, deadline: float
+    ) -> bool:
+        """Wake waiters as jobs become ready. Returns True when the leader itself is woken, False on timeout."""
+        poll_secs = _MIN_POLL_SECS
+        while not self._is_closed and (remaining_secs := deadline - time.monotonic()) > 0:
+            if group.since_us is None:
+                self._queue.wait_ready(scope, kinds, group.queue_ticket, remaining_secs)
+            else:  # wait_ready returns immediately while a job is ready, so poll until it is leased
+                time.sleep(min(poll_secs, remaining_secs))
+                poll_secs = min(2 * poll_secs, _ROUND_SECS)
+            queue_ticket = self._queue.ready_ticket(scope)
+            new_jobs, group.queue_ticket = (queue_ticket - group.queue_ticket) & _COUNTER_MASK, queue_ticket
+            since_us = self._queue.oldest_ready(scope, kinds)
+            oldest_changed, group.since_us = since_us != group.since_us, since_us
+            if since_us is None:
+                group.woken_count = 0
+            elif not group.woken_count:
+                self._wake(group, leader, min(max(new_jobs, 1), _MAX_INITIAL_WAKEUPS))
+            elif oldest_changed or time.monotonic() >= group.round_deadline:
+                self._wake(group, leader, group.woken_count)
+            if leader.wakeup.is_set():
+                return True
+        return False
+
+    def _wake(self, group: _WaitGroup, leader: _Waiter, count: int) -> None:
+        """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""
+        group.round_deadline = time.monotonic() + _ROUND_SECS
+        with self._lock:
+            skipped: list[_Waiter] = []
+            group.followers.appendleft(leader)
+            while count and group.followers:
+                waiter = group.followers.popleft()
+                if not waiter.is_connected():
+                    waiter.wakeup.set()
+                elif _may_have_missed(waiter.ticket, group.queue_ticket, group.since_us or 0):
+                    waiter.wakeup.set()
+                    group.woken_count += 1
+                    count -= 1
+                elif waiter is not leader:
+                    skipped.append(waiter)
+            group.followers.extendleft(reversed(skipped))
+
+    def _promote_next(self, group: _WaitGroup) -> None:
+        with self._lock:
+            if group.followers:
+                successor = group.followers.popleft()
+                successor.is_leader = True
+                successor.wakeup.set()
+            else:
+                group.has_leader = False
