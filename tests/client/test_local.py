@@ -118,7 +118,7 @@ def test_what_is_no_call_ends_the_connection_and_nothing_else(served: Served, co
             frames = FramedSocket(connected)
             assert frames.receive()
             connected.sendall(sent)
-            frames.end()
+            frames.close_send()
             assert frames.receive() is None
     through_its_life(connect())
 
@@ -152,7 +152,7 @@ def test_a_message_of_any_size_comes_whole(together: Callable[..., Any]) -> None
         def send() -> None:
             for size in sizes:
                 sender.send(b"x" * size)
-            sender.end()
+            sender.close_send()
 
         def receive() -> list[int]:
             found = []

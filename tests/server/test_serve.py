@@ -86,7 +86,7 @@ def test_a_second_server_is_told_who_has_the_queue(start: Start) -> None:
     second = start("--http", "127.0.0.1:0")
     _, told = second.communicate(timeout=20)
     assert second.returncode == 3
-    assert f"process {first.pid} serves " in told
+    assert f"process {first.pid} is already serving " in told
     assert "already, at unix:/" in told
 
 
