@@ -34,13 +34,13 @@
 #include <thread>
 #include <vector>
 
-#include "database.hpp"
+#include "storage/database.hpp"
 
 namespace {
 
 using rocksdb::Slice;
+using telha::ColumnFamily;
 using telha::Database;
-using telha::Family;
 
 constexpr size_t kScopeBytes = 32;
 constexpr size_t kStateOffset = 32;
@@ -113,8 +113,8 @@ class Worker {
  public:
   Worker(const Database& database, const Plan& plan, const std::vector<Job>& jobs)
       : db_(database.db()),
-        jobs_family_(database.family(Family::kJobs)),
-        ids_family_(database.family(Family::kIds)),
+        jobs_family_(database.family(ColumnFamily::kJobs)),
+        ids_family_(database.family(ColumnFamily::kIds)),
         jobs_(jobs),
         bytes_(plan.bytes),
         stride_(plan.stride) {
@@ -208,7 +208,7 @@ telha::Settings make_settings(const std::string& path) {
 int run(const Plan& plan) {
   Database database;
   std::filesystem::create_directories(plan.path);
-  telha::Dropped dropped;
+  telha::DataLoss dropped;
   check(database.open(make_settings(plan.path), false, &dropped));
   const std::vector<Job> jobs = make_jobs(plan.jobs);
   std::printf("{\"rocksdb\": \"%d.%d.%d\", ", ROCKSDB_MAJOR, ROCKSDB_MINOR, ROCKSDB_PATCH);
@@ -225,7 +225,7 @@ int run(const Plan& plan) {
 }
 
 // Returns a callback that applies the DB and JOBS_FAMILY overrides.
-telha::Database::Trial parse_overrides(const std::string& db_options, const std::string& jobs_options) {
+telha::Database::OptionsOverride parse_overrides(const std::string& db_options, const std::string& jobs_options) {
   return [=](rocksdb::DBOptions* db, rocksdb::ColumnFamilyOptions* jobs) {
     const rocksdb::ConfigOptions config;
     check(rocksdb::GetDBOptionsFromString(config, rocksdb::DBOptions(*db), db_options, db));
@@ -242,12 +242,12 @@ telha::Database::Trial parse_overrides(const std::string& db_options, const std:
 int trial(const Plan& plan, const std::string& db_options, const std::string& jobs_options) {
   Database database;
   std::filesystem::create_directories(plan.path);
-  telha::Dropped dropped;
-  database.set_trial(parse_overrides(db_options, jobs_options));
+  telha::DataLoss dropped;
+  database.set_options_override(parse_overrides(db_options, jobs_options));
   check(database.open(make_settings(plan.path), false, &dropped));
   const std::vector<Job> jobs = make_jobs(plan.jobs);
   const Phase phase = run_phase(database, plan, jobs, {kEnqueue, kLease, kComplete});
-  auto* family = database.family(Family::kJobs);
+  auto* family = database.family(ColumnFamily::kJobs);
   check(database.db()->Flush(rocksdb::FlushOptions(), family));
 #if ROCKSDB_MAJOR >= 9  // trials run only on the bundled RocksDB, but this must compile with older versions
   check(database.db()->WaitForCompact(rocksdb::WaitForCompactOptions()));
@@ -267,11 +267,11 @@ int trial(const Plan& plan, const std::string& db_options, const std::string& jo
 // `writes` is the latest sequence number, which equals the total number of puts and deletes.
 int rows(const std::string& path) {
   Database database;
-  telha::Dropped dropped;
+  telha::DataLoss dropped;
   check(database.open(make_settings(path), false, &dropped));
   std::printf("{\"writes\": %llu", static_cast<unsigned long long>(database.db()->GetLatestSequenceNumber()));
-  for (size_t i = 0; i < Database::kFamilies; ++i) {
-    auto* family = database.family(static_cast<Family>(i));
+  for (size_t i = 0; i < telha::kColumnFamilies; ++i) {
+    auto* family = database.family(static_cast<ColumnFamily>(i));
     const std::unique_ptr<rocksdb::Iterator> row(database.db()->NewIterator(rocksdb::ReadOptions(), family));
     std::printf(", \"%s\": [", family->GetName().c_str());
     const char* comma = "";

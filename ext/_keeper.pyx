@@ -5,9 +5,7 @@ from cpython.exc cimport PyErr_CheckSignals
 from libc.stdint cimport int64_t
 from libcpp.vector cimport vector
 
-from keeper cimport KEEPER_CLOSED, Renewal, make_hold
-from keeper cimport Held as CoreHeld
-from keeper cimport Keeper as CoreKeeper
+from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, make_hold
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport Token
 
@@ -34,16 +32,16 @@ cdef class Renewer:
 cdef class Held:
     """One lease that is kept. Two that stand for the same hold are never there at once."""
 
-    cdef CoreHeld _c
+    cdef HoldPtr _c
 
     def __dealloc__(self):
         if self._c.get() != NULL:
-            self._c.get().face = NULL
+            self._c.get().wrapper = NULL
 
     @property
     def over(self):
         """Why it is no longer renewed, or None while it is."""
-        return None if self._c.get() == NULL else REASONS[<int>self._c.get().over()]
+        return None if self._c.get() == NULL else REASONS[<int>self._c.get().stop_reason()]
 
     def progress(self):
         """The holder is getting on."""
@@ -76,28 +74,28 @@ cdef class Keeper:
 
     def hold(self, leases, int64_t timeout_us, progress_us):
         cdef int64_t c_progress_us = -1 if progress_us is None else progress_us
-        cdef vector[CoreHeld] holds
+        cdef vector[HoldPtr] holds
         cdef list found = []
         cdef Held held
         cdef Token token
         cdef int started
-        self._check()
+        self._check_usable()
         leases = tuple(leases)  # nobody else can change this one
         for token, lease in zip(tokens(leases), leases):
             held = Held.__new__(Held)
             held._c = self._new_hold(token, lease, timeout_us, c_progress_us)
-            held._c.get().face = <void*>held
+            held._c.get().wrapper = <void*>held
             holds.push_back(held._c)
             found.append(held)
         with nogil:
             started = self._c.hold(holds.data(), holds.size())
         if started == KEEPER_CLOSED:
-            raise _closed()
+            raise _closed_error()
         if started != 0:
             raise StorageError(f"no room for the thread of a keeper: {strerror(started)}")
         return found
 
-    cdef CoreHeld _new_hold(self, Token token, lease, int64_t timeout_us, int64_t progress_us) except *:
+    cdef HoldPtr _new_hold(self, Token token, lease, int64_t timeout_us, int64_t progress_us) except *:
         cdef Renewal kept
         kept.scope = token.scope_key
         kept.job_id = token.id_bytes
@@ -114,32 +112,32 @@ cdef class Keeper:
         return make_hold(kept, timeout_us, progress_us)
 
     def end(self, holds):
-        cdef vector[CoreHeld] ended
+        cdef vector[HoldPtr] ended
         cdef size_t i
         for held in holds:
             if type(held) is not Held or (<Held>held)._c.get() == NULL:
                 raise TypeError(f"not {type(held).__name__}")
             ended.push_back((<Held>held)._c)
-        self._check()
+        self._check_usable()
         with nogil:
             for i in range(ended.size()):
                 self._c.end(ended[i])
 
     def wait(self, int64_t wait_us):
         cdef bint is_main = threading.current_thread() is threading.main_thread()
-        cdef vector[CoreHeld] found
+        cdef vector[HoldPtr] found
         cdef bint is_open = True
         cdef int64_t slice_us = 0
-        self._check()
+        self._check_usable()
         while True:
             slice_us = min(wait_us, <int64_t>SIGNAL_SLICE_US) if is_main else wait_us
             with nogil:
                 is_open = self._c.wait(slice_us, &found)
             if not is_open:
-                raise _closed()
+                raise _closed_error()
             wait_us -= slice_us
             if not found.empty() or wait_us <= 0:
-                return [_held_of(found[i]) for i in range(found.size())]
+                return [_wrap_hold(found[i]) for i in range(found.size())]
             PyErr_CheckSignals()
 
     def close(self):
@@ -148,7 +146,7 @@ cdef class Keeper:
         with nogil:
             self._c.close()
 
-    cdef int _check(self) except -1:
+    cdef int _check_usable(self) except -1:
         if self._c == NULL:
             raise TypeError("a keeper is made of a renewer")
         if self._c.is_forked():
@@ -156,16 +154,16 @@ cdef class Keeper:
         return 0
 
 
-cdef Held _held_of(const CoreHeld& hold):
+cdef Held _wrap_hold(const HoldPtr& hold):
     """The object of a hold: the one that somebody has, or a new one if nobody has."""
     cdef Held held
-    if hold.get().face != NULL:
-        return <Held>hold.get().face
+    if hold.get().wrapper != NULL:
+        return <Held>hold.get().wrapper
     held = Held.__new__(Held)
     held._c = hold
-    hold.get().face = <void*>held
+    hold.get().wrapper = <void*>held
     return held
 
 
-cdef object _closed():
+cdef object _closed_error():
     return StoreClosed("this keeper is closed")

@@ -1,100 +1,224 @@
 """The Python boundary of the store: convert, release the GIL, call one verb, map its fault.
 
-`Store` has the verbs of telha_queue/engines/interface.py, which says what they mean. Arguments have been checked by the face;
-inputs are borrowed from Python objects that the caller holds, so nothing is copied before the GIL is released.
+`Store` has the verbs of telha_queue/engines/interface.py, which says what they mean. Arguments have been checked by the
+face; inputs are borrowed from Python objects that the caller holds, so nothing is copied before the GIL is released.
 """
 
-from cpython.bytes cimport PyBytes_FromStringAndSize
+from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize
+from cpython.exc cimport PyErr_CheckSignals
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
+from libcpp.string cimport string
 
-from announce cimport ended_ticket, ready_ticket, wake_all
-from asks cimport call_counts, call_due, call_kind_counts, call_list, call_oldest_ready
-from asks cimport call_wait_ended, call_wait_ready
-from browse cimport estimate_archived
-from built cimport how_built
-from calls cimport call_complete_and_lease, call_enqueue, call_lease, call_moves
-from command cimport CANCEL, CHECKPOINT, COMPLETE, EXTEND, FAIL, LEASE, PROGRESS, RELEASE, RESCHEDULE, RETRY, STATS
-from command cimport Command
-from commits cimport call_data_get, call_data_scan, call_transact
-from convert cimport bytes_of, bytes_or_null, command_of, text_bytes
-from convert cimport read_kinds, read_loss, read_named, read_new_job, read_result, read_token
-from counts cimport KindCount, Numbers
-from faults cimport error_of, forked, raise_for, shown
-from follow cimport call_changes, call_keep_changes
-from keys cimport JOB_ID_BYTES, SCOPE_BYTES
-from lifetime cimport close_store, failure_of, flush_store, open_store, recovered_of, reopen_store
-from links cimport list_dependents
-from lookup cimport read_aside, read_job
-from memory cimport Kinds
-from move cimport Move
-from names cimport find_scopes, name_scope
-from new_job cimport NewJob as CoreJob
-from outcome cimport Fault, List, Outcome, ScopeName
-from put_away cimport Named, PutAway, put_away
-from reap cimport Reaped, reap
-from record cimport Bytes, nil
-from renew cimport last_seen_of, renew
-from results cimport counts_of, kind_counts_of, outcomes_of, record_of, records_of, refusal_of, refusal_of_move
-from results cimport report_of, scopes_of, told_record_of
-from retain cimport Retained, Retention, retain
-from rocksdb cimport PinnableSlice
-from row cimport Row
-from scan cimport next_by_scan
-from settle cimport tell_ends, tell_noted
-from store cimport PAYLOADS, RESULTS, Family, Visit, close_all_stores, is_child, skip_destructors, watch
-from store cimport Store as CoreStore
+from cache.cache cimport KindCount, KindFilter, List, MetaRow, Outcome, StateCounts, Waiter, assign_bytes
+from fsck.audit cimport Audit, FindingCode
+from fsck.fsck cimport fsck
+from keeper.renew cimport last_seen_of, renew_leases
+from ops.archive cimport ArchiveRequest, JobRef, Retention, RetentionCounts, apply_retention, archive_or_purge
+from ops.dependencies cimport list_dependents
+from ops.enqueue cimport enqueue
+from ops.lease cimport complete_and_lease, lease, next_due_time
+from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_jobs
+from ops.new_job cimport NewJobView, any_has_constraints
+from ops.reaper cimport ReapCounts, reap
+from ops.release_dependents cimport release_dependents, resume_pending_releases
+from ops.restore cimport RestoreCounts, checkpoint_store, fence_leases, write_checkpoint_mark
+from ops.scopes cimport delete_scope_name, find_scopes, list_meta_rows, put_scope_name
+from ops.stats cimport count_jobs, count_kinds, oldest_ready
+from ops.transact cimport (
+    DataWrite, JobGroup, Transaction, enqueue_constrained, get_data, retry_jobs, scan_data, transact,
+    update_if_unchanged,
+)
+from ops.update cimport JobUpdate, update_jobs
+from python.convert cimport (
+    borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_failure, read_job_group, read_job_ref,
+    read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
+)
+from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
+from python.results cimport (
+    change_of, counts_of, finding_of, kind_counts_of, nonzero_counts, outcomes_of, raise_for_enqueue,
+    raise_for_transaction, reap_report_of, record_of, record_of_outcome, records_of, rejection_of, rejection_of_update,
+    scopes_of,
+)
+from record.command cimport (
+    CANCEL, CHECKPOINT, COMPLETE, EXTEND, FAIL, LEASE, PROGRESS, RELEASE, RESCHEDULE, RETRY, STATS, Command, Operation,
+    make_command,
+)
+from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES
+from record.record cimport Bytes, Row, nil
+from storage.rocksdb cimport PinnableSlice
+from storage.storage cimport (
+    CODE_NOT_FOUND, PAYLOADS, RESULTS, SYNC, ColumnFamily, Status, compute_crc32c, install_handlers, is_forked_child,
+    skip_destructors,
+)
+from store.change_feed cimport feed_bounds, read_changes, set_feed_capacity
+from store.lease_order cimport LeaseRequest, next_by_scan
+from store.lookup cimport read_external, read_job
+from store.meta cimport load_metadata
+from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, wake_all
+from store.pauses cimport pause, resume
+from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores
 from telha_queue._codec cimport JobRecord
-from telha_queue._keeper cimport Renewer
 from telha_queue._facade cimport NewJob, Token
-from upkeep cimport call_checkpoint, call_crc32c, call_drop_name, call_fence, call_fsck, call_list_notes
-from upkeep cimport call_mark_copy
+from telha_queue._keeper cimport Renewer
 
 import atexit
 import sys
 import threading
 
-if watch() != 0:
+cdef extern from "rocksdb/version.h":
+    int ROCKSDB_MAJOR
+    int ROCKSDB_MINOR
+    int ROCKSDB_PATCH
+
+cdef extern from *:
+    const char* ROCKSDB_MODE "TELHA_ROCKSDB_MODE"
+    bint ROCKSDB_ASSERTS "TELHA_ROCKSDB_ASSERTS"
+
+# Ctrl-C is noticed by the main thread between two slices of a wait.
+cdef enum:
+    SIGNAL_SLICE_US = 50_000
+
+if install_handlers() != 0:
     raise MemoryError("no room for a fork handler")
 
-include "open_store.pxi"
-include "counted_store.pxi"
-include "archive_store.pxi"
-include "operated.pxi"
 
-
-cdef class Store(OperatedStore):
+cdef class Store:
     """One open queue directory. Safe to call from many threads; after close() every verb raises StoreClosed."""
+
+    cdef CoreStore* _c
+    cdef Retention* _retention
+    cdef object __weakref__
+
+    # Opening and closing.
+
+    def __cinit__(self, *args, **kwargs):
+        self._c = new CoreStore()
+        self._retention = new Retention()
+
+    def __init__(self, bytes path not None, config not None, bint recovers=False):
+        """Own and open a directory that exists. Settings are those of telha_queue.config.QueueConfig."""
+        refuse_in_child()
+        cdef const char* c_path = path
+        cdef int error
+        cdef Status status
+        cdef bytes place
+        with nogil:
+            error = self._c.owner.acquire(c_path)
+        if error != 0:
+            raise lock_error(error, path, self._c.owner.owner_pid())
+        place = self._c.owner.directory()  # by which it is reached from here on, whatever the path comes to mean
+        read_config(place, config, &self._c.settings)
+        with nogil:
+            status = self._c.open(recovers)
+            if status.ok():
+                status = load_metadata(self._c)
+            if status.ok():
+                resume_pending_releases(self._c, <int64_t>self._c.last_seen_us())
+            else:
+                self._c.close()
+        if not status.ok():
+            raise open_error(&status, path, place)
+
+    def __dealloc__(self):
+        del self._retention
+        # In a forked child nothing may be touched: the copy is left as it is, on purpose.
+        if is_forked_child():
+            return
+        with nogil:
+            self._c.close()
+            del self._c
+
+    def flush(self):
+        cdef Status status
+        with nogil:
+            status = self._c.flush()
+        raise_for(&status)
+
+    def reopen(self):
+        cdef Status status
+        with nogil:
+            status = self._c.reopen()
+            if status.ok():
+                resume_pending_releases(self._c, <int64_t>self._c.last_seen_us())
+        raise_for(&status)
+
+    def close(self):
+        cdef Status status
+        cdef bytes place
+        if is_forked_child():
+            return
+        place = self._c.owner.directory()
+        where = resolve_fd_paths(place)  # which nobody can tell when it is closed
+        with nogil:
+            status = self._c.close()
+        if not status.ok():
+            raise error_of(&status, None, 0, place, where)
+
+    def directory(self):
+        """Where the directory is now: it may have been moved since it was opened."""
+        return resolve_fd_paths(self._c.owner.directory())
+
+    @property
+    def recovered(self):
+        """What was given up when the store was opened, a telha_queue.job.Recovered, or None."""
+        from telha_queue.job import Recovered
+
+        if self._c.data_loss.damage.empty():
+            return None
+        damage = resolve_fd_paths(self._c.data_loss.damage.c_str()).decode(errors="replace")
+        return Recovered(tuple(damage.split("; ")), self._c.data_loss.sequence_numbers)
+
+    @property
+    def failure(self):
+        """Why the store takes no writes now, as text, or None."""
+        cdef Status status
+        if is_forked_child() or not self._c.failure.is_set():
+            return None
+        with nogil:
+            status = self._c.failure.status()
+        if status.rocks_status().ok():
+            return None  # the failure was cleared in the meantime
+        return resolve_fd_paths(status.rocks_status().ToString()).decode(errors="replace")
+
+    @property
+    def corrupt_rows(self):
+        return self._c.corrupt_rows.load()
+
+    def last_seen_us(self):
+        return self._c.last_seen_us()
+
+    # Enqueueing and leasing.
 
     def name_scope(self, bytes scope not None, str name not None):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
-        cdef Bytes c_name = text_bytes(name)
-        cdef Fault fault
+        cdef Bytes c_name = borrow_utf8(name)
+        cdef Status status
         with nogil:
-            fault = name_scope(self._c, c_scope, c_name)
-        raise_for(&fault)
+            status = put_scope_name(self._c, c_scope, c_name)
+        raise_for(&status)
 
     def enqueue(self, bytes scope not None, NewJob job not None, int64_t now_us):
-        cdef CoreJob c_job
+        cdef NewJobView c_job
         cdef List[Outcome] out
         read_new_job(job, &c_job)
-        call_enqueue(self._c, scope, &c_job, 1, True, now_us, &out)
-        return told_record_of(out.at(0), self)
+        _enqueue(self._c, scope, &c_job, 1, True, now_us, &out)
+        return record_of_outcome(out.at(0), self)
 
     def enqueue_many(self, bytes scope not None, jobs not None, bint atomic, int64_t now_us):
-        cdef List[CoreJob] c_jobs
+        cdef List[NewJobView] c_jobs
         cdef List[Outcome] out
         c_jobs.reserve(len(jobs))
         for job in jobs:
             read_new_job(job, c_jobs.add())
-        call_enqueue(self._c, scope, c_jobs.at(0), c_jobs.size(), atomic, now_us, &out)
+        _enqueue(self._c, scope, c_jobs.at(0), c_jobs.size(), atomic, now_us, &out)
         return outcomes_of(&out, None, self)
 
     def lease_next(self, bytes scope, tuple kinds, str worker_id not None, int64_t ttl_us, int64_t now_us):
-        cdef Command command = command_of(LEASE)
+        cdef Command command = make_command(LEASE)
         cdef List[Outcome] out
-        command.worker_id = text_bytes(worker_id)
+        command.worker_id = borrow_utf8(worker_id)
         command.ttl_us = ttl_us
-        call_lease(self._c, scope, 1, 0, kinds, &command, now_us, &out)
+        _lease(self._c, scope, 1, 0, kinds, &command, now_us, &out)
         return record_of(out.at(0).row, self) if out.size() > 0 else None
 
     def lease_many(
@@ -107,101 +231,118 @@ cdef class Store(OperatedStore):
         int64_t ttl_us,
         int64_t now_us,
     ):
-        cdef Command command = command_of(LEASE)
+        cdef Command command = make_command(LEASE)
         cdef List[Outcome] out
-        command.worker_id = text_bytes(worker_id)
+        command.worker_id = borrow_utf8(worker_id)
         command.ttl_us = ttl_us
-        call_lease(self._c, scope, n, max_bytes, kinds, &command, now_us, &out)
+        _lease(self._c, scope, n, max_bytes, kinds, &command, now_us, &out)
         return records_of(&out, self)
 
     def complete_and_lease(self, Token token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
-        cdef Move move
-        cdef Command command = command_of(LEASE)
+        cdef JobUpdate move
+        cdef Command command = make_command(LEASE)
         cdef Outcome completed
         cdef List[Outcome] out
-        move.command = command_of(COMPLETE)
+        cdef KindFilter c_kinds
+        cdef LeaseRequest wanted
+        cdef Status status
+        move.command = make_command(COMPLETE)
         read_token(token, &move)
         command.worker_id = token.worker
         command.ttl_us = ttl_us
-        call_complete_and_lease(self._c, &move, kinds, &command, now_us, &completed, &out)
-        if not completed.fault.ok():
-            raise refusal_of(&completed, token)
+        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        with nogil:
+            self._c.acquire_turn()
+            status = complete_and_lease(self._c, &move, wanted, &command, &completed, &out)
+        self._c.release_turn()
+        raise_for(&status)
+        if not completed.status.ok():
+            raise rejection_of(&completed, token)
         return record_of(out.at(0).row, self) if out.size() > 0 else None
 
     def next_by_scan(self, bytes scope not None, tuple kinds, int64_t now_us):
         """The job that a lease has to take, by the plain scan that defines it. For tests."""
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
-        cdef Kinds c_kinds
+        cdef KindFilter c_kinds
         cdef Row found
-        cdef Fault fault
+        cdef Status status
         read_kinds(kinds, &c_kinds)
         with nogil:
-            fault = next_by_scan(self._c, c_scope, &c_kinds, now_us, &found)
-        raise_for(&fault)
+            status = next_by_scan(self._c, c_scope, &c_kinds, now_us, &found)
+        raise_for(&status)
         return None if found.is_null() else record_of(found, self)
 
+    # Operations under a lease.
+
     def extend(self, Token token not None, int64_t ttl_us, int64_t now_us):
-        cdef Command command = command_of(EXTEND)
+        cdef Command command = make_command(EXTEND)
         command.ttl_us = ttl_us
-        return self._fenced(token, &command, now_us)
+        return self._update_leased(token, &command, now_us)
 
     def checkpoint(
         self, Token token not None, bytes continuation not None, bint durable, int64_t ttl_us, int64_t now_us
     ):
-        cdef Command command = command_of(CHECKPOINT)
-        command.continuation = bytes_of(continuation)
+        cdef Command command = make_command(CHECKPOINT)
+        command.continuation = borrow_bytes(continuation)
         command.durable = durable
         command.ttl_us = ttl_us
-        return self._fenced(token, &command, now_us)
+        return self._update_leased(token, &command, now_us)
 
     def progress(self, Token token not None, int64_t millionths, str text, int64_t ttl_us, int64_t now_us):
-        cdef Command command = command_of(PROGRESS)
+        cdef Command command = make_command(PROGRESS)
         command.progress = millionths
         if text is not None:
-            command.detail = text_bytes(text)
+            command.detail = borrow_utf8(text)
         command.ttl_us = ttl_us
-        return self._fenced(token, &command, now_us)
+        return self._update_leased(token, &command, now_us)
 
     def stats(self, Token token not None, str detail not None, int64_t now_us):
-        cdef Command command = command_of(STATS)
-        command.detail = text_bytes(detail)
-        return self._fenced(token, &command, now_us)
+        cdef Command command = make_command(STATS)
+        command.detail = borrow_utf8(detail)
+        return self._update_leased(token, &command, now_us)
 
     def complete(self, Token token not None, bint accept_late, bytes result, int64_t now_us):
-        cdef Command command = command_of(COMPLETE)
+        cdef Command command = make_command(COMPLETE)
         command.accept_late = accept_late
         read_result(result, &command)
-        return self._fenced(token, &command, now_us)
+        return self._update_leased(token, &command, now_us)
 
     def fail(self, Token token not None, loss not None, int64_t now_us):
-        cdef Command command = command_of(FAIL)
-        read_loss(loss, &command)
-        return self._fenced(token, &command, now_us)
+        cdef Command command = make_command(FAIL)
+        read_failure(loss, &command)
+        return self._update_leased(token, &command, now_us)
 
     def release(self, Token token not None, int64_t delay_us, int64_t now_us):
-        cdef Command command = command_of(RELEASE)
+        cdef Command command = make_command(RELEASE)
         command.delay_us = delay_us
-        return self._fenced(token, &command, now_us)
+        return self._update_leased(token, &command, now_us)
 
     def extend_many(self, tokens not None, int64_t ttl_us, bint atomic, int64_t now_us):
-        cdef Command command = command_of(EXTEND)
+        cdef Command command = make_command(EXTEND)
         command.ttl_us = ttl_us
-        return self._fenced_many(tokens, None, &command, atomic, now_us)
+        return self._update_leased_many(tokens, None, &command, atomic, now_us)
 
     def complete_many(self, tokens not None, bint accept_late, bint atomic, int64_t now_us):
-        cdef Command command = command_of(COMPLETE)
+        cdef Command command = make_command(COMPLETE)
         command.accept_late = accept_late
-        return self._fenced_many(tokens, None, &command, atomic, now_us)
+        return self._update_leased_many(tokens, None, &command, atomic, now_us)
 
     def fail_many(self, tokens not None, list losses not None, bint atomic, int64_t now_us):
-        cdef Command command = command_of(FAIL)
-        return self._fenced_many(tokens, losses, &command, atomic, now_us)
+        cdef Command command = make_command(FAIL)
+        return self._update_leased_many(tokens, losses, &command, atomic, now_us)
 
-    cdef list _fenced_many(self, tokens, list losses, const Command* command, bint atomic, int64_t now_us):
+    def renewer(self):
+        """How a keeper of leases reaches this store."""
+        cdef Renewer renewer = Renewer.__new__(Renewer)
+        renewer.owner, renewer.core.store = self, self._c
+        renewer.core.renew, renewer.core.seen_us = renew_leases, last_seen_of
+        return renewer
+
+    cdef list _update_leased_many(self, tokens, list losses, const Command* command, bint atomic, int64_t now_us):
         """One outcome per token. `losses` has one per token, or is None."""
         cdef list held = list(tokens)
-        cdef Move alike
-        cdef List[Move] moves
+        cdef JobUpdate alike
+        cdef List[JobUpdate] moves
         cdef List[Outcome] out
         cdef size_t i
         if losses is not None and len(losses) != len(held):
@@ -211,65 +352,203 @@ cdef class Store(OperatedStore):
         for i in range(moves.size()):
             read_token(held[i], moves.at(i))
             if losses is not None:
-                read_loss(losses[i], &moves.at(i).command)
-        call_moves(self._c, moves.at(0), moves.size(), atomic, now_us, &out)
+                read_failure(losses[i], &moves.at(i).command)
+        _update(self._c, moves.at(0), moves.size(), atomic, now_us, &out)
         if atomic:
             for i in range(moves.size()):
-                if not out.at(i).fault.ok():
-                    raise refusal_of(out.at(i), held[i])
+                if not out.at(i).status.ok():
+                    raise rejection_of(out.at(i), held[i])
         return outcomes_of(&out, held, self)
 
-    cdef object _fenced(self, Token token, const Command* command, int64_t now_us):
-        cdef Move move
+    cdef object _update_leased(self, Token token, const Command* command, int64_t now_us):
+        cdef JobUpdate move
         move.command = command[0]
         read_token(token, &move)
-        return self._move_one(&move, now_us)
+        return self._update_one(&move, now_us)
+
+    # Administrative operations.
 
     def retry(self, bytes scope not None, bytes job_id not None, str detail, int64_t now_us):
-        cdef Command command = command_of(RETRY)
+        cdef Command command = make_command(RETRY)
         if detail is not None:
-            command.detail = text_bytes(detail)
-        return self._named(scope, job_id, &command, now_us)
+            command.detail = borrow_utf8(detail)
+        return self._update_by_id(scope, job_id, &command, now_us)
 
     def cancel(self, bytes scope not None, bytes job_id not None, str reason, int64_t now_us):
-        cdef Command command = command_of(CANCEL)
+        cdef Command command = make_command(CANCEL)
         if reason is not None:
-            command.detail = text_bytes(reason)
-        return self._named(scope, job_id, &command, now_us)
+            command.detail = borrow_utf8(reason)
+        return self._update_by_id(scope, job_id, &command, now_us)
 
     def reschedule(
         self, bytes scope not None, bytes job_id not None, priority, not_before, str detail not None, int64_t now_us
     ):
-        cdef Command command = command_of(RESCHEDULE)
+        cdef Command command = make_command(RESCHEDULE)
         command.priority = -1 if priority is None else priority
         command.not_before = -1 if not_before is None else not_before
-        command.detail = text_bytes(detail)
-        return self._named(scope, job_id, &command, now_us)
+        command.detail = borrow_utf8(detail)
+        return self._update_by_id(scope, job_id, &command, now_us)
 
-    cdef object _named(self, bytes scope, bytes job_id, const Command* command, int64_t now_us):
-        cdef Move move
+    cdef object _update_by_id(self, bytes scope, bytes job_id, const Command* command, int64_t now_us):
+        cdef JobUpdate move
         move.scope = bytes_or_null(scope, SCOPE_BYTES)
         move.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
         move.known_key = NULL
-        move.seen = NULL
+        move.expected_row = NULL
         move.command = command[0]
-        return self._move_one(&move, now_us)
+        return self._update_one(&move, now_us)
 
-    cdef object _move_one(self, const Move* move, int64_t now_us):
+    cdef object _update_one(self, const JobUpdate* move, int64_t now_us):
         cdef List[Outcome] out
-        call_moves(self._c, move, 1, False, now_us, &out)
-        if out.at(0).fault.ok():
+        _update(self._c, move, 1, False, now_us, &out)
+        if out.at(0).status.ok():
             return record_of(out.at(0).row, self)
-        raise refusal_of_move(out.at(0), move)
+        raise rejection_of_update(out.at(0), move)
+
+    def operate_many(self, list seen not None, int verb, str detail, int64_t now_us):
+        cdef Command command = make_command(<Operation>verb)
+        cdef List[Row] rows
+        cdef List[Outcome] out
+        cdef Status status
+        cdef JobRecord job
+        if detail is not None:
+            command.detail = borrow_utf8(detail)
+        for job in seen:
+            if job is None:
+                raise TypeError("a job that was seen is a JobRecord")
+            rows.add()[0] = job._row
+        with nogil:
+            self._c.acquire_turn()
+            status = update_if_unchanged(self._c, &rows, &command, now_us, &out)
+            release_dependents(self._c, now_us)
+        self._c.release_turn()
+        raise_for(&status)
+        return records_of(&out, self)
+
+    def pause(self, bytes scope, str kind, str actor not None, int64_t now_us):
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Bytes c_kind = borrow_utf8(kind or "")
+        cdef Bytes c_actor = borrow_utf8(actor)
+        cdef bint has_capacity = True
+        cdef Status status
+        with nogil:
+            status = pause(self._c, c_scope, c_kind, c_actor, now_us, &has_capacity)
+        raise_for(&status)
+        return has_capacity
+
+    def resume(self, bytes scope, str kind, int64_t now_us):
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Bytes c_kind = borrow_utf8(kind or "")
+        cdef bint was_paused = False
+        cdef Status status
+        with nogil:
+            status = resume(self._c, c_scope, c_kind, now_us, &was_paused)
+        raise_for(&status)
+        return was_paused
+
+    def archive_many(self, bytes scope, jobs not None, str detail, int64_t now_us):
+        cdef ArchiveRequest asked
+        asked.is_purge = False
+        asked.detail = nil() if detail is None else borrow_utf8(detail)
+        asked.now_us = now_us
+        return self._archive_or_purge(scope, list(jobs), &asked, "archive")
+
+    def purge_many(self, bytes scope, jobs not None):
+        cdef ArchiveRequest asked
+        asked.is_purge = True
+        asked.detail = nil()
+        asked.now_us = 0
+        return self._archive_or_purge(scope, list(jobs), &asked, "purge")
+
+    cdef list _archive_or_purge(self, bytes scope, list jobs, const ArchiveRequest* asked, str verb):
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef List[JobRef] named
+        cdef List[Outcome] out
+        cdef Status status
+        cdef size_t i
+        for job in jobs:
+            read_job_ref(job, named.add())
+        with nogil:
+            self._c.acquire_turn()
+            status = archive_or_purge(self._c, self._retention, c_scope, named.data(), named.size(), asked, &out)
+            release_dependents(self._c, <int64_t>self._c.last_seen_us())
+        self._c.release_turn()
+        raise_for(&status)
+        return [
+            record_of(out.at(i).row, self)
+            if out.at(i).status.ok()
+            else error_of(&out.at(i).status, PyBytes_FromStringAndSize(named.at(i).job_id, JOB_ID_BYTES), 0, None, None,
+                          RETRY, verb)
+            for i in range(out.size())
+        ]
+
+    # Transactions and application data.
 
     def transact(self, changes not None, groups not None, puts not None, int64_t now_us):
-        return call_transact(self._c, changes, groups, puts, now_us, self)
+        """Commit a transaction. Returns the records of the updated jobs and those of each group of new jobs."""
+        cdef Transaction work
+        cdef List[JobUpdate] c_moves
+        cdef List[NewJobView] c_jobs
+        cdef List[JobGroup] c_groups
+        cdef List[DataWrite] c_puts
+        cdef List[Outcome] moved
+        cdef List[List[Outcome]] stored
+        cdef Status status
+        cdef size_t i
+        for scope, job_id, command, result in changes:
+            read_update(scope, job_id, command, result, c_moves.add())
+        for scope, jobs in groups:
+            read_job_group(scope, jobs, &c_jobs, c_groups.add())
+        for key, value in puts:
+            read_data_write(key, value, c_puts.add())
+        work.updates, work.updates_count = c_moves.data(), c_moves.size()
+        work.jobs = c_jobs.data()
+        work.groups, work.groups_count = c_groups.data(), c_groups.size()
+        work.puts, work.puts_count = c_puts.data(), c_puts.size()
+        work.atomic = True
+        with nogil:
+            self._c.acquire_turn()
+            status = transact(self._c, &work, now_us, &moved, &stored)
+            release_dependents(self._c, now_us)
+        self._c.release_turn()
+        raise_for_transaction(&status, &stored)
+        for i in range(moved.size()):
+            if not moved.at(i).status.ok():
+                raise rejection_of_update(moved.at(i), c_moves.at(i))
+        return records_of(&moved, self), [records_of(stored.at(i), self) for i in range(stored.size())]
 
     def data_get(self, bytes key not None):
-        return call_data_get(self._c, key)
+        """The value of a row, or None."""
+        cdef CallGuard guard  # outlives the value, which may pin a block of the store
+        cdef PinnableSlice value
+        cdef Bytes c_key = borrow_bytes(key)
+        cdef Status status
+        with nogil:
+            status = get_data(self._c, &guard, c_key, &value)
+        if status.code == CODE_NOT_FOUND:
+            return None
+        raise_for(&status)
+        return PyBytes_FromStringAndSize(value.data(), value.size())
 
     def data_scan(self, bytes prefix not None, bytes after not None, size_t limit, size_t max_bytes):
-        return call_data_scan(self._c, prefix, after, limit, max_bytes)
+        """Keys and values of rows, in key order."""
+        cdef List[string] found
+        cdef Bytes c_prefix = borrow_bytes(prefix)
+        cdef Bytes c_after = borrow_bytes(after)
+        cdef Status status
+        cdef size_t i
+        with nogil:
+            status = scan_data(self._c, c_prefix, c_after, limit, max_bytes, &found)
+        raise_for(&status)
+        return [
+            (
+                PyBytes_FromStringAndSize(found.at(2 * i).data(), found.at(2 * i).size()),
+                PyBytes_FromStringAndSize(found.at(2 * i + 1).data(), found.at(2 * i + 1).size()),
+            )
+            for i in range(found.size() // 2)
+        ]
+
+    # Reading jobs.
 
     def get(self, bytes scope not None, bytes job_id not None):
         return self._find(scope, job_id)
@@ -281,87 +560,343 @@ cdef class Store(OperatedStore):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
         cdef Row row
-        cdef Fault fault
+        cdef Status status
         with nogil:
-            fault = read_job(self._c, c_scope, c_job_id, &row)
-        if not fault.ok():
-            raise error_of(&fault, job_id, 0)
+            status = read_job(self._c, c_scope, c_job_id, &row)
+        if not status.ok():
+            raise error_of(&status, job_id, 0)
         return record_of(row, self)
 
     def load_payload(self, bytes job_id not None):
-        return self._load(PAYLOADS, job_id)
+        return self._load_external(PAYLOADS, job_id)
 
     def load_result(self, bytes job_id not None):
-        return self._load(RESULTS, job_id)
+        return self._load_external(RESULTS, job_id)
 
-    cdef bytes _load(self, Family family, bytes job_id):
+    cdef bytes _load_external(self, ColumnFamily family, bytes job_id):
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
-        cdef Visit visit  # outlives what is read, which may pin a block of the store
+        cdef CallGuard guard  # outlives what is read, which may pin a block of the store
         cdef PinnableSlice aside
-        cdef Fault fault
+        cdef Status status
         with nogil:
-            fault = read_aside(self._c, &visit, family, c_job_id, &aside)
-        if not fault.ok():
-            raise error_of(&fault, job_id, 0)
+            status = read_external(self._c, &guard, family, c_job_id, &aside)
+        if not status.ok():
+            raise error_of(&status, job_id, 0)
         return PyBytes_FromStringAndSize(aside.data(), aside.size())
 
     def list(self, bytes scope, state, tuple kinds, size_t limit, bytes after, bint archived=False):
         cdef List[Outcome] out
-        call_list(self._c, scope, state, kinds, limit, after, archived, &out)
+        cdef PageRequest page
+        cdef KindFilter c_kinds
+        cdef Status status
+        read_kinds(kinds, &c_kinds)
+        page.scope = bytes_or_null(scope, SCOPE_BYTES)
+        page.state = ANY_STATE if state is None else state
+        page.kinds = &c_kinds
+        page.after = bytes_or_null(after, KEY_BYTES)
+        page.limit = limit
+        page.is_archived = archived
+        with nogil:
+            status = list_jobs(self._c, &page, &out)
+        raise_for(&status)
+        return records_of(&out, self)
+
+    def dependents(self, bytes scope not None, bytes job_id not None, size_t limit, bytes after):
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
+        cdef const char* c_after = bytes_or_null(after, JOB_ID_BYTES)
+        cdef List[Outcome] out
+        cdef Status status
+        with nogil:
+            status = list_dependents(self._c, c_scope, c_job_id, c_after, limit, &out)
+        if not status.ok():
+            raise error_of(&status, job_id, 0)
         return records_of(&out, self)
 
     def scopes(self):
-        cdef List[ScopeName] found
-        cdef Fault fault
+        cdef List[MetaRow] found
+        cdef Status status
         with nogil:
-            fault = find_scopes(self._c, &found)
-        raise_for(&fault)
+            status = find_scopes(self._c, &found)
+        raise_for(&status)
         return scopes_of(&found)
 
-    def reap_expired(self, int64_t now_us):
-        cdef Reaped counts
-        cdef Retained retained
-        cdef List[Row] dead
-        cdef size_t i
-        cdef Fault fault
-        counts.reclaimed = counts.dead = counts.corrupt = counts.expired = retained.archived = retained.purged = 0
+    # Statistics and the change feed.
+
+    def counts(self, bytes scope, tuple kinds):
+        cdef StateCounts counted
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef KindFilter c_kinds
+        cdef Status status
+        read_kinds(kinds, &c_kinds)
         with nogil:
-            fault = reap(self._c, now_us, &counts, &dead)
-            tell_noted(self._c, now_us)
-            if fault.ok():
-                fault = retain(self._c, self._retention, now_us, &retained)
-                tell_noted(self._c, now_us)
-        raise_for(&fault)
-        return report_of(&counts, &retained, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
+            status = count_jobs(self._c, c_scope, &c_kinds, &counted)
+        raise_for(&status)
+        return counts_of(counted)
+
+    def counts_by_kind(self, bytes scope):
+        cdef List[KindCount] counted
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Status status
+        with nogil:
+            status = count_kinds(self._c, c_scope, &counted)
+        raise_for(&status)
+        return kind_counts_of(&counted)
+
+    def knows_counts(self):
+        """Whether counts are at hand, so that nobody reads rows to count them. For tests."""
+        return self._c.observers.counts.is_known()
+
+    def limit_counts(self, size_t pairs):
+        """Keep the counts of fewer pairs of a scope and a kind. For tests."""
+        self._c.observers.counts.set_limit(pairs)
+
+    def oldest_ready(self, bytes scope, tuple kinds, int64_t now_us):
+        cdef int64_t since_us = INT64_MAX
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef KindFilter c_kinds
+        cdef LeaseRequest wanted
+        cdef Status status
+        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        with nogil:
+            status = oldest_ready(self._c, c_scope, wanted, &since_us)
+        raise_for(&status)
+        return None if since_us == INT64_MAX else since_us
+
+    def archived_estimate(self):
+        cdef uint64_t jobs = 0
+        cdef Status status
+        with nogil:
+            status = estimate_archived(self._c, &jobs)
+        raise_for(&status)
+        return jobs
+
+    def keep_changes(self, uint64_t kept):
+        cdef uint64_t after = 0
+        cdef Status status
+        with nogil:
+            status = set_feed_capacity(self._c, kept, &after)
+        raise_for(&status)
+        return after
+
+    def changes(self, bytes scope, uint64_t after, size_t limit):
+        """A telha_queue.reports.Changes. What is told is on disk first: else a power cut could free its number."""
+        from telha_queue.reports import Changes
+        from telha_queue.errors import ChangesLost, ChangesNotKept
+
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef List[string] rows
+        cdef FeedBounds span
+        cdef uint64_t reached = after
+        cdef size_t i
+        cdef Status status
+        with nogil:
+            status = feed_bounds(self._c, &span)
+        raise_for(&status)
+        if span.capacity == 0:
+            raise ChangesNotKept()
+        if after < span.next and after + 1 < span.end:
+            with nogil:
+                if self._c.settings.durability != SYNC:
+                    status = self._c.flush()
+                if status.ok():
+                    status = read_changes(self._c, c_scope, span.end, limit, &reached, &span.oldest, &rows)
+            raise_for(&status)
+        if after >= span.next or after + 1 < span.oldest:
+            raise ChangesLost(after, oldest=span.oldest - 1)
+        told = [change_of(rows.at(i).data(), rows.at(i).size(), self) for i in range(rows.size())]
+        return Changes(told, reached, max(span.end, reached + 1) - 1 - reached)
+
+    # Waiting.
 
     def ready_ticket(self, bytes scope):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef uint64_t ticket = 0
-        cdef Fault fault
+        cdef Status status
         with nogil:
-            fault = ready_ticket(self._c, c_scope, &ticket)
-        raise_for(&fault)
+            status = ready_ticket(self._c, c_scope, &ticket)
+        raise_for(&status)
         return ticket
 
     def next_due_us(self, bytes scope, tuple kinds, int64_t now_us):
         cdef int64_t due_us = INT64_MAX
-        call_due(self._c, scope, kinds, now_us, &due_us)
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef KindFilter c_kinds
+        cdef LeaseRequest wanted
+        cdef Status status
+        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        with nogil:
+            status = next_due_time(self._c, c_scope, wanted, &due_us)
+        raise_for(&status)
         return None if due_us == INT64_MAX else due_us
 
     def wait_ready(self, bytes scope, tuple kinds, uint64_t ticket, int64_t timeout_us):
-        call_wait_ready(self._c, scope, kinds, ticket, timeout_us, _in_main_thread())
+        cdef KindFilter c_kinds
+        cdef Waiter waiter
+        read_kinds(kinds, &c_kinds)
+        waiter.scope = bytes_or_null(scope, SCOPE_BYTES)
+        waiter.kinds = &c_kinds
+        _wait(self._c, &waiter, ticket, timeout_us, _in_main_thread())
 
     def ended_ticket(self, bytes job_id not None):
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
         cdef uint64_t ticket = 0
-        cdef Fault fault
+        cdef Status status
         with nogil:
-            fault = ended_ticket(self._c, c_job_id, &ticket)
-        raise_for(&fault)
+            status = finished_ticket(self._c, c_job_id, &ticket)
+        raise_for(&status)
         return ticket
 
     def wait_ended(self, bytes job_id not None, uint64_t ticket, int64_t timeout_us):
-        call_wait_ended(self._c, job_id, ticket, timeout_us, _in_main_thread())
+        cdef Waiter waiter
+        waiter.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
+        _wait(self._c, &waiter, ticket, timeout_us, _in_main_thread())
+
+    def wake(self):
+        with nogil:
+            wake_all(self._c)
+
+    # Maintenance.
+
+    def reap_expired(self, int64_t now_us):
+        cdef ReapCounts counts
+        cdef RetentionCounts retained
+        cdef List[Row] dead
+        cdef size_t i
+        cdef Status status
+        counts.reclaimed = counts.dead = counts.corrupt = counts.expired = retained.archived = retained.purged = 0
+        with nogil:
+            status = reap(self._c, now_us, &counts, &dead)
+            resume_pending_releases(self._c, now_us)
+            if status.ok():
+                status = apply_retention(self._c, self._retention, now_us, &retained)
+                resume_pending_releases(self._c, now_us)
+        raise_for(&status)
+        return reap_report_of(&counts, &retained, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
+
+    def check_rows(self, bint is_repairing):
+        """Check all rows but the names of scopes, as telha_queue.engines.interface.Engine.fsck says."""
+        from telha_queue.reports import FindingKind, FsckReport
+
+        cdef Audit audit
+        cdef Status status
+        cdef size_t i
+        with nogil:
+            status = fsck(self._c, is_repairing, &audit)
+        raise_for(&status)
+        kinds = list(FindingKind)
+        found = {kind: audit.findings.found(<FindingCode><int>i) for i, kind in enumerate(kinds)}
+        repaired = {kind: audit.findings.repaired(<FindingCode><int>i) for i, kind in enumerate(kinds)}
+        listed = [finding_of(&audit.findings.at(i), kinds) for i in range(audit.findings.listed())]
+        return FsckReport(audit.jobs, nonzero_counts(found), nonzero_counts(repaired), tuple(listed), audit.is_partial)
+
+    def list_notes(self, bytes prefix not None, bytes after not None, size_t limit):
+        """Rows of names or of pauses, by their prefix: key and value, behind a key."""
+        cdef List[MetaRow] found
+        cdef Bytes c_prefix = borrow_bytes(prefix)
+        cdef Bytes c_after = borrow_bytes(after)
+        cdef Status status
+        cdef size_t i
+        with nogil:
+            status = list_meta_rows(self._c, c_prefix, c_after, limit, &found)
+        raise_for(&status)
+        return [
+            (
+                PyBytes_FromStringAndSize(found.at(i).key.data(), found.at(i).key.size()),
+                PyBytes_FromStringAndSize(found.at(i).value.data(), found.at(i).value.size()),
+            )
+            for i in range(found.size())
+        ]
+
+    def drop_name(self, bytes key not None, bytes seen not None):
+        """Remove a row that holds no name, if it still has that value."""
+        cdef Bytes c_key = borrow_bytes(key)
+        cdef Bytes c_seen = borrow_bytes(seen)
+        cdef Status status
+        with nogil:
+            status = delete_scope_name(self._c, c_key, c_seen)
+        raise_for(&status)
+
+    def copy_to(self, bytes path not None):
+        """Copy the database as it is now to a path at which nothing is; what mark_copy asks for."""
+        cdef const char* c_path = PyBytes_AS_STRING(path)
+        cdef uint64_t sequence = 0
+        cdef Status status
+        with nogil:
+            status = checkpoint_store(self._c, c_path, &sequence)
+        raise_for(&status)
+        return sequence
+
+    def fence(self, int64_t now_us, int64_t seen_us):
+        """End all leases, and see that none given out before is ever accepted: for a store that nobody uses yet."""
+        cdef RestoreCounts counts
+        cdef Status status
+        counts.jobs = counts.leases_ended = counts.corrupt = 0
+        with nogil:
+            status = fence_leases(self._c, now_us, seen_us, &counts)
+        raise_for(&status)
+        return counts.jobs, counts.leases_ended, counts.corrupt, self._c.generation_floor
+
+
+cdef inline int _enqueue(
+    CoreStore* store, bytes scope, const NewJobView* jobs, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
+) except -1:
+    cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+    cdef Status status
+    with nogil:
+        store.acquire_turn()
+        if any_has_constraints(jobs, n):
+            status = enqueue_constrained(store, c_scope, jobs, n, atomic, now_us, out)
+            release_dependents(store, now_us)
+        else:
+            status = enqueue(store, c_scope, jobs, n, atomic, now_us, out)
+    store.release_turn()
+    return raise_for_enqueue(&status, out)
+
+
+cdef inline int _lease(
+    CoreStore* store, bytes scope, size_t n, int64_t max_bytes, tuple kinds, Command* command, int64_t now_us,
+    List[Outcome]* out
+) except -1:
+    cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+    cdef KindFilter c_kinds
+    cdef LeaseRequest wanted
+    cdef Status status
+    read_lease_request(kinds, now_us, &c_kinds, &wanted)
+    with nogil:
+        store.acquire_turn()
+        status = lease(store, c_scope, wanted, n, max_bytes, command, out)
+    store.release_turn()
+    return raise_for(&status)
+
+
+cdef inline int _update(
+    CoreStore* store, const JobUpdate* moves, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
+) except -1:
+    cdef Status status
+    with nogil:
+        store.acquire_turn()
+        if n == 1 and moves.command.operation == RETRY:
+            status = retry_jobs(store, moves, n, now_us, out)
+        else:
+            status = update_jobs(store, moves, n, atomic, now_us, out)
+        release_dependents(store, now_us)
+    store.release_turn()
+    return raise_for(&status)
+
+
+cdef inline int _wait(CoreStore* store, Waiter* waiter, uint64_t ticket, int64_t timeout_us, bint is_main) except -1:
+    cdef bint is_over = False
+    cdef int64_t slice_us
+    cdef Status status
+    while timeout_us > 0 and not is_over:
+        slice_us = min(timeout_us, <int64_t>SIGNAL_SLICE_US) if is_main else timeout_us
+        with nogil:
+            status = wait_for_notification(store, waiter, ticket, slice_us, &is_over)
+        raise_for(&status)
+        PyErr_CheckSignals()
+        timeout_us -= slice_us
+    return 0
 
 
 cdef bint _in_main_thread() except -1:
@@ -371,7 +906,7 @@ cdef bint _in_main_thread() except -1:
 @atexit.register
 def _close_all():
     cdef size_t failed
-    if is_child():
+    if is_forked_child():
         skip_destructors()
         return
     with nogil:
@@ -382,19 +917,31 @@ def _close_all():
 
 def refuse_in_child():
     """Raise StoreForked in a process that was forked from one that had a store open."""
-    if is_child():
-        raise forked()
+    if is_forked_child():
+        raise forked_error()
 
 
 def mark_copy(bytes path not None, uint64_t sequence):
     """Write the mark of a copy of which all is on disk. Raises OSError."""
-    call_mark_copy(path, sequence)
+    from os import strerror
+
+    cdef string c_path
+    cdef int error
+    assign_bytes(&c_path, PyBytes_AS_STRING(path), len(path))
+    with nogil:
+        error = write_checkpoint_mark(c_path, sequence)
+    if error != 0:
+        raise OSError(error, strerror(error))
 
 
 def crc32c(bytes data not None):
     """The checksum of the files that the store writes itself."""
-    return call_crc32c(data)
+    return compute_crc32c(PyBytes_AS_STRING(data), len(data))
 
 
 def build_info():
-    return how_built()
+    return {
+        "rocksdb": f"{ROCKSDB_MAJOR}.{ROCKSDB_MINOR}.{ROCKSDB_PATCH}",
+        "rocksdb_mode": ROCKSDB_MODE.decode(),
+        "rocksdb_asserts": ROCKSDB_ASSERTS,
+    }

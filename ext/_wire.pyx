@@ -9,18 +9,17 @@ from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes
 from cpython.ref cimport Py_INCREF
 from cpython.tuple cimport PyTuple_SET_ITEM
 from cpython.unicode cimport PyUnicode_DecodeUTF8
-from libc.stdint cimport uint8_t, uint32_t, uint64_t
+from libc.stdint cimport uint32_t, uint64_t, uint8_t
 from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
-cdef extern from "Python.h":
-    object PyType_GenericAlloc(type of, Py_ssize_t size)
-
-from keys cimport JOB_ID_BYTES, KEY_BYTES, LEASED, SCOPE_BYTES, key_state
-from record cimport Bytes, kind_of
-from row cimport archived_row_of, row_of
+from record.keys cimport JOB_ID_BYTES, KEY_BYTES, LEASED, SCOPE_BYTES, key_state
+from record.record cimport Bytes, archived_row_of, kind_of, row_of
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, Token
+
+cdef extern from "Python.h":
+    object PyType_GenericAlloc(type of, Py_ssize_t size)
 
 cdef enum:
     IS_ARCHIVED = 1
@@ -32,7 +31,7 @@ cdef enum:
     IDEMPOTENCY_KEY = 5
 
 
-cdef struct Packed:
+cdef struct Input:
     const char* at
     const char* end
 
@@ -45,7 +44,7 @@ cdef inline void _put_u32(string* out, uint32_t number) noexcept:
     out.append(<const char*>&number, sizeof(number))
 
 
-cdef inline const char* _take(Packed* packed, uint64_t size) except NULL:
+cdef inline const char* _read_bytes(Input* packed, uint64_t size) except NULL:
     """So many bytes of what is left."""
     cdef const char* at = packed.at
     if size > <uint64_t>(packed.end - at):
@@ -54,13 +53,13 @@ cdef inline const char* _take(Packed* packed, uint64_t size) except NULL:
     return at
 
 
-cdef inline uint32_t _take_u32(Packed* packed) except? 0xFFFFFFFF:
+cdef inline uint32_t _read_u32(Input* packed) except? 0xFFFFFFFF:
     cdef uint32_t number
-    memcpy(&number, _take(packed, sizeof(number)), sizeof(number))
+    memcpy(&number, _read_bytes(packed, sizeof(number)), sizeof(number))
     return number
 
 
-cdef inline str _text(const char* at, uint32_t size, Packed* last, str known):
+cdef inline str _decode_cached(const char* at, uint32_t size, Input* last, str known):
     """A text; that of the last one if it has the same bytes, as most of a call have."""
     if last.at == NULL or last.end - last.at != <Py_ssize_t>size or memcmp(last.at, at, size) != 0:
         known = PyUnicode_DecodeUTF8(at, <Py_ssize_t>size, NULL)
@@ -68,8 +67,8 @@ cdef inline str _text(const char* at, uint32_t size, Packed* last, str known):
     return known
 
 
-cdef inline Packed _opened(bytes data) noexcept:
-    cdef Packed packed
+cdef inline Input _input_of(bytes data) noexcept:
+    cdef Input packed
     packed.at = PyBytes_AS_STRING(data)
     packed.end = packed.at + PyBytes_GET_SIZE(data)
     return packed
@@ -87,7 +86,7 @@ def pack_jobs(list records not None, bint whole=False):
         record = <JobRecord>item
         if record._row.is_null():
             record.view()  # says what it is
-        if whole and _is_payload_aside(record._row.value()):
+        if whole and _has_external_payload(record._row.value()):
             return None
         value = record._row.value()
         flags = <uint8_t>(record._row.is_archived() * IS_ARCHIVED + record._is_new * IS_NEW)
@@ -98,7 +97,7 @@ def pack_jobs(list records not None, bint whole=False):
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
-cdef inline bint _is_payload_aside(Bytes record) noexcept:
+cdef inline bint _has_external_payload(Bytes record) noexcept:
     """The payload of a record stands behind its kind; one of no length would have a header too."""
     cdef Bytes kind = kind_of(record)
     return <uint8_t>(kind.data + kind.size)[0] == NIL
@@ -106,17 +105,17 @@ cdef inline bint _is_payload_aside(Bytes record) noexcept:
 
 def unpack_jobs(bytes data not None, source, bint is_trusted=False):
     """The same records again. Raises CorruptRecord, for those that come from a trusted server when a field is read."""
-    cdef Packed packed = _opened(data)
+    cdef Input packed = _input_of(data)
     cdef list records = []
     cdef JobRecord record
     cdef Bytes value
     cdef uint8_t flags
     cdef const char* key
     while packed.at != packed.end:
-        flags = <uint8_t>_take(&packed, 1)[0]
-        value.size = _take_u32(&packed)
-        key = _take(&packed, KEY_BYTES)
-        value.data = _take(&packed, value.size)
+        flags = <uint8_t>_read_bytes(&packed, 1)[0]
+        value.size = _read_u32(&packed)
+        key = _read_bytes(&packed, KEY_BYTES)
+        value.data = _read_bytes(&packed, value.size)
         record = JobRecord.__new__(JobRecord)
         record._row = archived_row_of(key, value) if flags & IS_ARCHIVED else row_of(key, value)
         record._is_new = (flags & IS_NEW) != 0
@@ -145,22 +144,22 @@ def pack_tokens(tokens not None):
 
 def unpack_tokens(bytes data not None):
     """The same leases again."""
-    cdef Packed packed = _opened(data)
+    cdef Input packed = _input_of(data)
     cdef list tokens = []
     cdef bytes scope = None
     cdef str worker = None
-    cdef Packed last_worker
+    cdef Input last_worker
     cdef const char* scope_key
     cdef const char* job_id
     cdef uint32_t size
     cdef uint64_t generation
     last_worker.at = last_worker.end = NULL
     while packed.at != packed.end:
-        scope_key = _take(&packed, SCOPE_BYTES)
-        job_id = _take(&packed, JOB_ID_BYTES)
-        memcpy(&generation, _take(&packed, sizeof(generation)), sizeof(generation))
-        size = _take_u32(&packed)
-        worker = _text(_take(&packed, size), size, &last_worker, worker)
+        scope_key = _read_bytes(&packed, SCOPE_BYTES)
+        job_id = _read_bytes(&packed, JOB_ID_BYTES)
+        memcpy(&generation, _read_bytes(&packed, sizeof(generation)), sizeof(generation))
+        size = _read_u32(&packed)
+        worker = _decode_cached(_read_bytes(&packed, size), size, &last_worker, worker)
         if scope is None or memcmp(PyBytes_AS_STRING(scope), scope_key, SCOPE_BYTES) != 0:
             scope = PyBytes_FromStringAndSize(scope_key, SCOPE_BYTES)
         tokens.append(Token(scope, PyBytes_FromStringAndSize(job_id, JOB_ID_BYTES), worker, generation))
@@ -177,7 +176,7 @@ def pack_new_jobs(jobs not None):
         job = <NewJob?>item
         if (
             job.not_before_us != -1
-            or job.attempts_ceiling != -1
+            or job.attempt_limit != -1
             or job.expires_at_us != -1
             or job.headers_value is not None
             or job.unique_key is not None
@@ -201,27 +200,29 @@ def unpack_new_jobs(bytes data not None, example not None):
     What is not packed is taken from the example.
     """
     cdef list fields = list(example)
-    cdef Packed packed = _opened(data)
+    cdef Input packed = _input_of(data)
     cdef list specs = []
     cdef str kind = None
-    cdef Packed last_kind
+    cdef Input last_kind
     cdef const char* sizes
     cdef uint8_t kind_size, key_size
     cdef uint32_t payload_size
     last_kind.at = last_kind.end = NULL
     while packed.at != packed.end:
-        sizes = _take(&packed, 3)
+        sizes = _read_bytes(&packed, 3)
         kind_size, key_size = <uint8_t>sizes[1], <uint8_t>sizes[2]
-        payload_size = _take_u32(&packed)
-        fields[KIND] = kind = _text(_take(&packed, kind_size), kind_size, &last_kind, kind)
-        fields[IDEMPOTENCY_KEY] = PyUnicode_DecodeUTF8(_take(&packed, key_size), key_size, NULL) if key_size else None
-        fields[PAYLOAD] = PyBytes_FromStringAndSize(_take(&packed, payload_size), payload_size)
+        payload_size = _read_u32(&packed)
+        fields[KIND] = kind = _decode_cached(_read_bytes(&packed, kind_size), kind_size, &last_kind, kind)
+        fields[IDEMPOTENCY_KEY] = (
+            PyUnicode_DecodeUTF8(_read_bytes(&packed, key_size), key_size, NULL) if key_size else None
+        )
+        fields[PAYLOAD] = PyBytes_FromStringAndSize(_read_bytes(&packed, payload_size), payload_size)
         fields[PRIORITY] = <uint8_t>sizes[0]
-        specs.append(_named(type(example), fields))
+        specs.append(_make_named_tuple(type(example), fields))
     return specs
 
 
-cdef object _named(type of, list fields):
+cdef object _make_named_tuple(type of, list fields):
     """A named tuple, made as `tuple` itself does: its class would take ten times as long."""
     cdef Py_ssize_t i
     made = PyType_GenericAlloc(of, len(fields))

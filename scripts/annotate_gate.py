@@ -1,8 +1,8 @@
 """Fails when code that runs without the GIL touches Python, as seen in the C++ that Cython generates for ext/.
 
 Two regions are searched: the body of every function declared nogil, and every `with nogil:` block. In both, any name
-of the C-API is a violation, save the few that are plain C. Also fails on every performance hint that Cython prints, and
-on a region of the sources that is in no generated C++: nothing uses it, so nothing was checked.
+of the C-API is a violation, except the few that are plain C. Also fails on every performance hint that Cython prints,
+and on a nogil region that appears in no generated C++, because such a region is unused and was not checked.
 
     python scripts/annotate_gate.py [folder of the sources, default ext]
 """
@@ -73,13 +73,13 @@ def logical_lines(source: str) -> Iterator[tuple[int, str]]:
             pending, depth = "", 0
 
 
-def declared_nogil(path: Path, package: str) -> dict[str, str]:
+def declared_nogil(path: Path, folder: Path, package: str) -> dict[str, str]:
     """Map the end of each generated name, as Cython mangles it, to the place of its declaration.
 
     A `with nogil:` block has no name in C++; it is found by its place, which is its key here.
     """
-    module = f"{package}.{path.stem}" if path.suffix == ".pyx" else path.stem
-    mangled = "".join(f"{len(part)}{part}_" for part in module.split("."))
+    module = (package, path.stem) if path.suffix == ".pyx" else path.relative_to(folder).with_suffix("").parts
+    mangled = "".join(f"{len(part)}{part}_" for part in module)
     found, owner = {}, ""
     for number, line in logical_lines(path.read_text()):
         place = f"{path.name}:{number}"
@@ -126,7 +126,7 @@ def violations_in(cpp: str, nogil: dict[str, str], seen: set[str]) -> Iterator[V
 
 
 def generate(package: str, folder: Path, path: Path) -> tuple[str, str | None]:
-    """Run Cython over a module; return what it says, and the C++ unless it failed."""
+    """Run Cython over a module; return its stderr and the generated C++ (None on failure)."""
     options = [word for name, value in directives().items() for word in ("-X", f"{name}={value}")]
     output = folder / f"{path.stem}.cpp"
     command = [sys.executable, "-m", "cython", "--cplus", "-I", str(path.parent), "-I", str(path.parents[1]), *options]
@@ -136,21 +136,21 @@ def generate(package: str, folder: Path, path: Path) -> tuple[str, str | None]:
 
 
 def check(folder: Path, package: str = "telha_queue") -> list[Violation]:
-    """Run Cython over every module in the folder and return what is wrong, in reading order."""
+    """Run Cython over every module in the folder and return the violations."""
     modules = sorted(folder.glob("*.pyx"))
     if not modules:
         return [Violation(str(folder), "there is no .pyx file to check")]
     nogil: dict[str, str] = {}
-    for path in sorted([*folder.glob("*.pxd"), *modules]):
-        nogil |= declared_nogil(path, package)
+    for path in sorted([*folder.rglob("*.pxd"), *modules]):
+        nogil |= declared_nogil(path, folder, package)
     found: list[Violation] = []
     seen: set[str] = set()
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
-        made = pool.map(partial(generate, package, Path(scratch)), modules)
-        for path, (told, cpp) in zip(modules, made, strict=True):
+        results = pool.map(partial(generate, package, Path(scratch)), modules)
+        for path, (stderr, cpp) in zip(modules, results, strict=True):
             if cpp is None:
-                return [Violation(path.name, f"Cython failed:\n{told}")]
-            hints = re.findall(r"^performance hint: (?:.*/)?(\w+\.p[yx][xd]:\d+:\d+): (.*)$", told, re.MULTILINE)
+                return [Violation(path.name, f"Cython failed:\n{stderr}")]
+            hints = re.findall(r"^performance hint: (?:.*/)?(\w+\.p[yx][xd]:\d+:\d+): (.*)$", stderr, re.MULTILINE)
             found += [Violation(place, f"performance hint: {text}") for place, text in hints]
             found += violations_in(cpp, nogil, seen)
     found += [Violation(nogil[key], "is in no generated C++") for key in nogil if key not in seen]

@@ -1,9 +1,8 @@
 """The part of `_facade` that `_rocks` reads. The types of its fields are in ext/."""
 
-from libc.stdint cimport int64_t, uint8_t, uint64_t
+from libc.stdint cimport int64_t, uint64_t, uint8_t
 
-from record cimport Bytes
-from row cimport Row
+from record.record cimport Bytes, Row
 
 
 cdef class NewJob:
@@ -12,7 +11,7 @@ cdef class NewJob:
     cdef readonly str idempotency_key
     cdef readonly uint8_t priority
     cdef int64_t not_before_us  # -1 for none, here and below
-    cdef int64_t attempts_ceiling
+    cdef int64_t attempt_limit
     cdef int64_t expires_at_us
     cdef bytes headers_value  # as they are stored, or None
     cdef str unique_key  # None for none; then the next two mean nothing

@@ -1,6 +1,6 @@
 """The part of `_keeper` that `_rocks` makes objects of. The types of its fields are in ext/."""
 
-from keeper cimport Renewer as CoreRenewer
+from keeper.keeper cimport Renewer as CoreRenewer
 
 
 cdef class Renewer:

@@ -1,4 +1,4 @@
-"""The gate that keeps code without the GIL clear of Python finds what it should. `make lint` runs it on our own."""
+"""scripts/annotate_gate.py detects Python API use in nogil code. `make lint` runs the script on ext/."""
 
 import importlib.util
 from pathlib import Path
@@ -57,50 +57,58 @@ def test_clean_code_passes(check):
     assert check(CLEAN_PYX) == ""
 
 
-def test_a_throwing_call_in_an_inline_function_is_found(check):
+def test_detects_throwing_call_in_inline_function(check):
     pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
     assert "maths.pxd:11 halve: the nogil function uses" in check(CLEAN_PYX, pxd)
 
 
-def test_a_throwing_call_in_a_method_is_found(check):
+def test_detects_throwing_call_in_method(check):
     found = check(THROWING + CLEAN_PYX.replace("2 * value", "may_throw(value)"))
     assert "twice: the nogil function uses" in found
     assert "__Pyx_WriteUnraisable" in found
 
 
-def test_a_throwing_call_in_a_method_of_a_cpp_class_is_found(check):
+def test_detects_throwing_call_in_cpp_method(check):
     thrower = "\ncdef cppclass Thrower:\n    int run(int value) noexcept nogil:\n        return may_throw(value)\n"
     pyx = CLEAN_PYX.replace("        cdef int result", "        cdef int result\n        cdef Thrower thrower")
     found = check(THROWING + thrower + pyx.replace("self.twice(value)", "thrower.run(value)"))
     assert "run: the nogil function uses" in found
 
 
-def test_a_throwing_call_in_a_nogil_block_is_found(check):
+def test_detects_throwing_call_in_nogil_block(check):
     found = check(THROWING + CLEAN_PYX.replace("self.twice(value)", "self.twice(may_throw(value))"))
     assert "_planted.pyx:16: the `with nogil:` block uses" in found
 
 
-def test_taking_the_gil_in_a_nogil_block_is_found(check):
+def test_detects_gil_acquisition_in_nogil_block(check):
     taken = "with nogil:\n            with gil:\n                print(1)"
     assert "the `with nogil:` block uses" in check(CLEAN_PYX.replace("with nogil:", taken))
 
 
-def test_a_division_that_checks_for_zero_is_found(check):
+def test_detects_checked_division(check):
     checked = CLEAN_PYX.replace("2 * value", "2 // value").replace(
         "    cdef int twice", "    @cdivision(False)\n    cdef int twice"
     )
     assert "twice: the nogil function uses" in check("from cython cimport cdivision\n" + checked)
 
 
-def test_a_function_without_an_exception_clause_is_a_performance_hint(check):
+def test_reports_missing_exception_clause(check):
     pyx = CLEAN_PYX.replace("cdef class Box:", "cdef void touch() nogil:\n    pass\n\ncdef class Box:")
     assert "performance hint" in check(pyx.replace("            result =", "            touch()\n            result ="))
 
 
-def test_a_file_that_nothing_imports_is_found(check):
+def test_detects_unused_file(check):
     pyx = CLEAN_PYX.replace(" + <int> halve(7)", "").replace("from maths cimport halve", "")
     assert "halve: is in no generated C++" in check(pyx)
 
 
-def test_a_folder_without_modules_is_not_clean(tmp_path):
+def test_checks_files_in_subfolders(check, tmp_path):
+    pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
+    (tmp_path / "layer").mkdir()
+    (tmp_path / "layer" / "nested.pxd").write_text(pxd)
+    pyx = CLEAN_PYX.replace("from maths", "from layer.nested")
+    assert "nested.pxd:11 halve: the nogil function uses" in check(pyx, "")
+
+
+def test_rejects_folder_without_modules(tmp_path):
     assert "no .pyx file" in str(annotate_gate.check(tmp_path)[0])

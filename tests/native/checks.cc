@@ -18,19 +18,17 @@
 #include <thread>
 #include <vector>
 
-#include "age.hpp"
-#include "claims.hpp"
-#include "job_table.hpp"
-#include "leased.hpp"
-#include "turns.hpp"
-#include "window.hpp"
+#include "cache/job_locks.hpp"
+#include "cache/oldest_ready.hpp"
+#include "cache/ready_window.hpp"
+#include "cache/write_turns.hpp"
 
 namespace {
 
 using telha::Bytes;
-using telha::Claim;
 using telha::JobId;
-using telha::Key;
+using telha::JobKey;
+using telha::JobLock;
 using telha::Row;
 
 void require(bool holds, const char* what, int step) {
@@ -40,9 +38,9 @@ void require(bool holds, const char* what, int step) {
 }
 
 std::string key_of(int job) {
-  std::string key(Key::kBytes, '\0');
-  key[Key::kOrderAt + 3] = static_cast<char>(job >> 8);
-  key[Key::kOrderAt + 4] = static_cast<char>(job);
+  std::string key(JobKey::kBytes, '\0');
+  key[JobKey::kOrderAt + 3] = static_cast<char>(job >> 8);
+  key[JobKey::kOrderAt + 4] = static_cast<char>(job);
   key[Row::kJobIdAt] = static_cast<char>(job);
   key[Row::kJobIdAt + 15] = static_cast<char>(job >> 8);
   return key;
@@ -56,47 +54,47 @@ Row row_of(int job, int version) {
 std::string text(const Row& row) { return row.is_null() ? "" : std::string(row.value().data, row.value().size); }
 
 int job_table(unsigned seed) {
-  struct Held {
-    Claim claim = Claim::kNone;
+  struct Entry {
+    JobLock job_lock = JobLock::kNone;
     std::string row;
   };
   std::mt19937 random(seed);
   telha::JobTable table;
-  telha::Claims claims(&table);
+  telha::JobLocks locks(&table);
   telha::LeasedRows leased(&table);
-  std::map<int, Held> model;
+  std::map<int, Entry> model;
   for (int step = 0; step < 200'000; ++step) {
     const int job = static_cast<int>(random() % (step % 3000 < 1500 ? 3000 : 40));
     const std::string key = key_of(job);
     const JobId id(key.data() + Row::kJobIdAt);
-    Held& held = model[job];
+    Entry& held = model[job];
     switch (random() % 5) {
       case 0:
-        if (held.claim != Claim::kNone) break;
-        held.claim = random() % 2 == 0 ? Claim::kLease : Claim::kOther;
-        claims.take(id, held.claim);
+        if (held.job_lock != JobLock::kNone) break;
+        held.job_lock = random() % 2 == 0 ? JobLock::kLease : JobLock::kOther;
+        locks.acquire(id, held.job_lock);
         break;
       case 1:
-        if (held.claim == Claim::kNone) break;
-        held.claim = Claim::kNone;
-        claims.give_back(id);
+        if (held.job_lock == JobLock::kNone) break;
+        held.job_lock = JobLock::kNone;
+        locks.release(id);
         break;
       case 2:
         leased.put(row_of(job, step));
         held.row = text(row_of(job, step));
         break;
       case 3:
-        leased.forget(key.data() + Row::kJobIdAt);
+        leased.erase(key.data() + Row::kJobIdAt);
         held.row.clear();
         break;
       default: break;
     }
-    require(claims.of(id) == held.claim, "a claim differs", step);
+    require(locks.state(id) == held.job_lock, "a claim differs", step);
     require(text(leased.find(key.data() + Row::kJobIdAt)) == held.row, "a row differs", step);
     if (step % 1000 != 0) continue;
     for (const auto& [other, is] : model) {
       const std::string other_key = key_of(other);
-      require(claims.of(JobId(other_key.data() + Row::kJobIdAt)) == is.claim, "another claim differs", step);
+      require(locks.state(JobId(other_key.data() + Row::kJobIdAt)) == is.job_lock, "another claim differs", step);
       require(text(leased.find(other_key.data() + Row::kJobIdAt)) == is.row, "another row differs", step);
     }
   }
@@ -112,23 +110,23 @@ struct Pending {
 int window(unsigned seed) {
   constexpr size_t kReadyLimit = 16;
   std::mt19937 random(seed);
-  telha::Window window(nullptr, "", kReadyLimit);
+  telha::ReadyWindow window(nullptr, "", kReadyLimit);
   std::map<int, Pending> model;
   int64_t now = 0;
-  const auto fill = [&] {  // as scan.pxd does, a few rows at a time
+  const auto fill = [&] {  // as store/lease_order.pxd does, a few rows at a time
     window.begin_scan();
     const std::string cursor(window.cursor(), window.cursor_size());
-    int met = 0;
+    int scanned = 0;
     std::string last;
     bool is_cut = false;
     for (const auto& [job, is] : model) {
       const std::string key = key_of(job);
-      if (key.substr(Key::kOrderAt) < cursor) continue;
-      if (met++ == 5) {
+      if (key.substr(JobKey::kOrderAt) < cursor) continue;
+      if (scanned++ == 5) {
         is_cut = true;
         break;
       }
-      last = key.substr(Key::kOrderAt);
+      last = key.substr(JobKey::kOrderAt);
       const std::string value = "row " + std::to_string(is.version);
       window.add(key.data(), Bytes{value.data(), value.size()}, is.not_before > now ? is.not_before : -1);
     }
@@ -142,13 +140,13 @@ int window(unsigned seed) {
       case 1: {  // enqueued, released or failed
         const Pending is{random() % 3 == 0 ? now + static_cast<int64_t>(random() % 40) + 1 : -1, step};
         model[job] = is;
-        window.withdraw(key.data());
+        window.remove(key.data());
         window.offer(row_of(job, step), is.not_before, random() % 4 != 0);
         break;
       }
       case 2:  // leased through another window
         model.erase(job);
-        window.withdraw(key.data());
+        window.remove(key.data());
         break;
       case 3: now += static_cast<int64_t>(random() % 5); break;
       default: {  // leased through this one
@@ -162,12 +160,12 @@ int window(unsigned seed) {
           }
           // An entry that is out of date is taken out by whoever looks at its row.
           const auto found = std::find_if(model.begin(), model.end(), [&](const auto& one) {
-            return std::memcmp(key_of(one.first).data(), ready->key.bytes, Key::kBytes) == 0;
+            return std::memcmp(key_of(one.first).data(), ready->key.bytes, JobKey::kBytes) == 0;
           });
           if (found != model.end() && found->second.not_before <= now) break;
           require(ready->row.is_null(), "a row stands for a job that is not ready", step);
           const telha::ReadyJob taken = *ready;
-          window.withdraw(taken.key.bytes);
+          window.remove(taken.key.bytes);
           if (found != model.end())
             window.offer(row_of(found->first, found->second.version), found->second.not_before, true);
         }
@@ -175,11 +173,11 @@ int window(unsigned seed) {
             std::find_if(model.begin(), model.end(), [&](const auto& one) { return one.second.not_before <= now; });
         require((ready == nullptr) == (first == model.end()), "one finds a job and the other none", step);
         if (ready == nullptr) break;
-        require(key_of(first->first) == std::string(ready->key.bytes, Key::kBytes), "another job is next", step);
+        require(key_of(first->first) == std::string(ready->key.bytes, JobKey::kBytes), "another job is next", step);
         require(ready->row.is_null() || text(ready->row) == text(row_of(first->first, first->second.version)),
                 "the row is not the stored one", step);
         const telha::ReadyJob taken = *ready;
-        window.withdraw(taken.key.bytes);
+        window.remove(taken.key.bytes);
         model.erase(first);
       }
     }
@@ -190,19 +188,19 @@ int window(unsigned seed) {
 // Some wait in the line when it is over.
 int end(int rounds) {
   for (int round = 0; round < rounds; ++round) {
-    telha::Turns turns;
+    telha::WriteTurns turns;
     std::vector<std::thread> threads;
     for (int t = 0; t < 4; ++t) {
       threads.emplace_back([&, t] {
         for (int i = 0; i < 40; ++i) {
-          turns.take();
+          turns.acquire();
           if (i % 8 == t) std::this_thread::sleep_for(std::chrono::microseconds(50));
-          turns.give_back();
+          turns.release();
         }
       });
     }
     std::this_thread::sleep_for(std::chrono::microseconds(50 + round * 1000 / rounds));
-    turns.end();
+    turns.shut_down();
     for (auto& thread : threads) thread.join();
   }
   return 0;
@@ -210,19 +208,19 @@ int end(int rounds) {
 
 int turns(int count) {
   constexpr int kEach = 3000;
-  telha::Turns turns;
-  int in_turn = 0, total = 0;  // guarded by the turn: a sanitizer sees whether they are
+  telha::WriteTurns turns;
+  int syncs_every_write = 0, total = 0;  // guarded by the turn: a sanitizer sees whether they are
   std::atomic<bool> overlapped{false};
   std::vector<std::thread> threads;
   for (int t = 0; t < count; ++t) {
     threads.emplace_back([&] {
       for (int i = 0; i < kEach; ++i) {
-        turns.take();
-        if (++in_turn != 1) overlapped = true;
+        turns.acquire();
+        if (++syncs_every_write != 1) overlapped = true;
         ++total;
         if (i % 500 == 0) std::this_thread::sleep_for(std::chrono::milliseconds(2));
-        --in_turn;
-        turns.give_back();
+        --syncs_every_write;
+        turns.release();
       }
     });
   }
@@ -233,15 +231,15 @@ int turns(int count) {
 }
 
 int age(int jobs) {
-  telha::Age age(nullptr, telha::Kinds{}, static_cast<size_t>(jobs));
+  telha::OldestReady age(nullptr, telha::KindFilter{}, static_cast<size_t>(jobs));
   age.begin();
-  age.begin_at(key_of(1).data());
-  age.begin_reading(key_of(1).data());
+  age.register_band(key_of(1).data());
+  age.begin_scan(key_of(1).data());
   for (int job = 2; job < jobs; ++job) age.offer(key_of(job).data(), 0);  // each comes back as the band is read
-  age.end_reading_before(key_of(jobs).data());
+  age.end_scan_before(key_of(jobs).data());
   require(age.is_front(key_of(jobs).data()), "a job that came back is the front of what was read", jobs);
-  age.begin_reading(key_of(jobs).data());
-  age.end_reading_behind(key_of(jobs).data());
+  age.begin_scan(key_of(jobs).data());
+  age.end_scan_after(key_of(jobs).data());
   for (int job = 1; job <= jobs; ++job) {
     age.offer(key_of(job).data(), 0);
     require(!age.is_front(key_of(job).data()), "a band that was read to its end is read again", job);

@@ -14,8 +14,8 @@
 #include <thread>
 #include <vector>
 
-#include "counts.hpp"
-#include "write_gate.hpp"
+#include "cache/job_counts.hpp"
+#include "cache/write_barrier.hpp"
 
 using namespace telha;
 
@@ -27,38 +27,38 @@ const char* const kKinds[] = {"a", "b"};
 
 struct Model {
   std::mutex mutex;
-  std::map<std::string, Numbers> jobs;
+  std::map<std::string, StateCounts> jobs;
 };
 
-void write(Model* model, WriteGate* gate, Counts* counts, unsigned seed) {
+void write(Model* model, WriteBarrier* gate, JobCounts* counts, unsigned seed) {
   for (int i = 0; i < kWrites; ++i) {
     const Bytes kind = text(kKinds[rand_r(&seed) % 2]);
     const uint8_t state = rand_r(&seed) % 2 ? 0 : 2;
-    JobMoves moves;
-    moves.come(kScope.data(), kind, state);
+    CountDeltas moves;
+    moves.increment(kScope.data(), kind, state);
     gate->enter();
     {
       std::lock_guard lock(model->mutex);
       model->jobs[{kind.data, kind.size}][state] += 1;
     }
     if (rand_r(&seed) % 4 == 0) std::this_thread::yield();
-    counts->tell(true, &moves);
+    counts->apply(true, &moves);
     gate->leave();
   }
 }
 
-void count(Model* model, WriteGate* gate, Counts* counts, bool has_gate) {
-  counts->forget();
-  if (counts->ask() != Counts::Answer::kCount) return;
-  std::map<std::string, Numbers> rows;
-  if (has_gate) gate->shut();
+void count(Model* model, WriteBarrier* gate, JobCounts* counts, bool has_gate) {
+  counts->invalidate();
+  if (counts->check_availability() != JobCounts::Availability::kNeedsScan) return;
+  std::map<std::string, StateCounts> rows;
+  if (has_gate) gate->block();
   {
     std::lock_guard lock(model->mutex);
     rows = model->jobs;
   }
   counts->begin_count();
-  if (has_gate) gate->open();
-  CountTable table = counts->fresh_table();
+  if (has_gate) gate->unblock();
+  CountTable table = counts->new_table();
   for (const auto& [kind, numbers] : rows) {
     std::this_thread::yield();
     table.add(kScope, kind, numbers);
@@ -72,8 +72,8 @@ int main(int argc, char** argv) {
   const int bursts = argc > 1 ? std::atoi(argv[1]) : 1;
   const bool has_gate = argc < 3 || std::strcmp(argv[2], "forgets-the-gate") != 0;
   Model model;
-  WriteGate gate;
-  Counts counts;
+  WriteBarrier gate;
+  JobCounts counts;
   for (int burst = 0; burst < bursts; ++burst) {
     std::atomic<int> writing{kWriters};
     std::vector<std::thread> threads;

@@ -5,7 +5,7 @@
 //   keeper bounds SEED       bounds that are reached at once, never, or while the store refuses
 //
 // test_native.py builds it with sanitizers and runs it. Exits 0, or says what differs and exits 1.
-#include "keeper.hpp"
+#include "keeper/keeper.hpp"
 
 #include <cstdio>
 #include <cstdlib>
@@ -16,13 +16,13 @@
 
 namespace {
 
-using telha::Held;
 using telha::Hold;
+using telha::HoldPtr;
 using telha::Keeper;
-using telha::Over;
 using telha::Renewal;
-using telha::Renewed;
 using telha::Renewer;
+using telha::RenewResult;
+using telha::StopReason;
 
 constexpr int64_t kForeverUs = int64_t{3600} * 1'000'000;
 constexpr int64_t kTtlUs = 6'000;
@@ -37,7 +37,7 @@ void pause_us(int64_t us) { std::this_thread::sleep_for(std::chrono::microsecond
 
 int64_t wall_now_us() {
   int64_t wall_us = 0, monotonic_ns = 0;
-  telha::system_clocks(&wall_us, &monotonic_ns);
+  telha::read_system_clocks(&wall_us, &monotonic_ns);
   return wall_us;
 }
 
@@ -52,16 +52,15 @@ class Table {
  public:
   struct Lease {
     uint64_t generation = 1;
-    Renewed answer = Renewed::kKept;
+    RenewResult answer = RenewResult::kRenewed;
     int64_t deadline_us = 0;
     int renewals = 0;
   };
 
   Renewer renewer() {
     return {.store = this,
-            .renew = [](void* store, Renewal* renewals, size_t count, int64_t now_us) {
-              return static_cast<Table*>(store)->renew(renewals, count, now_us);
-            },
+            .renew = [](void* store, Renewal* renewals, size_t count,
+                        int64_t now_us) { return static_cast<Table*>(store)->renew(renewals, count, now_us); },
             .seen_us = [](void* store) { return static_cast<Table*>(store)->seen_us_.load(); }};
   }
 
@@ -78,9 +77,9 @@ class Table {
             .ttl_us = ttl_us};
   }
 
-  void answer(int job, Renewed renewed) {
+  void answer(int job, RenewResult result) {
     std::lock_guard lock(mutex_);
-    leases_[id_of(job)].answer = renewed;
+    leases_[id_of(job)].answer = result;
   }
 
   int renewals(int job) {
@@ -108,7 +107,7 @@ class Table {
       require(std::string(renewal.worker_id.data, renewal.worker_id.size) == "worker", "for another worker");
       require(now_us >= lease.deadline_us - kTtlUs + kTtlUs / 3 - kTtlUs / 10, "it was not due yet");
       ++lease.renewals;
-      renewal.renewed = lease.answer;
+      renewal.result = lease.answer;
       renewal.deadline_us = lease.deadline_us = std::max(lease.deadline_us, now_us + kTtlUs);
       renewal.ttl_us = kTtlUs;
     }
@@ -125,53 +124,53 @@ int holds(int count) {
   Table table;
   Keeper keeper(table.renewer(), wall_now_us());
   std::mutex mutex;
-  std::map<const Hold*, Over> expected;  // of holds that nobody ends
+  std::map<const Hold*, StopReason> expected;  // of holds that nobody ends
   std::set<const Hold*> told;
-  std::vector<Held> all;  // so that no two ever have one address
+  std::vector<HoldPtr> all;  // so that no two ever have one address
   std::atomic<bool> is_over{false};
 
   const auto work = [&](int thread) {
     std::mt19937 random(static_cast<unsigned>(thread));
     for (int round = 0; round < kRounds; ++round) {
-      std::vector<Held> mine;
+      std::vector<HoldPtr> mine;
       for (int i = 0; i < kJobs; ++i) {
         const int job = (thread * kRounds + round) * kJobs + i;
         const int fate = static_cast<int>(random() % 12);
         const Renewal lease = table.lease(job);
-        if (fate == 0) table.answer(job, Renewed::kLost);
-        if (fate == 1) table.answer(job, Renewed::kCompleted);
+        if (fate == 0) table.answer(job, RenewResult::kLost);
+        if (fate == 1) table.answer(job, RenewResult::kCompleted);
         const int64_t timeout_us = fate == 2 ? 1000 : kForeverUs, progress_us = fate == 3 ? 1000 : -1;
         mine.push_back(telha::make_hold(lease, timeout_us, progress_us));
         std::lock_guard lock(mutex);
         all.push_back(mine.back());
-        if (fate == 0) expected[mine.back().get()] = Over::kLost;
-        if (fate == 2) expected[mine.back().get()] = Over::kTimeout;
-        if (fate == 3) expected[mine.back().get()] = Over::kStalled;
+        if (fate == 0) expected[mine.back().get()] = StopReason::kLost;
+        if (fate == 2) expected[mine.back().get()] = StopReason::kTimeout;
+        if (fate == 3) expected[mine.back().get()] = StopReason::kStalled;
       }
       const size_t batch = 1 + random() % 16;
       for (size_t at = 0; at < mine.size(); at += batch) {
         require(keeper.hold(&mine[at], std::min(batch, mine.size() - at)) == 0, "a hold was refused");
       }
       if (random() % 4 == 0) pause_us(static_cast<int64_t>(random() % 4000));
-      for (const Held& held : mine) {
+      for (const HoldPtr& held : mine) {
         held->progress();
         std::unique_lock lock(mutex);
         if (expected.contains(held.get())) continue;
         lock.unlock();
         keeper.end(held);
-        require(held->over() == Over::kEnded, "an ended hold is over for another reason");
+        require(held->stop_reason() == StopReason::kEnded, "an ended hold is over for another reason");
       }
     }
   };
   const auto wait = [&] {
-    std::vector<Held> found;
+    std::vector<HoldPtr> found;
     while (!is_over) {
       require(keeper.wait(1000, &found), "it was closed");
       std::lock_guard lock(mutex);
-      for (const Held& held : found) {
+      for (const HoldPtr& held : found) {
         require(told.insert(held.get()).second, "a hold was told of twice");
         require(expected.contains(held.get()), "a hold was told of that somebody has ended");
-        require(held->over() == expected[held.get()], "for another reason");
+        require(held->stop_reason() == expected[held.get()], "for another reason");
       }
       found.clear();
     }
@@ -189,7 +188,7 @@ int holds(int count) {
   is_over = true;
   for (auto& thread : waiters) thread.join();
   keeper.close();
-  for (const Held& held : all) require(held->over() != Over::kNot, "a hold outlives its keeper");
+  for (const HoldPtr& held : all) require(held->stop_reason() != StopReason::kNone, "a hold outlives its keeper");
   return 0;
 }
 
@@ -199,17 +198,17 @@ int closes(int rounds) {
     table.takes_us = 150;
     const bool by_store = round % 3 == 0;
     Keeper keeper(table.renewer(), wall_now_us());
-    std::vector<Held> held;
+    std::vector<HoldPtr> held;
     for (int job = 0; job < 20; ++job) held.push_back(telha::make_hold(table.lease(job, 1), kForeverUs, -1));
     if (round % 7 != 0) require(keeper.hold(held.data(), held.size()) == 0, "a hold was refused");
     std::vector<std::thread> threads;
     threads.emplace_back([&] {
-      std::vector<Held> found;
+      std::vector<HoldPtr> found;
       if (round % 7 != 0 || !by_store) require(!keeper.wait(kForeverUs, &found), "something is told of");
     });
     threads.emplace_back([&] {
-      for (const Held& one : held) keeper.end(one);
-      const Held more = telha::make_hold(table.lease(21), kForeverUs, -1);
+      for (const HoldPtr& one : held) keeper.end(one);
+      const HoldPtr more = telha::make_hold(table.lease(21), kForeverUs, -1);
       while (by_store && keeper.hold(&more, 1) == 0) {
         table.is_open = false;
         pause_us(20);
@@ -218,7 +217,7 @@ int closes(int rounds) {
     });
     pause_us(round * 3 % 400);
     if (by_store) {
-      const Held due = telha::make_hold(table.lease(22, 1), kForeverUs, -1);
+      const HoldPtr due = telha::make_hold(table.lease(22, 1), kForeverUs, -1);
       (void)keeper.hold(&due, 1);
       table.is_open = false;
     } else {
@@ -236,7 +235,7 @@ int bounds(unsigned seed) {
   std::mt19937 random(seed);
   Table table;
   Keeper keeper(table.renewer(), wall_now_us());
-  std::vector<Held> held, found;
+  std::vector<HoldPtr> held, found;
   for (int job = 0; job < 3000; ++job) {  // more than go into one batch
     held.push_back(telha::make_hold(table.lease(job), random() % 3 == 0 ? 0 : kForeverUs, random() % 3 == 0 ? 0 : -1));
   }
@@ -246,17 +245,18 @@ int bounds(unsigned seed) {
   while (table.calls < calls + 20) pause_us(500);  // far beyond the deadlines
   table.fails = false;
   size_t left = 0;
-  for (const Held& one : held) left += one->over() == Over::kNot ? 1 : 0;
+  for (const HoldPtr& one : held) left += one->stop_reason() == StopReason::kNone ? 1 : 0;
   require(left > 1000 && left < 2000, "holds are over that have no bound, or are not over");
   const auto all_renewed = [&] {
     for (int job = 0; job < 3000; ++job) {
-      if (held[static_cast<size_t>(job)]->over() == Over::kNot && table.renewals(job) < 3) return false;
+      if (held[static_cast<size_t>(job)]->stop_reason() == StopReason::kNone && table.renewals(job) < 3) return false;
     }
     return true;
   };
   while (!all_renewed()) pause_us(500);
   require(keeper.wait(0, &found) && found.size() == held.size() - left, "not all that is over is told of");
-  for (const Held& one : found) require(one->over() == Over::kTimeout || one->over() == Over::kStalled, "for no bound");
+  for (const HoldPtr& one : found)
+    require(one->stop_reason() == StopReason::kTimeout || one->stop_reason() == StopReason::kStalled, "for no bound");
   return 0;
 }
 

@@ -1,5 +1,6 @@
 // races.cc: the windows, claims, leased rows, scopes and waiters of a store, used by many threads as the verbs use them
-// (enqueue.pxd, lease.pxd, move.pxd, scan.pxd, announce.pxd), over rows in memory. Built with ThreadSanitizer.
+// (ops/enqueue.pxd, ops/lease.pxd, ops/update.pxd, store/lease_order.pxd, store/notify.pxd), over rows in memory. Built
+// with ThreadSanitizer.
 //
 //   races SEED ROUNDS [forgets-to-wake | forgets-claims]
 //
@@ -21,17 +22,15 @@
 #include <thread>
 #include <vector>
 
-#include "claims.hpp"
-#include "job_table.hpp"
-#include "known_scopes.hpp"
-#include "leased.hpp"
-#include "waiters.hpp"
-#include "windows.hpp"
+#include "cache/job_locks.hpp"
+#include "cache/ready_window.hpp"
+#include "cache/scopes.hpp"
+#include "cache/waiters.hpp"
 
 namespace {
 
 using namespace telha;
-using Lock = std::unique_lock<std::mutex>;
+using MutexLock = std::unique_lock<std::mutex>;
 using Random = std::mt19937;
 
 constexpr int kJobs = 160, kScopes = 2, kStretch = 24;
@@ -64,12 +63,12 @@ int number_of(const char* key) {
   return static_cast<uint8_t>(key[Row::kJobIdAt]) | (static_cast<uint8_t>(key[Row::kJobIdAt + 15]) << 8);
 }
 
-std::string scope_of(int scope) { return std::string(Key::kScopeBytes, static_cast<char>('A' + scope)); }
+std::string scope_of(int scope) { return std::string(JobKey::kScopeBytes, static_cast<char>('A' + scope)); }
 
 std::string key_of(int job, int scope) {
-  std::string key = scope_of(scope) + std::string(Key::kBytes - Key::kScopeBytes, '\0');
-  key[Key::kOrderAt + 7] = static_cast<char>(job >> 8);
-  key[Key::kOrderAt + 8] = key[Row::kJobIdAt] = static_cast<char>(job);
+  std::string key = scope_of(scope) + std::string(JobKey::kBytes - JobKey::kScopeBytes, '\0');
+  key[JobKey::kOrderAt + 7] = static_cast<char>(job >> 8);
+  key[JobKey::kOrderAt + 8] = key[Row::kJobIdAt] = static_cast<char>(job);
   key[Row::kJobIdAt + 15] = static_cast<char>(job >> 8);
   return key;
 }
@@ -83,15 +82,17 @@ Row row_of(const char* key, State state, const Value& value) {
 
 std::string filter_of(const char* kind) { return kind == nullptr ? "" : std::string("\1=") + kind; }
 
-bool is_wanted(const Kinds& kinds, char kind) { return kinds.count == 0 || kinds.patterns[0].text.data[0] == kind; }
+bool is_wanted(const KindFilter& kinds, char kind) {
+  return kinds.count == 0 || kinds.patterns[0].text.data[0] == kind;
+}
 
 // What stands for RocksDB: rows by key, each change whole.
 class Rows {
  public:
   void write(const char* before, const Row& after) {
     std::unique_lock lock(mutex_);
-    if (before != nullptr) rows_.erase(std::string(before, Key::kBytes));
-    rows_[std::string(after.key(), Key::kBytes)] = after;
+    if (before != nullptr) rows_.erase(std::string(before, JobKey::kBytes));
+    rows_[std::string(after.key(), JobKey::kBytes)] = after;
   }
   Row get(const std::string& key) const {
     std::shared_lock lock(mutex_);
@@ -123,13 +124,13 @@ class Rows {
 struct Store {
   std::mutex mutex;
   JobTable table;
-  Claims claims{&table};
+  JobLocks locks{&table};
   LeasedRows leased{&table};
-  Windows windows;
+  ReadyWindows windows;
   Waiters waiters;
   KnownScopes scopes;
   Rows rows;
-  std::atomic<uint64_t> moves{0};
+  std::atomic<uint64_t> cache_version{0};
   std::atomic<int64_t> now{0};
   std::atomic<int> completed{0};
   std::atomic<int> holders[kJobs] = {};
@@ -138,49 +139,49 @@ struct Store {
   bool is_over() const { return completed.load() == kJobs; }
 };
 
-// As announce.pxd. All want the mutex.
+// As store/notify.pxd. All want the mutex.
 void offer(Store* store, const Row& row, bool is_current) {
   const Value value = value_of(row);
   for (const char* scope : {row.key(), static_cast<const char*>(nullptr)}) {
-    for (Window* window : *store->windows.of(scope)) {
+    for (ReadyWindow* window : *store->windows.for_scope(scope)) {
       if (!is_wanted(window->kinds, value.kind)) continue;
       window->offer(row, value.not_before, is_current);
-      store->windows.count(window);
+      store->windows.update_totals(window);
     }
   }
   store->windows.trim();
   store->announced[number_of(row.key())] = value.generation + 1;
-  store->waiters.announce(row.key());
+  store->waiters.notify(row.key());
   for (Waiter* waiter = store->waiters.first(); waiter != nullptr; waiter = waiter->next) {
-    const bool is_here = waiter->scope == nullptr || std::memcmp(waiter->scope, row.key(), Key::kScopeBytes) == 0;
-    if (!is_here || !is_wanted(*static_cast<const Kinds*>(waiter->kinds), value.kind)) continue;
+    const bool is_here = waiter->scope == nullptr || std::memcmp(waiter->scope, row.key(), JobKey::kScopeBytes) == 0;
+    if (!is_here || !is_wanted(*static_cast<const KindFilter*>(waiter->kinds), value.kind)) continue;
     if (!forgets_to_wake) store->waiters.wake(waiter);
   }
 }
 
-void tell_moved(Store* store, const Row& row) {
-  store->moves.fetch_add(1);
-  store->windows.withdraw(row.key());
+void notify_updated(Store* store, const Row& row) {
+  store->cache_version.fetch_add(1);
+  store->windows.remove(row.key());
   if (row.key()[Row::kStateAt] == kLeased) return store->leased.put(row);
-  store->leased.forget(row.job_id());
+  store->leased.erase(row.job_id());
   if (row.key()[Row::kStateAt] == kPending) offer(store, row, true);
 }
 
 void enqueue(Store* store, int job, int scope, const Value& value) {
-  const uint64_t moves = store->moves.load();
+  const uint64_t cache_version = store->cache_version.load();
   const Row row = row_of(key_of(job, scope).data(), kPending, value);
   store->rows.write(nullptr, row);
-  Lock lock(store->mutex);
+  MutexLock lock(store->mutex);
   if (store->scopes.is_complete()) store->scopes.add(row.key());
-  offer(store, row, store->moves.load() == moves);
+  offer(store, row, store->cache_version.load() == cache_version);
 }
 
-// As scan.pxd: a stretch of each scope. Wants the mutex.
-void fill(Store* store, Window* window, int64_t now) {
-  store->moves.fetch_add(1);
-  Names scopes;
+// As store/lease_order.pxd: a stretch of each scope. Wants the mutex.
+void fill(Store* store, ReadyWindow* window, int64_t now) {
+  store->cache_version.fetch_add(1);
+  StringList scopes;
   if (window->scope() != nullptr) {
-    *scopes.add() = std::string(window->scope(), Key::kScopeBytes);
+    *scopes.add() = std::string(window->scope(), JobKey::kScopeBytes);
   } else {
     for (int scope = 0; scope < kScopes && !store->scopes.is_complete(); ++scope) {
       if (store->rows.has(scope_of(scope))) store->scopes.add(scope_of(scope).data());
@@ -198,7 +199,7 @@ void fill(Store* store, Window* window, int64_t now) {
         if (least.empty() || last < least) least = last;
         break;
       }
-      last.assign(row.key() + Key::kOrderAt, Key::kOrderBytes);
+      last.assign(row.key() + JobKey::kOrderAt, JobKey::kOrderBytes);
       const Value value = value_of(row);
       if (is_wanted(window->kinds, value.kind)) {
         window->add(row.key(), row.value(), value.not_before > now ? value.not_before : -1);
@@ -208,10 +209,10 @@ void fill(Store* store, Window* window, int64_t now) {
   window->end_scan(least.empty() ? nullptr : least.data());
 }
 
-// As lease.pxd. Claims what is next; false when nothing is ready.
-bool pick(Store* store, Lock& lock, const char* scope, const Kinds& kinds, int64_t now, ReadyJob* picked) {
+// As ops/lease.pxd. Claims what is next; false when nothing is ready.
+bool pick(Store* store, MutexLock& lock, const char* scope, const KindFilter& kinds, int64_t now, ReadyJob* picked) {
   for (;;) {
-    Window* const window = store->windows.find(scope, kinds);
+    ReadyWindow* const window = store->windows.find(scope, kinds);
     const ReadyJob* const ready = window->first(now);
     if (ready == nullptr) {
       if (window->is_complete()) return false;
@@ -221,28 +222,28 @@ bool pick(Store* store, Lock& lock, const char* scope, const Kinds& kinds, int64
       continue;
     }
     const JobId id(ready->key.bytes + Row::kJobIdAt);
-    const Claim claim = store->claims.of(id);
-    if (claim == Claim::kOther) {
-      store->claims.wait_for(lock, id);
+    const JobLock job_lock = store->locks.state(id);
+    if (job_lock == JobLock::kOther) {
+      store->locks.wait_for(lock, id);
       continue;
     }
     *picked = *ready;
-    store->windows.withdraw(picked->key.bytes);
-    if (claim == Claim::kLease && !forgets_claims) continue;
-    store->claims.take(id, Claim::kLease);
+    store->windows.remove(picked->key.bytes);
+    if (job_lock == JobLock::kLease && !forgets_claims) continue;
+    store->locks.acquire(id, JobLock::kLease);
     return true;
   }
 }
 
 // Reads and writes without the mutex. One that is gated, or has moved on, is left, and the next is picked.
-Row lease(Store* store, const char* scope, const Kinds& kinds) {
+Row lease(Store* store, const char* scope, const KindFilter& kinds) {
   const int64_t now = store->now.load();
-  Lock lock(store->mutex);
+  MutexLock lock(store->mutex);
   Row leased;
   for (ReadyJob picked; leased.is_null() && pick(store, lock, scope, kinds, now, &picked);) {
     lock.unlock();
     if (forgets_claims) std::this_thread::yield();
-    const Row row = picked.row.is_null() ? store->rows.get(std::string(picked.key.bytes, Key::kBytes)) : picked.row;
+    const Row row = picked.row.is_null() ? store->rows.get(std::string(picked.key.bytes, JobKey::kBytes)) : picked.row;
     if (!row.is_null() && value_of(row).not_before <= now) {
       Value value = value_of(row);
       ++value.generation;
@@ -252,17 +253,17 @@ Row lease(Store* store, const char* scope, const Kinds& kinds) {
       store->rows.write(row.key(), leased);
     }
     lock.lock();
-    store->claims.give_back(JobId(picked.key.bytes + Row::kJobIdAt));
-    if (!row.is_null()) tell_moved(store, leased.is_null() ? row : leased);
+    store->locks.release(JobId(picked.key.bytes + Row::kJobIdAt));
+    if (!row.is_null()) notify_updated(store, leased.is_null() ? row : leased);
   }
   return leased;
 }
 
-// As move.pxd: what memory knows of a leased job is what is stored.
+// As ops/update.pxd: what memory knows of a leased job is what is stored.
 void finish(Store* store, const Row& held, State state, int64_t not_before) {
   const std::vector<JobId> ids{JobId(held.job_id())};
-  Lock lock(store->mutex);
-  store->claims.wait_and_take(lock, ids);
+  MutexLock lock(store->mutex);
+  store->locks.acquire_all(lock, ids);
   const Row row = store->leased.find(held.job_id());
   lock.unlock();
   require(!row.is_null() && value_of(row).generation == value_of(held).generation, "memory has another lease");
@@ -272,20 +273,20 @@ void finish(Store* store, const Row& held, State state, int64_t not_before) {
   require(store->holders[number_of(held.key())].exchange(state == kPending ? 0 : 2) == 1, "a lease was lost");
   store->rows.write(held.key(), moved);
   lock.lock();
-  store->claims.give_back(ids[0]);
-  tell_moved(store, moved);
+  store->locks.release(ids[0]);
+  notify_updated(store, moved);
   if (state == kCompleted && store->completed.fetch_add(1) == kJobs - 1) store->waiters.wake_all();
 }
 
 // Whether a job is there that a consumer could have, and nobody is at work on it. It was announced, so whoever slept
 // then was woken, and whoever did not has met it: nobody may sleep. Wants the mutex. (Gates open without a word.)
-bool is_slept_beside(Store* store, int scope, const Kinds& kinds) {
+bool is_slept_beside(Store* store, int scope, const KindFilter& kinds) {
   for (int other = 0; other < kScopes; ++other) {
     if (scope >= 0 && scope != other) continue;
     for (const Row& row : store->rows.pending(scope_of(other), "")) {
       const Value value = value_of(row);
       const bool is_announced = store->announced[number_of(row.key())] == value.generation + 1;
-      const bool is_free = store->claims.of(JobId(row.job_id())) == Claim::kNone;
+      const bool is_free = store->locks.state(JobId(row.job_id())) == JobLock::kNone;
       if (is_announced && is_free && value.not_before < 0 && is_wanted(kinds, value.kind)) return true;
     }
   }
@@ -295,9 +296,9 @@ bool is_slept_beside(Store* store, int scope, const Kinds& kinds) {
 void consume(Store* store, Random random, int scope, const char* kind, bool has_clock) {
   const std::string filter = filter_of(kind), scope_bytes = scope_of(scope < 0 ? 0 : scope);
   const char* const where = scope < 0 ? nullptr : scope_bytes.data();
-  const Kinds kinds = Kinds::of(filter);
+  const KindFilter kinds = KindFilter::of(filter);
   while (!store->is_over()) {
-    Lock lock(store->mutex);
+    MutexLock lock(store->mutex);
     const uint64_t ticket = store->waiters.ticket(where);
     lock.unlock();
     const Row held = lease(store, where, kinds);
@@ -332,12 +333,12 @@ void meddle(Store* store, Random random) {
     for (unsigned n = random() % 3 + 1; n > 0; --n) {
       ids.emplace_back(key_of(static_cast<int>(random() % kJobs), 0).data() + Row::kJobIdAt);
     }
-    Lock lock(store->mutex);
-    store->claims.wait_and_take(lock, ids);
+    MutexLock lock(store->mutex);
+    store->locks.acquire_all(lock, ids);
     lock.unlock();
     std::this_thread::yield();
     lock.lock();
-    for (const JobId& id : ids) store->claims.give_back(id);
+    for (const JobId& id : ids) store->locks.release(id);
     lock.unlock();
     std::this_thread::sleep_for(std::chrono::microseconds(100));
   }
@@ -378,7 +379,7 @@ void play(unsigned seed, int round) {
     require(store->holders[job].load() == 2, "a job was not completed");
     require(store->table.find(JobId(key_of(job, 0).data() + Row::kJobIdAt)) == nullptr, "something is left of a job");
   }
-  require(lease(store.get(), nullptr, Kinds()).is_null(), "a job is handed out after all are completed");
+  require(lease(store.get(), nullptr, KindFilter()).is_null(), "a job is handed out after all are completed");
 }
 
 }  // namespace

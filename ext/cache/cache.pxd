@@ -1,0 +1,258 @@
+"""Cython declarations for the headers in cache/. Each header states which mutex its classes require."""
+
+from libc.stdint cimport int64_t, uint64_t, uint8_t
+from libcpp.string cimport string
+from libcpp.vector cimport vector
+
+from record.record cimport Bytes, Row
+from storage.storage cimport Status
+
+cdef extern from "cache/outcome.hpp" namespace "telha" nogil:
+    cdef cppclass Outcome:
+        Status status
+        Row row
+        Row old_row
+        int64_t due_us
+        bint is_written
+        bint is_new
+
+    cdef cppclass MetaRow:
+        string key
+        string value
+
+    cdef cppclass List[Item]:
+        size_t size() noexcept
+        Item* at(size_t index) noexcept
+        Item* data() noexcept
+        Item* add() noexcept
+        void resize(size_t size) noexcept
+        void fill(size_t size, const Item& item) noexcept
+        void reserve(size_t size) noexcept
+        void remove_last() noexcept
+        void clear() noexcept
+        vector[Item]& items() noexcept
+
+    # The members of libcpp's string may raise, which no code without the GIL can do.
+    void assign_bytes(string* out, const char* data, size_t size) noexcept
+    void sort_unique(List[string]* names) noexcept
+    void append_bytes(string* out, const char* data, size_t size) noexcept
+
+    cdef cppclass UniqueKeyOwner:
+        string name
+        Row row
+
+    cdef cppclass PendingChanges:
+        PendingChanges() noexcept
+        List[Outcome]* updated
+        List[Outcome] side_effects
+        List[UniqueKeyOwner] unique_owners
+        bint has_duplicates
+        UniqueKeyOwner* find_unique_owner(const string& name) noexcept
+        Row latest(const Row& row) noexcept
+
+cdef extern from "<mutex>" nogil:
+    cdef cppclass Mutex "std::mutex":
+        pass
+
+    cdef cppclass MutexLock "std::unique_lock<std::mutex>":
+        MutexLock() noexcept
+        MutexLock(Mutex& mutex) noexcept
+        void lock() noexcept
+        void unlock() noexcept
+
+cdef extern from "record/job_id.hpp" namespace "telha" nogil:
+    cdef cppclass JobId:
+        JobId() noexcept
+        JobId(const char* bytes) noexcept
+
+    JobId lock_id_of "telha::JobId::of_text"(const string& text) noexcept
+
+cdef extern from "cache/job_locks.hpp" namespace "telha" nogil:
+    cdef enum JobLock "telha::JobLock":
+        LOCK_NONE "telha::JobLock::kNone"
+        LOCK_LEASE "telha::JobLock::kLease"
+        LOCK_OTHER "telha::JobLock::kOther"
+
+    cdef cppclass JobLocks:
+        JobLock state(const JobId& id) noexcept
+        void acquire(const JobId& id, JobLock why) noexcept
+        void wait_for(MutexLock& lock, JobId id) noexcept
+        size_t acquire_all(MutexLock& lock, const vector[JobId]& ids) noexcept
+        void release(const JobId& id) noexcept
+
+cdef extern from "cache/kind_filter.hpp" namespace "telha" nogil:
+    enum:
+        kMaxKinds
+
+    cdef cppclass KindPattern:
+        Bytes text
+        bint is_exact
+
+    cdef cppclass KindFilter:
+        KindFilter() noexcept
+        size_t count
+        KindPattern* patterns
+
+cdef extern from "cache/timer_heap.hpp" namespace "telha" nogil:
+    cdef cppclass TimerHeap:
+        void push(int64_t at_us, const char* key) noexcept
+        const char* top(int64_t now_us) noexcept
+        void pop() noexcept
+        bint is_past_horizon(int64_t now_us) noexcept
+        void clear() noexcept
+
+cdef extern from "cache/ready_window.hpp" namespace "telha" nogil:
+    cdef cppclass ReadyJob:
+        const char* key "key.bytes"
+        Row row
+
+    cdef cppclass ReadyWindow:
+        KindFilter kinds
+        const char* scope() noexcept
+        void offer(const Row& row, int64_t not_before_us, bint is_current) noexcept
+        void add(const char* key, const Bytes& value, int64_t not_before_us) noexcept
+        const ReadyJob* first(int64_t now_us) noexcept
+        int64_t next_due_us() noexcept
+        bint is_complete() noexcept
+        const char* cursor() noexcept
+        size_t cursor_size() noexcept
+        void begin_scan() noexcept
+        void end_scan(const char* last_order) noexcept
+        void restart() noexcept
+
+ctypedef ReadyWindow* ReadyWindowPtr
+
+cdef extern from "cache/pauses.hpp" namespace "telha" nogil:
+    cdef cppclass PauseKey:
+        PauseKey() noexcept
+        PauseKey(const char* scope, const Bytes& kind) noexcept
+        const char* bytes
+        size_t size
+
+    cdef cppclass Pauses:
+        bint is_loaded() noexcept
+        void set_loaded() noexcept
+        bint has_capacity() noexcept
+        bint has(const PauseKey& key) noexcept
+        void add(const char* key, size_t size) noexcept
+        void erase(const PauseKey& key) noexcept
+        bint is_paused(const char* scope) noexcept
+        bint is_paused(const char* scope, const Bytes& kind) noexcept
+
+    bint is_pause_key "telha::PauseKey::is_valid"(const Bytes& key) noexcept
+
+cdef extern from "cache/oldest_ready.hpp" namespace "telha" nogil:
+    cdef cppclass OldestReady:
+        KindFilter kinds
+        bint covers(const char* scope) noexcept
+        bint is_tracking() noexcept
+        void begin() noexcept
+        void reset() noexcept
+        void register_band(const char* key) noexcept
+        void begin_scan(const char* front) noexcept
+        void end_scan_before(const char* next) noexcept
+        void end_scan_after(const char* last) noexcept
+        bint is_front(const char* key) noexcept
+        void add(const char* key, int64_t ready_us) noexcept
+        void offer(const char* key, int64_t not_before_us) noexcept
+        int64_t earliest_us() noexcept
+        void pop_earliest(char* key) noexcept
+        void reinsert(const char* key, int64_t ready_us) noexcept
+        bint has_evicted_before(int64_t ready_us) noexcept
+
+    cdef cppclass OldestReadyCache:
+        Mutex query_mutex
+        OldestReady* find(const char* scope, const KindFilter& kinds, size_t delayed_limit) noexcept
+        size_t size() noexcept
+        OldestReady* at(size_t i) noexcept
+
+cdef extern from "cache/ready_window.hpp" namespace "telha" nogil:
+    cdef cppclass ReadyWindows:
+        Pauses pauses
+        OldestReadyCache oldest_ready
+        ReadyWindow* find(const char* scope, const KindFilter& kinds) noexcept
+        const vector[ReadyWindowPtr]* for_scope(const char* scope) noexcept
+        void update_totals(ReadyWindow* window) noexcept
+        void trim() noexcept
+        void restart(const char* scope) noexcept
+        void remove(const char* key) noexcept
+
+cdef extern from "cache/scopes.hpp" namespace "telha" nogil:
+    cdef cppclass KnownScopes:
+        bint is_complete() noexcept
+        void set_complete() noexcept
+        void add(const char* scope) noexcept
+        void copy_to(List[string]* out) noexcept
+
+cdef extern from "cache/job_locks.hpp" namespace "telha" nogil:
+    cdef cppclass LeasedRows:
+        void put(const Row& row) noexcept
+        void erase(const char* job_id) noexcept
+        Row find(const char* job_id) noexcept
+
+cdef extern from "cache/waiters.hpp" namespace "telha" nogil:
+    cdef cppclass Waiter:
+        Waiter() noexcept
+        const char* scope
+        const void* kinds
+        const char* job_id
+        Waiter* next
+
+    cdef cppclass FinishWaiters:
+        uint64_t ticket(const char* job_id) noexcept
+        void notify(const char* job_id) noexcept
+        bint sleep(MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept
+
+    cdef cppclass Waiters:
+        FinishWaiters finished
+        uint64_t ticket(const char* scope) noexcept
+        void notify(const char* scope) noexcept
+        Waiter* first() noexcept
+        void wake(Waiter* waiter) noexcept
+        void wake_all() noexcept
+        bint sleep(MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept
+
+cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
+    enum:
+        kJobStates
+
+    cdef cppclass StateCounts:
+        StateCounts() noexcept
+        int64_t& operator[](size_t state) noexcept
+
+    cdef cppclass KindCount:
+        string kind
+        StateCounts jobs
+
+    cdef cppclass CountTable:
+        CountTable() noexcept
+        bint is_full() noexcept
+        void count(const char* scope, const Bytes& kind, uint8_t state) noexcept
+        void count_undecodable(const char* scope, uint8_t state) noexcept
+        StateCounts sum(const char* scope, const KindFilter& kinds) noexcept
+        void list(const char* scope, List[KindCount]* out) noexcept
+
+cdef extern from "cache/write_barrier.hpp" namespace "telha" nogil:
+    cdef cppclass WriteBarrier:
+        void block() noexcept
+        void unblock() noexcept
+
+cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
+    cdef enum Availability "telha::JobCounts::Availability":
+        COUNTS_NEED_SCAN "telha::JobCounts::Availability::kNeedsScan"
+
+    cdef cppclass JobCounts:
+        Availability check_availability() noexcept
+        void begin_count() noexcept
+        bint sum(const char* scope, const KindFilter& kinds, StateCounts* out) noexcept
+        bint list(const char* scope, List[KindCount]* out) noexcept
+        void end_count(const CountTable* counted) noexcept
+        bint is_known() noexcept
+        void invalidate() noexcept
+        void set_limit(size_t pairs) noexcept
+        CountTable new_table() noexcept
+
+    cdef cppclass CountDeltas:
+        void increment(const char* key, const Bytes& kind, uint8_t state) noexcept
+        void decrement(const char* key, const Bytes& kind, uint8_t state) noexcept
+        void transfer(const char* key, const Bytes& kind, uint8_t old_state, uint8_t state) noexcept

@@ -1,0 +1,55 @@
+// Lets writes through, and can hold them for a moment at which none is under way.
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <cstdint>
+#include <mutex>
+
+namespace telha {
+
+class WriteBarrier {
+ public:
+  // Around a write.
+  void enter() noexcept {
+    for (;;) {
+      writers_.fetch_add(1);
+      if (!is_blocked_.load()) return;
+      leave();
+      std::unique_lock lock(mutex_);
+      changed_.wait(lock, [this] { return !is_blocked_.load(); });
+    }
+  }
+
+  void leave() noexcept {
+    if (writers_.fetch_sub(1) != 1 || !is_blocked_.load()) return;
+    std::lock_guard lock(mutex_);
+    changed_.notify_all();
+  }
+
+  // Returns when no write is under way; until unblock() none begins. One thread at a time.
+  void block() noexcept {
+    block_mutex_.lock();
+    std::unique_lock lock(mutex_);
+    is_blocked_.store(true);
+    changed_.wait(lock, [this] { return writers_.load() == 0; });
+  }
+
+  void unblock() noexcept {
+    {
+      std::lock_guard lock(mutex_);
+      is_blocked_.store(false);
+    }
+    changed_.notify_all();
+    block_mutex_.unlock();
+  }
+
+ private:
+  std::atomic<uint64_t> writers_{0};
+  std::atomic<bool> is_blocked_{false};
+  std::mutex block_mutex_;
+  std::mutex mutex_;
+  std::condition_variable changed_;
+};
+
+}  // namespace telha

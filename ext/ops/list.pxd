@@ -1,0 +1,80 @@
+"""Reading for operators: pages of jobs. Takes no claims and holds nobody up."""
+
+from libc.stdint cimport uint64_t
+from libc.string cimport memcpy
+
+from cache.cache cimport KindFilter, List, Outcome
+from record.keys cimport KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix
+from record.record cimport RecordView, archived_row_of, row_of
+from storage.rocksdb cimport Slice
+from storage.storage cimport ARCHIVE, Status
+from store.lease_order cimport decode_at, has_job_key, matches_kind
+from store.store cimport CallGuard, Cursor, Store, bytes_of
+
+cdef enum:
+    ANY_STATE = -1
+
+
+cdef struct PageRequest:
+    const char* scope  # NULL: all
+    int state  # or ANY_STATE
+    const KindFilter* kinds
+    const char* after  # the key before the page, NULL: from the start
+    size_t limit
+    bint is_archived  # of the archive, not of the live jobs
+
+
+cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome]* out) noexcept nogil:
+    """Add one outcome per job of the page, in key order; rows that do not decode are counted and left out."""
+    cdef CallGuard guard
+    cdef Cursor cursor
+    cdef char[KEY_BYTES + 1] start
+    cdef RecordView job
+    cdef Status status = guard.enter(store)
+    if not status.ok():
+        return status
+    if page.is_archived:
+        cursor.set_source(ARCHIVE, NULL)
+    if page.after == NULL:
+        cursor.open(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0)
+    else:
+        memcpy(start, page.after, KEY_BYTES)
+        start[KEY_BYTES] = 0  # the least key that is behind `after`
+        cursor.open_at(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0, start, KEY_BYTES + 1)
+    while out.size() < page.limit and cursor.valid():
+        if not has_job_key(store, cursor.key()):
+            cursor.next()
+        elif page.state != ANY_STATE and key_state(cursor.key().data()) != page.state:
+            if not _skip_to_state(&cursor, page.state):
+                break
+        else:
+            if not decode_at(&cursor, &job).ok():
+                store.corrupt_rows.fetch_add(1)
+            elif matches_kind(page.kinds, job.kind):
+                if page.is_archived:
+                    out.add().row = archived_row_of(cursor.key().data(), bytes_of(cursor.value()))
+                else:
+                    out.add().row = row_of(cursor.key().data(), bytes_of(cursor.value()))
+            cursor.next()
+    return cursor.status()
+
+
+cdef inline bint _skip_to_state(Cursor* cursor, int state) noexcept nogil:
+    """From a row of another state, go to the next place where rows of this one can stand."""
+    cdef char[STATE_PREFIX_BYTES] prefix
+    memcpy(prefix, cursor.key().data(), STATE_PREFIX_BYTES)
+    if key_state(prefix) < state:
+        state_prefix(prefix, prefix, <unsigned char>state)
+        cursor.seek(prefix, STATE_PREFIX_BYTES)
+        return cursor.valid()
+    return cursor.skip_prefix(prefix, SCOPE_BYTES)
+
+
+cdef inline Status estimate_archived(Store* store, uint64_t* jobs) noexcept nogil:
+    """About how many jobs are in the archive, as RocksDB knows without reading them."""
+    cdef CallGuard guard
+    cdef Slice property = Slice(b"rocksdb.estimate-num-keys", 25)
+    cdef Status status = guard.enter(store)
+    if status.ok():
+        store.database.db().GetIntProperty(store.database.family(ARCHIVE), property, jobs)
+    return status

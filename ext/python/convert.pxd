@@ -1,0 +1,205 @@
+"""From the parameter types of telha_queue/engines/interface.py to what the core takes. Needs the GIL.
+
+Everything is borrowed: the caller holds the Python objects for as long as the verb runs, and nothing is copied.
+"""
+
+from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_GET_SIZE
+from libc.stdint cimport int64_t
+
+from cache.cache cimport KindFilter, List, kMaxKinds
+from ops.archive cimport JobRef
+from ops.new_job cimport NewJobView
+from ops.transact cimport DataWrite, JobGroup
+from ops.update cimport JobUpdate
+from python.values cimport read_command
+from record.command cimport Cause, Command
+from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
+from record.record cimport Bytes, nil
+from storage.storage cimport Durability, Settings
+from store.apply cimport MAX_INLINE_BYTES
+from store.lease_order cimport LeaseRequest
+from telha_queue._codec cimport JobRecord
+from telha_queue._facade cimport NewJob, Token
+
+cdef extern from *:
+    const char* PyUnicode_AsUTF8AndSize(object text, Py_ssize_t* size) except NULL
+
+
+cdef inline Bytes borrow_bytes(bytes data) noexcept:
+    """Borrow the contents of a bytes object."""
+    cdef Bytes borrowed
+    borrowed.data = PyBytes_AS_STRING(data)
+    borrowed.size = PyBytes_GET_SIZE(data)
+    return borrowed
+
+
+cdef inline Bytes borrow_utf8(str text) except *:
+    """Borrow the UTF-8 form of a str, which the str keeps."""
+    cdef Bytes borrowed
+    cdef Py_ssize_t size = 0
+    borrowed.data = PyUnicode_AsUTF8AndSize(text, &size)
+    borrowed.size = size
+    return borrowed
+
+
+cdef inline const char* bytes_or_null(bytes data, Py_ssize_t size) except? NULL:
+    """Borrow a bytes object of a fixed length: a scope, a job id, a key; NULL for None."""
+    if data is None:
+        return NULL
+    if PyBytes_GET_SIZE(data) != size:
+        raise ValueError(f"{PyBytes_GET_SIZE(data)} bytes where {size} are needed")
+    return PyBytes_AS_STRING(data)
+
+
+cdef inline int read_job_ref(job, JobRef* named) except -1:
+    """A job by its id, or as a JobRecord shows it."""
+    if isinstance(job, JobRecord):
+        named.expected_row = &(<JobRecord>job)._row
+        named.job_id = (<JobRecord>job)._row.job_id()
+    elif isinstance(job, bytes):
+        named.expected_row = NULL
+        named.job_id = bytes_or_null(job, JOB_ID_BYTES)
+    else:
+        raise TypeError("a job is named by its id, or as a JobRecord")
+    return 0
+
+
+cdef inline int read_token(Token token, JobUpdate* move) except -1:
+    if token is None or token.id_bytes == NULL:
+        raise TypeError("a token is a telha_queue.engines.interface.Token")
+    move.scope = token.scope_key
+    move.job_id = token.id_bytes
+    move.known_key = NULL
+    move.expected_row = NULL
+    if not token._row.is_null():
+        move.known_key = token._row.key()
+    move.command.worker_id = token.worker
+    move.command.lease_generation = token.lease_generation
+    return 0
+
+
+cdef inline int read_result(bytes result, Command* command) except -1:
+    """Read what a job is completed with; None is nothing."""
+    if result is None:
+        return 0
+    command.result_bytes = PyBytes_GET_SIZE(result)
+    if command.result_bytes > MAX_INLINE_BYTES:
+        command.external_result = borrow_bytes(result)
+    else:
+        command.result = borrow_bytes(result)
+    return 0
+
+
+cdef inline int read_failure(loss, Command* command) except -1:
+    """Read a telha_queue.engines.interface.Loss."""
+    detail, retryable, delay_us, cause = loss
+    command.detail = borrow_utf8(detail)
+    command.retryable = retryable
+    command.delay_us = -1 if delay_us is None else delay_us
+    command.cause = <Cause><int>cause
+    return 0
+
+
+cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
+    if job is None or job.kind is None:
+        raise TypeError("a job is a telha_queue.engines.interface.NewJob")
+    out.kind = borrow_utf8(job.kind)
+    out.payload = borrow_bytes(job.payload)
+    out.priority = job.priority
+    out.not_before = job.not_before_us
+    out.idempotency_key.data = NULL
+    out.idempotency_key.size = 0
+    if job.idempotency_key is not None:
+        out.idempotency_key = borrow_utf8(job.idempotency_key)
+    out.headers.data = NULL
+    out.headers.size = 0
+    if job.headers_value is not None:
+        out.headers = borrow_bytes(job.headers_value)
+    out.unique_key.data = NULL
+    out.unique_key.size = 0
+    if job.unique_key is not None:
+        out.unique_key = borrow_utf8(job.unique_key)
+        out.unique_until = job.unique_until
+        out.on_conflict = job.on_conflict
+    out.depends_on.data = NULL
+    out.depends_on.size = 0
+    if job.depends_on is not None:
+        if PyBytes_GET_SIZE(job.depends_on) % JOB_ID_BYTES != 0:
+            raise ValueError("depends_on is ids in a row")
+        out.depends_on = borrow_bytes(job.depends_on)
+        out.dependency_policy = job.dependency_policy
+    out.max_attempts = job.attempt_limit
+    out.expires_at = job.expires_at_us
+    return 0
+
+
+cdef inline int read_kinds(tuple kinds, KindFilter* out) except -1:
+    """Read a telha_queue.engines.interface.Kinds."""
+    out.count = 0
+    if kinds is None:
+        return 0
+    if <size_t>len(kinds) > kMaxKinds:
+        raise ValueError(f"a filter names at most {kMaxKinds} kinds")
+    for text, is_exact in kinds:
+        out.patterns[out.count].text = borrow_utf8(text)
+        out.patterns[out.count].is_exact = is_exact
+        out.count += 1
+    return 0
+
+
+cdef inline int read_lease_request(tuple kinds, int64_t now_us, KindFilter* kinds_out, LeaseRequest* out) except -1:
+    """Read what a call wants to lease; `out` borrows `kinds_out`."""
+    out.kinds = kinds_out
+    out.now_us = now_us
+    return read_kinds(kinds, kinds_out)
+
+
+cdef inline int read_config(bytes path, config, Settings* out) except -1:
+    """Read a telha_queue.config.QueueConfig."""
+    from telha_queue.config import DURABILITIES
+
+    cdef Bytes name
+    out.set_path(PyBytes_AS_STRING(path), PyBytes_GET_SIZE(path))
+    out.durability = <Durability><int>DURABILITIES.index(config.durability)
+    out.group_sync_ms = config.group_sync_ms
+    out.memtable_bytes = config.memtable_bytes
+    out.block_cache_bytes = config.block_cache_bytes
+    out.window_jobs = config.window_jobs
+    out.max_attempts = config.max_attempts
+    out.max_crashes = config.max_crashes
+    out.lease_grace_us = round(config.lease_grace_secs * 1_000_000)
+    out.backoff_base_secs = config.backoff_base_secs
+    out.backoff_factor = config.backoff_factor
+    out.backoff_cap_secs = config.backoff_cap_secs
+    out.idempotency_us = round(config.idempotency_secs * 1_000_000)
+    out.archive_after_us = round(config.archive_after_secs * 1_000_000)
+    out.purge_after_us = round(config.purge_after_secs * 1_000_000)
+    for kind, base_secs in config.backoff_base_secs_by_kind.items():
+        name = borrow_utf8(kind)
+        out.add_kind_base(name.data, name.size, base_secs)
+    return 0
+
+
+cdef inline int read_update(bytes scope, bytes job_id, command, bytes result, JobUpdate* out) except -1:
+    out.scope = bytes_or_null(scope, SCOPE_BYTES)
+    out.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
+    out.known_key = NULL
+    out.expected_row = NULL
+    out.command.external_result = nil()
+    read_command(command, &out.command)
+    return read_result(result, &out.command)
+
+
+cdef inline int read_job_group(bytes scope, list jobs, List[NewJobView]* c_jobs, JobGroup* out) except -1:
+    out.scope = bytes_or_null(scope, SCOPE_BYTES)
+    out.first = c_jobs.size()
+    out.count = len(jobs)
+    for job in jobs:
+        read_new_job(job, c_jobs.add())
+    return 0
+
+
+cdef inline int read_data_write(bytes key, bytes value, DataWrite* out) except -1:
+    out.key = borrow_bytes(key)
+    out.value = nil() if value is None else borrow_bytes(value)
+    return 0

@@ -1,0 +1,421 @@
+"""The job state machine: one function per operation, followed by the helpers that they share.
+
+    step(record, command, now_us, policy) -> the record after the move and its event, or a Refusal
+
+Pure: no clock, no I/O, no key, no allocation. A function per verb; each works on a copy that `step` has made.
+"""
+
+from libc.stdint cimport INT64_MAX, UINT64_MAX, int64_t, uint64_t, uint8_t
+from libcpp.string cimport string
+
+from record.backoff cimport Policy, add_duration_us, backoff_us, count_failed_attempt, dead_reason_for
+from record.command cimport (
+    APPLIED, CANCEL, CAUSE_CRASH, CAUSE_TIMEOUT, CHECKPOINT, COALESCE, COMPLETE, EXPIRE, EXTEND, FAIL,
+    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RELEASE, RESCHEDULE, RESTORE, SETTLE,
+    STATS, Command, TransitionEvent,
+)
+from record.keys cimport COMPLETED, DEAD, LEASED, PENDING, State
+from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, nil, text
+
+
+cdef inline int step_and_encode(
+    const RecordView* before, const Command* command, int64_t now_us, const Policy* policy, string* out
+) noexcept nogil:
+    """Step, and write the new record to `out`; on a refusal `out` is left as it is."""
+    cdef RecordView after
+    cdef TransitionEvent moved
+    cdef int refusal = step(before, command, now_us, policy, &after, &moved)
+    if refusal == APPLIED:
+        encode(after, <const NewEvent*>NULL if command.operation == LINK else &moved.event, out)
+    return refusal
+
+
+cdef inline int step(
+    const RecordView* before, const Command* command, int64_t now_us, const Policy* policy, RecordView* after,
+    TransitionEvent* moved
+) noexcept nogil:
+    """Apply one verb to one job. Spans of `after` and `moved` point into the old record and the command.
+
+    Returns APPLIED, or the Refusal; then `after` and `moved` mean nothing. Times are not negative.
+    """
+    after[0] = before[0]
+    if command.operation == LEASE:
+        return _lease(after, command, now_us, policy, moved)
+    if command.operation == EXTEND:
+        return _extend(after, command, now_us, moved)
+    if command.operation == CHECKPOINT:
+        return _checkpoint(after, command, now_us, moved)
+    if command.operation == STATS:
+        return _stats(after, command, now_us, moved)
+    if command.operation == COMPLETE:
+        return _complete(after, command, now_us, policy, moved)
+    if command.operation == FAIL:
+        return _fail(after, command, now_us, policy, moved)
+    if command.operation == RELEASE:
+        return _release(after, command, now_us, moved)
+    if command.operation == PROGRESS:
+        return _progress(after, command, now_us, moved)
+    if command.operation == REAP:
+        return _reap(after, now_us, policy, moved)
+    if command.operation == RESTORE:
+        return _restore(after, now_us, moved)
+    if command.operation == CANCEL:
+        return _cancel(after, command, now_us, moved)
+    if command.operation == EXPIRE:
+        return _expire(after, now_us, moved)
+    if command.operation == RESCHEDULE:
+        return _reschedule(after, command, now_us, moved)
+    if command.operation == COALESCE:
+        return _coalesce(after, command, now_us, moved)
+    if command.operation == SETTLE:
+        return _settle(after, command, now_us, moved)
+    if command.operation == LINK:
+        return set_has_dependents(after)
+    return _retry(after, command, now_us, moved)
+
+
+cdef inline int _lease(
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+) noexcept nogil:
+    if job.state != PENDING or job.lease_generation == UINT64_MAX:
+        return INVALID_TRANSITION
+    if job.not_before >= 0 and (job.not_before > now_us or not is_nil(job.waits_for)):
+        return NOT_DUE
+    if is_expired(job, now_us):
+        return NOT_DUE
+    job.state = LEASED
+    job.lease_generation = max(job.lease_generation + 1, policy.generation_floor)
+    job.worker_id = command.worker_id
+    job.lease_deadline = add_duration_us(now_us, command.ttl_us)
+    job.lease_ttl_us = command.ttl_us
+    job.not_before = -1
+    job.continuation = nil()
+    job.reaped_worker_id = nil()
+    job.progress = -1
+    job.progress_text = nil()
+    return _set_event(moved, now_us, b"leased", command.worker_id)
+
+
+cdef inline int _extend(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    _extend_deadline(job, command, now_us)
+    return _set_event(moved, now_us, b"extended", nil())
+
+
+cdef inline int _checkpoint(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    _extend_deadline(job, command, now_us)
+    _set_event(moved, now_us, b"checkpoint", _format_decimal(command.continuation.size, moved.digits))
+    moved.event.suffix = text(b" bytes")
+    if command.durable:
+        job.durable_continuation = command.continuation
+        moved.event.prefix = text(b"durable, ")
+    else:
+        job.continuation = command.continuation
+    return APPLIED
+
+
+cdef inline int _progress(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    _extend_deadline(job, command, now_us)
+    job.progress = command.progress
+    job.progress_text = command.detail
+    return _set_event(moved, now_us, b"extended", nil())
+
+
+cdef inline int _stats(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    return _set_event(moved, now_us, b"stats", command.detail)
+
+
+cdef inline int _complete(
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+) noexcept nogil:
+    if _owns_lease(job, command):
+        _set_completed(job, command)
+        return _set_event(moved, now_us, b"completed", nil())
+    if not (
+        command.accept_late
+        and (job.state == PENDING or job.state == DEAD)
+        and equal(job.reaped_worker_id, command.worker_id)
+        and job.lease_generation == command.lease_generation
+        and job.lease_generation >= policy.generation_floor
+    ):
+        return LEASE_CONFLICT
+    _set_completed(job, command)
+    job.not_before = -1
+    job.dead_reason = nil()
+    job.reaped_worker_id = nil()
+    return _set_event(moved, now_us, b"completed", text(b"late"))
+
+
+cdef inline int _fail(
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    cdef bint has_crashed = command.cause == CAUSE_CRASH
+    cdef const char* reason = b"not_retryable"
+    count_failed_attempt(job, has_crashed)
+    if command.retryable:
+        reason = dead_reason_for(job, has_crashed, policy)
+    if reason != NULL and command.cause == CAUSE_TIMEOUT:
+        reason = b"timeout"
+    if reason != NULL:
+        return _dead_letter(job, moved, now_us, reason, command.detail)
+    if command.delay_us < 0:
+        _set_backoff(job, now_us, policy)
+    else:
+        _set_delayed(job, now_us, command.delay_us)
+    if _expires_before_due(job, now_us):
+        return _dead_letter(job, moved, now_us, b"expired", command.detail)
+    return _set_event(moved, now_us, b"failed", command.detail)
+
+
+cdef inline int _release(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    _set_delayed(job, now_us, command.delay_us)
+    if _expires_before_due(job, now_us):
+        return _dead_letter(job, moved, now_us, b"expired", nil())
+    return _set_event(moved, now_us, b"released", nil())
+
+
+cdef inline int _reap(RecordView* job, int64_t now_us, const Policy* policy, TransitionEvent* moved) noexcept nogil:
+    cdef Bytes worker_id = job.worker_id
+    cdef const char* reason
+    if job.state != LEASED or job.lease_deadline < 0:
+        return INVALID_TRANSITION
+    if add_duration_us(job.lease_deadline, policy.lease_grace_us) > now_us:
+        return NOT_DUE
+    count_failed_attempt(job, True)
+    job.reaped_worker_id = worker_id
+    reason = dead_reason_for(job, True, policy)
+    if reason == NULL:
+        _set_backoff(job, now_us, policy)
+        if not _expires_before_due(job, now_us):
+            return _set_event(moved, now_us, b"reaped", worker_id)
+        reason = b"expired"
+    _dead_letter(job, moved, now_us, reason, worker_id)
+    moved.event.prefix = text(b"lease of ")
+    moved.event.suffix = text(b" expired")
+    return APPLIED
+
+
+# The rules of the state machine for what is asked of a job without its lease; record/transitions.pxd has the others.
+
+
+# What becomes of a job when one that it waits for dies. As in telha_queue/job.py.
+cdef enum DependencyPolicy:
+    POLICY_HOLD = 0
+    POLICY_CANCEL = 1
+    POLICY_PROCEED = 2
+
+
+cdef inline int _retry(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    if job.state != DEAD:
+        return INVALID_TRANSITION
+    job.state = PENDING
+    job.attempts = 0
+    job.crashes = 0
+    set_waits_for(job, command.waits_for, -1)
+    job.dead_reason = nil()
+    job.reaped_worker_id = nil()
+    if is_expired(job, now_us):
+        job.expires_at = -1  # whoever retries it wants it done nevertheless
+    return _set_event(moved, now_us, b"retried", command.detail)
+
+
+cdef inline int _restore(RecordView* job, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    cdef Bytes worker_id = job.worker_id
+    if job.state != LEASED:
+        return INVALID_TRANSITION
+    _clear_lease(job, PENDING)
+    return _set_event(moved, now_us, b"restored", worker_id)
+
+
+cdef inline int _cancel(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    if job.state != PENDING and job.state != LEASED:
+        return INVALID_TRANSITION
+    return _terminate(job, moved, now_us, b"cancelled", command.detail)
+
+
+cdef inline int _expire(RecordView* job, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    if job.state != PENDING:
+        return INVALID_TRANSITION
+    if not is_expired(job, now_us):
+        return NOT_DUE
+    return _terminate(job, moved, now_us, b"expired", nil())
+
+
+cdef inline int _reschedule(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+) noexcept nogil:
+    cdef int64_t gate
+    if job.state != PENDING:
+        return INVALID_TRANSITION
+    if command.priority >= 0:
+        job.priority = <uint8_t>command.priority
+        job.head = nil()  # in which it is stored
+    if command.not_before >= 0:
+        gate = command.not_before if command.not_before > 0 else -1
+        if is_nil(job.waits_for):
+            job.not_before = gate
+        else:
+            job.held_not_before = gate
+    return _set_event(moved, now_us, b"rescheduled", command.detail)
+
+
+cdef inline int _coalesce(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+) noexcept nogil:
+    if job.state != PENDING:
+        return INVALID_TRANSITION
+    job.payload = command.coalesced.payload
+    job.payload_bytes = command.coalesced.payload_bytes
+    job.headers = command.coalesced.headers
+    job.head = nil()  # in which the payload is stored
+    return _set_event(moved, now_us, b"coalesced", nil())
+
+
+cdef inline int _settle(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+    cdef Bytes job_id = text(b"") if is_nil(command.detail) else command.detail
+    if job.state != PENDING or is_nil(job.waits_for):
+        return INVALID_TRANSITION
+    if command.is_dead and job.dependency_policy == POLICY_HOLD:
+        return NOT_DUE
+    if command.is_dead and job.dependency_policy == POLICY_CANCEL:
+        _dead_letter(job, moved, now_us, b"dependency", job_id)
+    else:
+        set_waits_for(job, command.waits_for, job.held_not_before)
+        _set_event(moved, now_us, b"settled", job_id)
+    moved.event.prefix = text(b"dependency ")
+    moved.event.suffix = text(b" dead" if command.is_dead else b" completed")
+    return APPLIED
+
+
+cdef inline int set_has_dependents(RecordView* job) noexcept nogil:
+    """Note that others wait for a job. It is no event of its own."""
+    if job.state != PENDING and job.state != LEASED and job.state != DEAD:
+        return INVALID_TRANSITION
+    job.has_dependents = 1
+    return APPLIED
+
+
+# What the rules of record/transitions.pxd are made of: each does one thing to a job, or asks one thing of it.
+
+
+cdef inline bint is_expired(const RecordView* job, int64_t now_us) noexcept nogil:
+    """Whether it is too late to lease a job."""
+    return 0 <= job.expires_at <= now_us
+
+
+cdef inline bint _expires_before_due(const RecordView* job, int64_t now_us) noexcept nogil:
+    # It is over before its gate opens.
+    return is_expired(job, max(job.not_before, now_us))
+
+
+cdef inline bint _owns_lease(const RecordView* job, const Command* command) noexcept nogil:
+    # An expired lease is in force until the reaper or a new lease ends it.
+    return (
+        job.state == LEASED
+        and job.lease_generation == command.lease_generation
+        and equal(job.worker_id, command.worker_id)
+    )
+
+
+cdef inline void _extend_deadline(RecordView* job, const Command* command, int64_t now_us) noexcept nogil:
+    # A ttl of 0 is the one of the lease. A record of an older writer has none; its deadline then stays.
+    cdef int64_t ttl_us = command.ttl_us if command.ttl_us > 0 else max(job.lease_ttl_us, 0)
+    job.lease_deadline = max(job.lease_deadline, add_duration_us(now_us, ttl_us))
+
+
+cdef inline void _clear_lease(RecordView* job, State state) noexcept nogil:
+    job.state = state
+    job.worker_id = nil()
+    job.lease_deadline = -1
+    job.lease_ttl_us = -1
+    job.continuation = nil()
+
+
+cdef inline void _set_completed(RecordView* job, const Command* command) noexcept nogil:
+    _clear_lease(job, COMPLETED)
+    job.durable_continuation = nil()
+    job.result = command.result
+    job.result_bytes = command.result_bytes
+
+
+cdef inline void _set_delayed(RecordView* job, int64_t now_us, int64_t delay_us) noexcept nogil:
+    _clear_lease(job, PENDING)
+    job.not_before = add_duration_us(now_us, delay_us) if delay_us > 0 else -1
+
+
+cdef inline void _set_backoff(RecordView* job, int64_t now_us, const Policy* policy) noexcept nogil:
+    _clear_lease(job, PENDING)
+    job.not_before = add_duration_us(now_us, backoff_us(policy, job.attempts))
+
+
+cdef inline void _set_dead(RecordView* job, const char* reason) noexcept nogil:
+    # What it waits for stays: a retry asks for it.
+    _clear_lease(job, DEAD)
+    job.not_before = -1
+    job.held_not_before = -1
+    job.dead_reason = text(reason)
+
+
+cdef inline void set_waits_for(RecordView* job, Bytes waits_for, int64_t own_gate) noexcept nogil:
+    # Keeps it from being leased while it waits for others; then it is due at its own gate.
+    cdef bint is_waiting = waits_for.size > 0
+    job.waits_for = waits_for if is_waiting else nil()
+    job.not_before = INT64_MAX if is_waiting else own_gate
+    job.held_not_before = own_gate if is_waiting else -1
+
+
+cdef inline int _dead_letter(
+    RecordView* job, TransitionEvent* moved, int64_t now_us, const char* reason, Bytes detail
+) noexcept nogil:
+    _set_dead(job, reason)
+    return _set_event(moved, now_us, b"dead", detail)
+
+
+cdef inline int _terminate(
+    RecordView* job, TransitionEvent* moved, int64_t now_us, const char* reason, Bytes detail
+) noexcept nogil:
+    # A verb of its own ends the job, whose name is the event. Nobody may finish it late.
+    _set_dead(job, reason)
+    job.reaped_worker_id = nil()
+    return _set_event(moved, now_us, reason, detail)
+
+
+cdef inline int _set_event(TransitionEvent* moved, int64_t now_us, const char* transition, Bytes detail) noexcept nogil:
+    moved.event.at = now_us
+    moved.event.transition = text(transition)
+    moved.event.detail = detail
+    moved.event.prefix = nil()
+    moved.event.suffix = nil()
+    return APPLIED
+
+
+cdef inline Bytes _format_decimal(uint64_t number, char* digits) noexcept nogil:
+    """Write a number as text to the end of the 20 bytes at `digits`, which hold any uint64."""
+    cdef Bytes decimal
+    cdef size_t at = 20
+    while True:
+        at -= 1
+        digits[at] = <char>(48 + number % 10)
+        number //= 10
+        if number == 0:
+            break
+    decimal.data = digits + at
+    decimal.size = 20 - at
+    return decimal

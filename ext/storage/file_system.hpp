@@ -1,0 +1,254 @@
+// The file system wrapper given to RocksDB: quota errors, permissions, SST checks and fsync tracking.
+#pragma once
+
+#include <fcntl.h>
+#include <rocksdb/file_system.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "storage/sst_check.hpp"
+#include "storage/synced_files.hpp"
+
+namespace telha {
+
+// A quota that is used up, told as a full disk is. RocksDB takes EDQUOT for any error of the disk.
+
+// `call` reaches the file system.
+template <typename Call>
+rocksdb::IOStatus map_quota_error(Call call) noexcept {
+  errno = 0;
+  rocksdb::IOStatus status = call();
+  if (status.ok() || errno != EDQUOT) return status;
+  rocksdb::IOStatus full = rocksdb::IOStatus::NoSpace(status.ToString());
+  full.SetRetryable(true);  // as RocksDB's own
+  return full;
+}
+
+class QuotaFile final : public rocksdb::FSWritableFileOwnerWrapper {
+ public:
+  using IOStatus = rocksdb::IOStatus;
+  using Options = rocksdb::IOOptions;
+  using Debug = rocksdb::IODebugContext;
+
+  explicit QuotaFile(std::unique_ptr<rocksdb::FSWritableFile>&& file) noexcept
+      : FSWritableFileOwnerWrapper(std::move(file)) {}
+
+  IOStatus Append(const rocksdb::Slice& data, const Options& options, Debug* debug) override {
+    return map_quota_error([&] { return target()->Append(data, options, debug); });
+  }
+  IOStatus Append(const rocksdb::Slice& data, const Options& options, const rocksdb::DataVerificationInfo& info,
+                  Debug* debug) override {
+    return map_quota_error([&] { return target()->Append(data, options, info, debug); });
+  }
+  IOStatus Sync(const Options& options, Debug* debug) override {
+    return map_quota_error([&] { return target()->Sync(options, debug); });
+  }
+  IOStatus Fsync(const Options& options, Debug* debug) override {
+    return map_quota_error([&] { return target()->Fsync(options, debug); });
+  }
+  IOStatus Close(const Options& options, Debug* debug) override {
+    return map_quota_error([&] { return target()->Close(options, debug); });
+  }
+};
+
+// RocksDB's way to the file system: makes files that are closed to others, keeps tables from it that
+// it cannot bear, and keeps count of what is on disk. What is done with the count is storage/synced_files.hpp's affair.
+
+// Makes a file that only the owner may read, before RocksDB opens it with a mode of its own. Whatever keeps it from
+// being made will keep RocksDB too, which then says so. A file that is there is not opened: closing LOCK again would
+// drop a lock that this process may hold on it.
+inline void create_private_file(const std::string& path) noexcept {
+  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
+  if (file >= 0) {
+    (void)::fchmod(file, 0600);  // whatever the umask is
+    ::close(file);
+  } else {
+    (void)::chmod(path.c_str(), 0600);
+  }
+}
+
+// Files of an earlier release may be readable to others.
+inline void restrict_permissions(const std::string& directory, const std::vector<std::string>& names) noexcept {
+  for (const std::string& name : names) {
+    const std::string path = directory + '/' + name;
+    struct stat status{};
+    const bool is_open = ::lstat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && (status.st_mode & 077) != 0;
+    if (is_open) (void)::chmod(path.c_str(), 0600);
+  }
+}
+
+class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
+ public:
+  using IOStatus = rocksdb::IOStatus;
+  using Options = rocksdb::IOOptions;
+  using Debug = rocksdb::IODebugContext;
+
+  TrackingWritableFile(std::unique_ptr<rocksdb::FSWritableFile>&& file, std::shared_ptr<TrackedFile> counted,
+                       SyncedFiles* durable, bool is_wal) noexcept
+      : FSWritableFileOwnerWrapper(std::move(file)),
+        tracked_(std::move(counted)),
+        synced_files_(durable),
+        is_wal_(is_wal) {}
+
+  IOStatus Append(const rocksdb::Slice& data, const Options& options, Debug* debug) override {
+    return record_append(data, target()->Append(data, options, debug));
+  }
+  IOStatus Append(const rocksdb::Slice& data, const Options& options, const rocksdb::DataVerificationInfo& info,
+                  Debug* debug) override {
+    return record_append(data, target()->Append(data, options, info, debug));
+  }
+  IOStatus RangeSync(uint64_t from, uint64_t bytes, const Options& options, Debug* debug) override {
+    return record_failure(target()->RangeSync(from, bytes, options, debug));
+  }
+  IOStatus Sync(const Options& options, Debug* debug) override {
+    return sync_and_record([&] { return target()->Sync(options, debug); });
+  }
+  IOStatus Fsync(const Options& options, Debug* debug) override {
+    return sync_and_record([&] { return target()->Fsync(options, debug); });
+  }
+
+ private:
+  IOStatus record_append(const rocksdb::Slice& data, IOStatus status) noexcept {
+    if (status.ok()) tracked_->written_bytes.fetch_add(data.size());
+    return record_failure(std::move(status));
+  }
+
+  template <typename Sync>
+  IOStatus sync_and_record(Sync sync) noexcept {
+    const uint64_t bytes = tracked_->written_bytes.load();
+    if (is_wal_ && tracked_->synced_bytes.load() == bytes)
+      return IOStatus::OK();  // a flush asks again for logs that ended
+    IOStatus status = sync();
+    if (!status.ok()) {
+      tracked_->fail();
+      return record_failure(std::move(status));
+    }
+    tracked_->advance_synced(bytes);
+    return is_wal_ ? status : rocksdb::status_to_io_status(synced_files_->write_mark());
+  }
+
+  // Before RocksDB acts on it.
+  IOStatus record_failure(IOStatus status) noexcept {
+    if (!status.ok() && is_wal_) synced_files_->set_wal_failed();
+    return status;
+  }
+
+  std::shared_ptr<TrackedFile> tracked_;
+  SyncedFiles* synced_files_;
+  bool is_wal_;  // otherwise a MANIFEST
+};
+
+// RocksDB fsyncs the directory when it has made files there.
+class TrackingDirectory final : public rocksdb::FSDirectoryWrapper {
+ public:
+  TrackingDirectory(std::unique_ptr<rocksdb::FSDirectory>&& directory, SyncedFiles* durable) noexcept
+      : FSDirectoryWrapper(std::move(directory)), synced_files_(durable) {}
+
+  rocksdb::IOStatus Fsync(const rocksdb::IOOptions& options, rocksdb::IODebugContext* debug) override {
+    return sync_and_record([&] { return FSDirectoryWrapper::Fsync(options, debug); });
+  }
+  rocksdb::IOStatus FsyncWithDirOptions(const rocksdb::IOOptions& options, rocksdb::IODebugContext* debug,
+                                        const rocksdb::DirFsyncOptions& why) override {
+    return sync_and_record([&] { return FSDirectoryWrapper::FsyncWithDirOptions(options, debug, why); });
+  }
+
+ private:
+  template <typename Fsync>
+  rocksdb::IOStatus sync_and_record(Fsync fsync) noexcept {
+    const SyncedFiles::TrackedFileList unnamed = synced_files_->wals_awaiting_dir_sync();
+    rocksdb::IOStatus status = fsync();
+    synced_files_->record_dir_sync(unnamed, status.ok());
+    return status;
+  }
+
+  SyncedFiles* synced_files_;
+};
+
+class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
+ public:
+  using IOStatus = rocksdb::IOStatus;
+  using Options = rocksdb::FileOptions;
+  using Debug = rocksdb::IODebugContext;
+  using WritableFile = std::unique_ptr<rocksdb::FSWritableFile>;
+
+  explicit TrackingFileSystem(SyncedFiles* durable)
+      : FileSystemWrapper(rocksdb::FileSystem::Default()), synced_files_(durable) {}
+
+  const char* Name() const override { return "TelhaWatchedFiles"; }
+
+  IOStatus NewWritableFile(const std::string& path, const Options& options, WritableFile* out, Debug* debug) override {
+    rocksdb::Status settled = synced_files_->before_create(path);
+    if (!settled.ok()) return rocksdb::status_to_io_status(std::move(settled));
+    create_private_file(path);
+    return track(path, 0, map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); }), out);
+  }
+  IOStatus ReopenWritableFile(const std::string& path, const Options& options, WritableFile* out,
+                              Debug* debug) override {
+    uint64_t bytes = 0;
+    (void)target()->GetFileSize(path, options.io_options, &bytes, debug);
+    create_private_file(path);
+    return track(path, bytes, map_quota_error([&] { return target()->ReopenWritableFile(path, options, out, debug); }),
+                 out);
+  }
+  IOStatus NewRandomAccessFile(const std::string& path, const Options& options,
+                               std::unique_ptr<rocksdb::FSRandomAccessFile>* out, Debug* debug) override {
+    IOStatus status = target()->NewRandomAccessFile(path, options, out, debug);
+    if (!status.ok() && path.ends_with("/CURRENT")) synced_files_->current_file_error = status;
+    if (!status.ok() || !path.ends_with(".sst")) return status;
+    uint64_t bytes = 0;
+    status = target()->GetFileSize(path, options.io_options, &bytes, debug);
+    if (status.ok()) status = SstCheck::of(path, out->get(), bytes);
+    return status;
+  }
+  IOStatus RenameFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,
+                      Debug* debug) override {
+    rocksdb::Status settled = synced_files_->before_rename(to);
+    if (!settled.ok()) return rocksdb::status_to_io_status(std::move(settled));
+    return map_quota_error([&] { return target()->RenameFile(from, to, options, debug); });
+  }
+  IOStatus LinkFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,
+                    Debug* debug) override {
+    return map_quota_error([&] { return target()->LinkFile(from, to, options, debug); });
+  }
+  IOStatus NewDirectory(const std::string& path, const rocksdb::IOOptions& options,
+                        std::unique_ptr<rocksdb::FSDirectory>* out, Debug* debug) override {
+    IOStatus status = target()->NewDirectory(path, options, out, debug);
+    if (status.ok()) *out = std::make_unique<TrackingDirectory>(std::move(*out), synced_files_);
+    return status;
+  }
+  IOStatus LockFile(const std::string& path, const rocksdb::IOOptions& options, rocksdb::FileLock** lock,
+                    Debug* debug) override {
+    create_private_file(path);
+    return target()->LockFile(path, options, lock, debug);
+  }
+  IOStatus DeleteFile(const std::string& path, const rocksdb::IOOptions& options, Debug* debug) override {
+    rocksdb::Status marked = synced_files_->before_delete(path);
+    if (!marked.ok()) return rocksdb::status_to_io_status(std::move(marked));
+    return target()->DeleteFile(path, options, debug);
+  }
+
+ private:
+  IOStatus track(const std::string& path, uint64_t bytes, IOStatus status, WritableFile* out) noexcept {
+    if (!status.ok()) return status;
+    *out = std::make_unique<QuotaFile>(std::move(*out));
+    std::shared_ptr<TrackedFile> counted;
+    if (rocksdb::Status begun = synced_files_->track(path, bytes, &counted); !begun.ok()) {
+      out->reset();
+      return rocksdb::status_to_io_status(std::move(begun));
+    }
+    if (counted == nullptr) return status;
+    *out = std::make_unique<TrackingWritableFile>(std::move(*out), std::move(counted), synced_files_,
+                                                  path.ends_with(".log"));
+    return status;
+  }
+
+  SyncedFiles* synced_files_;
+};
+
+}  // namespace telha

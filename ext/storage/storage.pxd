@@ -1,0 +1,102 @@
+"""Cython declarations for the headers in storage/."""
+
+from libc.stdint cimport int64_t, uint32_t, uint64_t, uint8_t
+from libcpp.string cimport string
+
+from storage.rocksdb cimport DB, ColumnFamilyHandle, RocksStatus
+
+cdef extern from "storage/status.hpp" namespace "telha" nogil:
+    cdef enum StatusCode "telha::StatusCode":
+        CODE_OK "telha::StatusCode::kOk"
+        CODE_NOT_FOUND "telha::StatusCode::kNotFound"
+        CODE_LEASE_CONFLICT "telha::StatusCode::kLeaseConflict"
+        CODE_INVALID_TRANSITION "telha::StatusCode::kInvalidTransition"
+        CODE_IDEMPOTENCY_CONFLICT "telha::StatusCode::kIdempotencyConflict"
+        CODE_UNIQUE_CONFLICT "telha::StatusCode::kUniqueConflict"
+        CODE_AWAITED "telha::StatusCode::kAwaited"
+        CODE_CORRUPT "telha::StatusCode::kCorrupt"
+        CODE_UNSUPPORTED_VERSION "telha::StatusCode::kUnsupportedVersion"
+        CODE_CLOSED "telha::StatusCode::kClosed"
+        CODE_FORKED "telha::StatusCode::kForked"
+        CODE_WRITE_FAILED "telha::StatusCode::kWriteFailed"
+        CODE_STORAGE "telha::StatusCode::kStorage"
+
+    cdef cppclass Status:
+        Status() noexcept
+        StatusCode code
+        bint outcome_unknown
+        uint8_t state
+        uint64_t generation
+        const char* reason
+        RocksStatus rocks_status() noexcept
+        bint ok() noexcept
+
+    Status status_of "telha::Status::of"(StatusCode code) noexcept
+    Status status_from_read "telha::Status::from_read"(RocksStatus status) noexcept
+    Status status_rejected "telha::Status::rejected"(StatusCode code, uint64_t held, uint8_t state) noexcept
+    Status status_corrupt "telha::Status::corrupt"(const char* why) noexcept
+
+cdef extern from "storage/settings.hpp" namespace "telha" nogil:
+    cdef enum Durability "telha::Durability":
+        SYNC "telha::Durability::kSync"
+
+    cdef cppclass Settings:
+        Durability durability
+        int64_t group_sync_ms
+        uint64_t memtable_bytes
+        uint64_t block_cache_bytes
+        uint64_t window_jobs
+        int64_t max_attempts
+        int64_t max_crashes
+        int64_t lease_grace_us
+        int64_t backoff_base_secs
+        int64_t backoff_factor
+        int64_t backoff_cap_secs
+        int64_t idempotency_us
+        int64_t archive_after_us
+        int64_t purge_after_us
+        void set_path(const char* data, size_t size) noexcept
+        void add_kind_base(const char* kind, size_t size, int64_t base_secs) noexcept
+        int64_t kind_base_secs(const char* kind, size_t size) noexcept
+
+cdef extern from "storage/database.hpp" namespace "telha" nogil:
+    cdef enum ColumnFamily "telha::ColumnFamily":
+        META "telha::ColumnFamily::kMeta"
+        JOBS "telha::ColumnFamily::kJobs"
+        IDS "telha::ColumnFamily::kIds"
+        IDEMPOTENCY "telha::ColumnFamily::kIdempotency"
+        PAYLOADS "telha::ColumnFamily::kPayloads"
+        RESULTS "telha::ColumnFamily::kResults"
+        EXPIRIES "telha::ColumnFamily::kExpiries"
+        DATA "telha::ColumnFamily::kData"
+        UNIQUE "telha::ColumnFamily::kUnique"
+        LINKS "telha::ColumnFamily::kLinks"
+        ARCHIVE "telha::ColumnFamily::kArchive"
+        CHANGES "telha::ColumnFamily::kChanges"
+
+    cdef cppclass DataLoss:
+        string damage
+        uint64_t sequence_numbers
+
+    cdef cppclass Database:
+        DB* db() noexcept
+        ColumnFamilyHandle* family(ColumnFamily family) noexcept
+
+cdef extern from "storage/write_failure.hpp" namespace "telha" nogil:
+    cdef cppclass WriteFailure:
+        bint is_set() noexcept
+        Status status() noexcept
+
+cdef extern from "storage/owner_lock.hpp" namespace "telha" nogil:
+    cdef cppclass OwnerLock:
+        int acquire(const char* directory) noexcept
+        const string& directory() noexcept
+        int owner_pid() noexcept
+
+cdef extern from "storage/process.hpp" namespace "telha::fork" nogil:
+    bint is_forked_child() noexcept
+    void skip_destructors() noexcept
+    int install_handlers() noexcept
+
+cdef extern from "storage/crc32c.hpp" namespace "telha" nogil:
+    uint32_t compute_crc32c "telha::crc32c"(const char* data, size_t size) noexcept

@@ -1,0 +1,229 @@
+// The changes of jobs that a store keeps, each with a number, for those who follow them. Knows in which order
+// they may be told, and which are gone; knows nothing of who asks.
+//
+// A change is a row of the changes family in the write that changes the job, taken from the very rows of that write.
+// Numbers are given out as writes begin, and a change is told once every write with a lower number is over. A write
+// that failed may be there after all when the store is opened again, so until then nothing behind it is told.
+#pragma once
+
+#include <rocksdb/db.h>
+#include <rocksdb/write_batch.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <cstring>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "record/job_id.hpp"
+#include "record/record.hpp"
+#include "storage/database.hpp"
+
+namespace telha {
+
+class ChangeFeed {
+ public:
+  static constexpr uint64_t kSequenceGap = uint64_t{1}
+                                           << 32;  // by which numbers go on when others may have been given out
+  static constexpr size_t kNumberBytes = 8;
+  static constexpr size_t kStateAt = 8, kScopeAt = 9, kJobIdAt = 41, kKindAt = 57;  // in a value, behind the time
+
+  struct FeedBounds {
+    uint64_t oldest = 0;    // the least number that is kept
+    uint64_t end = 0;       // what is below may be told
+    uint64_t next = 0;      // what is below was given out
+    uint64_t capacity = 0;  // how many are kept at least; 0: none
+  };
+
+  std::mutex config_mutex;  // what is kept: one who changes that at a time
+
+  bool is_enabled() const noexcept { return is_enabled_.load(std::memory_order_relaxed); }
+
+  FeedBounds bounds() noexcept {
+    std::lock_guard lock(mutex_);
+    return {oldest_, in_flight_.empty() ? next_ : *in_flight_.begin(), next_, capacity_};
+  }
+
+  // Before a write, while it is on: adds to the batch the changes that it makes. Returns what end_write() asks for.
+  uint64_t begin_write(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
+    Reader reader(database, now_us);
+    (void)batch->Iterate(&reader);
+    reader.end();
+    if (reader.changes.empty()) return 0;
+    std::lock_guard lock(mutex_);
+    const uint64_t first = next_;
+    next_ += reader.changes.size();
+    in_flight_.insert(first);
+    rocksdb::ColumnFamilyHandle* const family = database.family(ColumnFamily::kChanges);
+    for (size_t i = 0; i < reader.changes.size(); ++i) (void)batch->Put(family, key(first + i), reader.changes[i]);
+    if (next_ - oldest_ > capacity_ + capacity_ / 4) {
+      oldest_ = next_ - capacity_;
+      put_bounds(database, batch);
+    }
+    return first;
+  }
+
+  void end_write(uint64_t first, bool is_written) noexcept {
+    if (!is_written) return;
+    std::lock_guard lock(mutex_);
+    in_flight_.erase(first);
+  }
+
+  // Keeps the newest changes from now on, 0 for none, as the batch then says. Requires that no write is under way.
+  // The write of that batch comes afterwards.
+  void set_capacity(uint64_t capacity, const Database& database, rocksdb::WriteBatch* batch) noexcept {
+    std::lock_guard lock(mutex_);
+    if (capacity_ == 0 || capacity == 0) oldest_ = next_;
+    if (capacity > 0) oldest_ = std::max(oldest_, next_ - std::min(next_ - 1, capacity));
+    capacity_ = capacity;
+    is_enabled_.store(capacity > 0);
+    put_bounds(database, batch);
+  }
+
+  // Goes on with numbers that nobody was told of before, and none of the changes so far. Likewise.
+  void skip_sequence(const Database& database, rocksdb::WriteBatch* batch) noexcept {
+    std::lock_guard lock(mutex_);
+    oldest_ = next_ = next_ + kSequenceGap;
+    put_bounds(database, batch);
+  }
+
+  // As the store that was just opened has it.
+  rocksdb::Status load(const Database& database) noexcept {
+    std::lock_guard lock(mutex_);
+    rocksdb::PinnableSlice bounds;
+    rocksdb::DB* const db = database.db();
+    rocksdb::Status status =
+        db->Get(rocksdb::ReadOptions(), database.family(ColumnFamily::kMeta), kBoundsName, &bounds);
+    in_flight_.clear();
+    capacity_ = 0;
+    oldest_ = next_ = 1;
+    if (status.ok() && bounds.size() == 2 * kNumberBytes) {
+      capacity_ = number(bounds.data());
+      oldest_ = next_ = std::max<uint64_t>(number(bounds.data() + kNumberBytes), 1);
+    }
+    is_enabled_.store(capacity_ > 0);
+    if (!status.ok() && !status.IsNotFound()) return status;
+    const std::unique_ptr<rocksdb::Iterator> rows(
+        db->NewIterator(rocksdb::ReadOptions(), database.family(ColumnFamily::kChanges)));
+    rows->SeekToLast();
+    if (rows->Valid() && rows->key().size() == kNumberBytes) next_ = std::max(next_, number(rows->key().data()) + 1);
+    return rows->status();
+  }
+
+  static std::string key(uint64_t number) noexcept {
+    std::string bytes;
+    put(&bytes, number);
+    return bytes;
+  }
+
+  static uint64_t number(const char* bytes) noexcept {
+    uint64_t number = 0;
+    for (size_t i = 0; i < kNumberBytes; ++i) number = number << 8 | static_cast<unsigned char>(bytes[i]);
+    return number;
+  }
+
+ private:
+  static constexpr const char* kBoundsName = "changes";
+
+  // The changes that a batch makes, as values of the changes family.
+  class Reader : public rocksdb::WriteBatch::Handler {
+   public:
+    Reader(const Database& database, uint64_t now_us) noexcept
+        : jobs_(database.family(ColumnFamily::kJobs)->GetID()),
+          archive_(database.family(ColumnFamily::kArchive)->GetID()),
+          now_us_(now_us) {}
+
+    std::vector<std::string> changes;
+
+    rocksdb::Status PutCF(uint32_t family, const rocksdb::Slice& key, const rocksdb::Slice& value) override {
+      if (!is_job(family, key)) return rocksdb::Status::OK();
+      if (std::exchange(is_amended_, false)) return rocksdb::Status::OK();
+      if (!deleted_key_.empty() &&
+          std::memcmp(deleted_key_.data() + Row::kJobIdAt, key.data() + Row::kJobIdAt, JobId::kBytes) == 0) {
+        deleted_key_.clear();
+      }
+      end();
+      if (family == archive_) {
+        add(now_us_, key.data(), record::kind_of({value.data(), value.size()}), text("archived"));
+        return rocksdb::Status::OK();
+      }
+      record::RecordView job;
+      record::Event event;
+      const char* why = nullptr;
+      if (record::decode(value.data(), value.size(), &job, &why) != record::kOk) return rocksdb::Status::OK();
+      record::Reader last(job.last_event);
+      if (is_nil(job.last_event) || !record::read_event(last, &event)) return rocksdb::Status::OK();
+      if (equal(event.transition, text("extended"))) return rocksdb::Status::OK();
+      add(event.at, key.data(), job.kind, event.transition);
+      return rocksdb::Status::OK();
+    }
+
+    // The row of a job that moves goes right before its new one comes; the row of one that is removed just goes.
+    rocksdb::Status DeleteCF(uint32_t family, const rocksdb::Slice& key) override {
+      if (!is_job(family, key)) return rocksdb::Status::OK();
+      end();
+      deleted_key_.assign(key.data(), key.size());
+      return rocksdb::Status::OK();
+    }
+
+    // Stands before the row of a job to which nothing has happened, see put_without_event.
+    void LogData(const rocksdb::Slice&) override { is_amended_ = true; }
+
+    rocksdb::Status DeleteRangeCF(uint32_t, const rocksdb::Slice&, const rocksdb::Slice&) override {
+      return rocksdb::Status::OK();
+    }
+
+    void end() noexcept {
+      if (!deleted_key_.empty()) add(now_us_, deleted_key_.data(), text(""), text("removed"));
+      deleted_key_.clear();
+    }
+
+   private:
+    bool is_job(uint32_t family, const rocksdb::Slice& key) const noexcept {
+      return (family == jobs_ || family == archive_) && key.size() == Row::kKeyBytes;
+    }
+
+    void add(uint64_t at_us, const char* key, const Bytes& kind, const Bytes& transition) noexcept {
+      std::string& value = changes.emplace_back();
+      put(&value, at_us);
+      value.push_back(key[Row::kStateAt]);
+      value.append(key, Row::kStateAt);
+      value.append(key + Row::kJobIdAt, JobId::kBytes);
+      value.push_back(static_cast<char>(kind.size));
+      value.append(kind.data, kind.size);
+      value.append(transition.data, transition.size);
+    }
+
+    uint32_t jobs_;
+    uint32_t archive_;
+    uint64_t now_us_;
+    bool is_amended_ = false;
+    std::string deleted_key_;  // the key of a row that went, and nothing came for it yet
+  };
+
+  static void put(std::string* out, uint64_t number) noexcept {
+    for (int shift = 56; shift >= 0; shift -= 8) out->push_back(static_cast<char>(number >> shift));
+  }
+
+  // Says what is kept, and removes what is not.
+  void put_bounds(const Database& database, rocksdb::WriteBatch* batch) const noexcept {
+    std::string bounds = key(capacity_);
+    put(&bounds, oldest_);
+    (void)batch->Put(database.family(ColumnFamily::kMeta), kBoundsName, bounds);
+    (void)batch->DeleteRange(database.family(ColumnFamily::kChanges), key(0), key(oldest_));
+  }
+
+  std::atomic<bool> is_enabled_{false};
+  std::mutex mutex_;
+  uint64_t capacity_ = 0;
+  uint64_t oldest_ = 1;
+  uint64_t next_ = 1;
+  std::set<uint64_t> in_flight_;  // the first number of each write that is not over
+};
+
+}  // namespace telha

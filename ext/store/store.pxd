@@ -1,0 +1,161 @@
+"""Cython declarations for the headers in store/, slice conversions and row decoding."""
+
+from libc.stdint cimport int64_t, uint64_t
+from libcpp.string cimport string
+
+from cache.cache cimport (
+    CountDeltas, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows, TimerHeap, Waiters, WriteBarrier,
+)
+from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
+from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
+from storage.storage cimport (
+    CODE_UNSUPPORTED_VERSION, ColumnFamily, DataLoss, Database, OwnerLock, Settings, Status, WriteFailure,
+    status_corrupt,
+)
+
+cdef extern from "store/change_feed.hpp" namespace "telha" nogil:
+    enum:
+        CHANGE_NUMBER_BYTES "telha::ChangeFeed::kNumberBytes"
+        CHANGE_STATE_AT "telha::ChangeFeed::kStateAt"
+        CHANGE_SCOPE_AT "telha::ChangeFeed::kScopeAt"
+        CHANGE_JOB_ID_AT "telha::ChangeFeed::kJobIdAt"
+        CHANGE_KIND_AT "telha::ChangeFeed::kKindAt"
+
+    cdef cppclass FeedBounds "telha::ChangeFeed::FeedBounds":
+        uint64_t oldest
+        uint64_t end
+        uint64_t next
+        uint64_t capacity
+
+    cdef cppclass ChangeFeed:
+        Mutex config_mutex
+        bint is_enabled() noexcept
+        FeedBounds bounds() noexcept
+        void set_capacity(uint64_t kept, const Database& database, WriteBatch* batch) noexcept
+        void skip_sequence(const Database& database, WriteBatch* batch) noexcept
+
+cdef extern from "store/store.hpp" namespace "telha" nogil:
+    cdef cppclass WriteObservers:
+        WriteBarrier barrier
+        JobCounts counts
+        ChangeFeed feed
+
+    cdef cppclass AtomicCounter "std::atomic<uint64_t>":
+        uint64_t load() noexcept
+        uint64_t fetch_add(uint64_t more) noexcept
+
+    cdef cppclass Store:
+        Store() noexcept
+        OwnerLock owner
+        Settings settings
+        Database database
+        WriteObservers observers
+        Mutex reaper_mutex
+        Mutex fsck_mutex
+        Mutex mutex
+        JobLocks locks
+        Waiters waiters
+        KnownScopes scopes
+        ReadyWindows windows
+        LeasedRows leased_rows
+        TimerHeap lease_deadlines
+        bint are_leases_loaded
+        uint64_t generation_floor
+        uint64_t corrupt_leases
+        AtomicCounter cache_version
+        AtomicCounter corrupt_rows
+        DataLoss data_loss
+        WriteFailure failure
+        Status open(bint recovers) noexcept
+        Status close() noexcept
+        void acquire_turn() noexcept
+        void release_turn() noexcept
+        void reacquire_turn() noexcept
+        bint is_open() noexcept
+        Status commit(WriteBatch* batch) noexcept
+        Status flush() noexcept
+        Status reopen() noexcept
+        void reopen_if_failed() noexcept
+        uint64_t next_created_at(int64_t now_us) noexcept
+        uint64_t random() noexcept
+        uint64_t last_seen_us() noexcept
+        int64_t advance_time(int64_t now_us) noexcept
+        void restore_clock(uint64_t last_created_at, uint64_t seen_us) noexcept
+
+    size_t close_all_stores() noexcept
+
+    cdef cppclass CallGuard:
+        CallGuard() noexcept
+        Status enter(Store* store) noexcept
+
+cdef extern from "store/cursor.hpp" namespace "telha" nogil:
+    cdef cppclass Cursor:
+        Cursor() noexcept
+        void set_source(ColumnFamily family, const Snapshot* snapshot) noexcept
+        void open(Store* store, const char* prefix, size_t size) noexcept
+        void open_at(Store* store, const char* prefix, size_t size, const char* start, size_t start_size) noexcept
+        void seek(const char* key, size_t size) noexcept
+        bint valid() noexcept
+        void next() noexcept
+        Slice key() noexcept
+        Slice value() noexcept
+        Status status() noexcept
+        bint skip_prefix(const char* scope, size_t size) noexcept
+
+cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
+    # An empty batch, the calling thread's own: valid until the thread asks for the next.
+    WriteBatch* reset_thread_batch() noexcept
+    # What that batch does to the numbers of jobs.
+    CountDeltas* thread_count_deltas() noexcept
+
+
+cdef inline Slice slice_of(const string& text) noexcept nogil:
+    return Slice(text.data(), text.size())
+
+
+cdef inline Bytes bytes_of(const Slice& slice) noexcept nogil:
+    cdef Bytes span
+    span.data = slice.data()
+    span.size = slice.size()
+    return span
+
+
+cdef inline Slice slice_of_bytes(const Bytes& span) noexcept nogil:
+    return Slice(span.data, span.size)
+
+
+cdef inline Status decode_row(const char* key, const Bytes& value, RecordView* out) noexcept nogil:
+    """Take a row of the jobs family apart; its key has its right length."""
+    cdef const char* why = NULL
+    cdef int decoded = decode(value.data, value.size, out, &why)
+    cdef Status status
+    if decoded != kOk:
+        status = status_corrupt(why)
+        if decoded == kUnsupportedVersion:
+            status.code = CODE_UNSUPPORTED_VERSION
+        return status
+    if not matches_key(out[0], key):
+        return status_corrupt(b"record and key disagree")
+    return status
+
+
+cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
+    enum:
+        LINK_PREFIX "telha::kLinkPrefix"
+
+    enum:
+        RELEASE_MARKER_PREFIX "telha::kReleaseMarkerPrefix"
+        RELEASE_MARKER_BYTES "telha::kReleaseMarkerBytes"
+
+    cdef cppclass IdSet:
+        IdSet() noexcept
+        bint add(const char* job_id) noexcept
+        bint is_empty() noexcept
+        bint has_id_at_or_before(const char* job_id) noexcept
+        void clear() noexcept
+        void pop_first(char* out) noexcept
+
+    IdSet* thread_finished_jobs() noexcept
+    void encode_release_marker(char* out, const char* job_id) noexcept
+
+    void put_release_marker(WriteBatch* batch, ColumnFamilyHandle* links, const char* job_id, uint64_t mark) noexcept
