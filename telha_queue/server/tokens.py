@@ -28,8 +28,8 @@ from telha_queue.errors import (
     Unauthenticated,
     path_error,
 )
+from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label
-from telha_queue.render.typed import scope_of
 from telha_queue.scope import Scope
 from telha_queue.server.access import NAME_SEPARATOR, Permission, Principal
 from telha_queue.server.directory import DirectoryHandle

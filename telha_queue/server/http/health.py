@@ -12,7 +12,7 @@ from starlette.responses import PlainTextResponse, Response
 from telha_queue.job import JobState
 from telha_queue.server.http.auth import Authenticator, CurrentSession
 from telha_queue.server.session import Session
-from telha_queue.worker.extras import wanted
+from telha_queue.worker.extras import import_extra
 
 router = APIRouter(include_in_schema=False)
 
@@ -35,7 +35,7 @@ def readyz(request: Request) -> PlainTextResponse:
 @router.get("/metrics")
 def metrics(session: CurrentSession) -> Response:
     """The queue's figures as the text that Prometheus reads."""
-    client = wanted("prometheus_client", "metrics")
+    client = import_extra("prometheus_client", "metrics")
     registry = client.CollectorRegistry()
     registry.register(QueueCollector(session))
     return Response(client.generate_latest(registry), media_type="text/plain; version=0.0.4; charset=utf-8")
@@ -50,7 +50,7 @@ class QueueCollector:
 
     def __init__(self, session: Session) -> None:
         self._session = session
-        self._core: Any = wanted("prometheus_client.core", "metrics")
+        self._core: Any = import_extra("prometheus_client.core", "metrics")
 
     def collect(self) -> Iterator[Any]:
         """Read the figures."""

@@ -27,7 +27,7 @@ def count(
     now_us = session.now_us()
     lines = counts.of_scopes(session, [each for each in session.scopes() if wanted in (None, each)], now_us)
     told = [counts.as_json(line, counts.of_kinds(session, line.scope, now_us) if by_kind else None) for line in lines]
-    return JSONResponse({"scopes": told, "total": counts.named(counts.total_of(lines))})
+    return JSONResponse({"scopes": told, "total": counts.by_state_name(counts.total_of(lines))})
 
 
 @router.get("/paused", response_model=models.Pauses, responses=documented())

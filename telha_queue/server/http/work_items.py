@@ -14,7 +14,7 @@ from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import MAX_LIST
-from telha_queue.render import describe, typed
+from telha_queue.render import describe, parse
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.http import models
@@ -32,7 +32,7 @@ ScopeName = Annotated[
 
 def scope_of(session: Session, text: str | None) -> Scope | None:
     """The scope that a request is about; None is all."""
-    return session.principal.scope_or_default(None if text is None else typed.scope_of(text))
+    return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
 
 
 _OCTETS = "application/octet-stream"
@@ -64,7 +64,7 @@ def list_work_items(
     wanted, word = scope_of(session, scope), status or state
     page = session.list(
         wanted,
-        state=None if word is None else typed.STATES[word],
+        state=None if word is None else parse.STATES[word],
         kinds=kind or None,
         limit=limit,
         after=None if after is None else _key_of(after),
@@ -92,7 +92,7 @@ def enqueue(session: CurrentSession, given: models.NewWorkItem) -> JSONResponse:
         expires_secs=given.expires_secs,
         headers=given.headers,
         unique=unique,
-        depends_on=[typed.job_id_of(job_id) for job_id in given.depends_on],
+        depends_on=[parse.job_id_of(job_id) for job_id in given.depends_on],
         dependency_policy=given.dependency_policy,
     )
     return JSONResponse(describe.as_json(job, job.scope) | {"is_new": job.is_new}, 201 if job.is_new else 200)
@@ -101,14 +101,14 @@ def enqueue(session: CurrentSession, given: models.NewWorkItem) -> JSONResponse:
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=documented(404))
 def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Show a job with its payload and its trail."""
-    job = session.find(typed.job_id_of(job_id))
+    job = session.find(parse.job_id_of(job_id))
     return JSONResponse(describe.as_json(job, job.scope, job.payload))
 
 
 @router.get("/{job_id}/result", response_class=Response, responses=documented(404) | {200: _BYTES, 204: _NOTHING})
 def result(session: CurrentSession, job_id: JobId) -> Response:
     """Give the bytes that a job was completed with; 204 when it has none."""
-    found = session.find(typed.job_id_of(job_id)).result
+    found = session.find(parse.job_id_of(job_id)).result
     if found is None:
         return Response(status_code=204)
     return Response(found, media_type=_OCTETS, headers={"Content-Disposition": "attachment"})
@@ -135,7 +135,7 @@ def reschedule(session: CurrentSession, job_id: JobId, given: models.Reschedulin
 
 def _found(session: Session, job_id: str) -> tuple[Scope, UUID]:
     """Whose job it is, for the verbs that take both; JobNotFound for a foreign one as for an unknown one."""
-    known = typed.job_id_of(job_id)
+    known = parse.job_id_of(job_id)
     return session.scope_of_job(known, Permission.WRITE), known
 
 

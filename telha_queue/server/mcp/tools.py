@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from pydantic import BaseModel, ConfigDict, Field
 
 from telha_queue.job import JobRecord
-from telha_queue.render import counts, describe, pauses, typed
+from telha_queue.render import counts, describe, parse, pauses
 from telha_queue.render.text import clipped, printable
 from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER, Permission, Principal
@@ -67,14 +67,14 @@ class Tool(NamedTuple):
 
 def list_work_items(session: Session, given: ListWorkItems) -> dict[str, Any]:
     """The first jobs that match."""
-    status = None if given.status is None else typed.STATES[given.status]
+    status = None if given.status is None else parse.STATES[given.status]
     found = session.list(_scope_of(session, given.scope), state=status, kinds=given.kind, limit=given.limit)
     return {"work_items": [_told(job, _LISTED) for job in found], "has_more": len(found) == given.limit}
 
 
 def show_work_item(session: Session, given: OneWorkItem) -> dict[str, Any]:
     """A job with its payload and the newest of its trail, as far as they are short."""
-    job = session.find(typed.job_id_of(given.id))
+    job = session.find(parse.job_id_of(given.id))
     events = [
         {"at": event.at, "transition": event.transition, "detail": _safe(event.detail)}
         for event in job.events[-MAX_EVENTS:]
@@ -96,7 +96,7 @@ def count_work_items(session: Session, given: Counts) -> dict[str, Any]:
         session, [scope for scope in session.scopes() if wanted in (None, scope)], session.now_us()
     )
     return {
-        "total": counts.named(counts.total_of(lines)),
+        "total": counts.by_state_name(counts.total_of(lines)),
         "scopes": [counts.as_json(line, None) for line in lines[:MAX_ITEMS]],
         "paused": [pauses.as_json_of(pause) for pause in session.paused()[:MAX_ITEMS]],
     }
@@ -104,7 +104,7 @@ def count_work_items(session: Session, given: Counts) -> dict[str, Any]:
 
 def retry_work_item(session: Session, given: OneWorkItem) -> dict[str, Any]:
     """The job as it stands in line again."""
-    job_id = typed.job_id_of(given.id)
+    job_id = parse.job_id_of(given.id)
     return _told(session.retry(session.scope_of_job(job_id, Permission.WRITE), job_id), _LISTED)
 
 
@@ -145,7 +145,7 @@ def tools_of(principal: Principal) -> dict[str, Tool]:
 
 
 def _scope_of(session: Session, text: str | None) -> Scope | None:
-    return session.principal.scope_or_default(None if text is None else typed.scope_of(text))
+    return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
 
 
 def _told(job: JobRecord, fields: tuple[str, ...]) -> dict[str, Any]:

@@ -7,7 +7,7 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
-from telha_queue.render import scopes, typed
+from telha_queue.render import parse, scopes
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.pages.history import Histories
@@ -58,7 +58,7 @@ class PageContext:
     def scope(self) -> Scope | None:
         """The scope they look at: the one they chose, or all. Who reaches only some looks at one at a time."""
         if chosen := self.word("scope"):
-            return typed.scope_of(chosen)
+            return parse.scope_of(chosen)
         reached = self.session.principal.scopes
         return None if reached is None else min(reached, key=lambda scope: scope.key)
 

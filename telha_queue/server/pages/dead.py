@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from telha_queue.bulk import JobFilter
 from telha_queue.job import Exact, JobState
-from telha_queue.render import typed
+from telha_queue.render import parse
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 
@@ -17,7 +17,7 @@ RETRIED_JOBS = 10_000
 def dead_letters(ctx: PageContext) -> Page:
     """Dead jobs by their errors."""
     after = ctx.word("after")
-    last = ctx.session.find(typed.job_id_of(after)) if after else None
+    last = ctx.session.find(parse.job_id_of(after)) if after else None
     causes = causes_of(ctx.session.list(ctx.scope, state=JobState.DEAD, limit=READ_JOBS, after=last))
     has_more = causes.last is not None and causes.jobs == READ_JOBS
     return Page(

@@ -6,8 +6,8 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue.render import pauses, scopes
-from telha_queue.render.describe import age_of, error_line, headline, outlook, state_of
-from telha_queue.render.text import clipped, instant, printable, size, span
+from telha_queue.render.describe import age_of, error_line, headline, state_of, status_note
+from telha_queue.render.text import clipped, duration, printable, size, timestamp
 
 
 def number(count: float) -> str:
@@ -31,14 +31,14 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "lines": lines,
     "said": printable,
     "clipped": clipped,
-    "instant": instant,
-    "span": span,
+    "instant": timestamp,
+    "span": duration,
     "size": size,
     "scope": scopes.label,
     "pause": pauses.label,
     "state": state_of,
     "age_of": age_of,
-    "outlook": outlook,
+    "outlook": status_note,
     "error_line": error_line,
     "headline": headline,
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from telha_queue.errors import InvalidArgument, JobNotFound, shown
 from telha_queue.job import JobRecord, JobState
 from telha_queue.reasons import last_error
-from telha_queue.render import describe, typed
+from telha_queue.render import describe, parse
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.timeline import timeline_of
@@ -20,7 +20,7 @@ def find(ctx: PageContext) -> Redirect:
     """What was typed into the search field: the id of a job, or else the start of a kind."""
     sought = ctx.word("q")
     try:
-        job_id = typed.job_id_of(sought)
+        job_id = parse.job_id_of(sought)
     except InvalidArgument:
         return Redirect(ctx.link("/jobs", kind=sought))
     return Redirect(job_link(ctx, ctx.session.find(job_id)))
@@ -32,7 +32,7 @@ def job_list(ctx: PageContext) -> Page:
     is_archived = word == ARCHIVED
     state = None if is_archived or not word else _state_of(word)
     kind, after = ctx.word("kind"), ctx.word("after")
-    last = ctx.session.find(typed.job_id_of(after)) if after else None
+    last = ctx.session.find(parse.job_id_of(after)) if after else None
     found = ctx.session.list(
         ctx.scope, state=state, kinds=kind or None, limit=PAGE_JOBS + 1, after=last, archived=is_archived
     )
@@ -96,10 +96,10 @@ def job_link(ctx: PageContext, job: JobRecord) -> str:
 
 
 def _state_of(word: str) -> JobState:
-    if word not in typed.STATES:
-        raise InvalidArgument(f"a state is {', '.join(typed.STATES)} or {ARCHIVED}, not {shown(word)}")
-    return typed.STATES[word]
+    if word not in parse.STATES:
+        raise InvalidArgument(f"a state is {', '.join(parse.STATES)} or {ARCHIVED}, not {shown(word)}")
+    return parse.STATES[word]
 
 
 def _named(ctx: PageContext) -> JobRecord:
-    return ctx.session.find(typed.job_id_of(ctx.word("job_id")))
+    return ctx.session.find(parse.job_id_of(ctx.word("job_id")))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from telha_queue.worker.status_client import WorkerSilent, status_at
+from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
 
 TIMEOUT_SECS = 1
 """They are on this machine, and somebody waits for the page."""
@@ -28,8 +28,8 @@ def lanes_at(addresses: Sequence[str]) -> Iterator[LaneLoad]:
     """Those of each worker, in the order of the addresses."""
     for address in addresses:
         try:
-            told = status_at(address, TIMEOUT_SECS)
-        except WorkerSilent:
+            told = fetch_status(address, TIMEOUT_SECS)
+        except WorkerUnreachable:
             yield LaneLoad(address, "")
             continue
         for lane, load in told["lanes"].items():

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError
-from telha_queue.render import typed
+from telha_queue.render import parse
 from telha_queue.server.pages.context import PageContext
 
 LOOK_SECS = 1.0
@@ -19,7 +19,7 @@ _SILENT_LOOKS = 15
 def mark_of(ctx: PageContext) -> object:
     """What is equal for as long as a page would be: the job itself, or the counts and the latest sample."""
     if job_id := ctx.word("job"):
-        job = ctx.session.find(typed.job_id_of(job_id))
+        job = ctx.session.find(parse.job_id_of(job_id))
         return job.key, job.value
     return ctx.session.counts(ctx.scope), ctx.histories.of(ctx.scope)[-1]
 

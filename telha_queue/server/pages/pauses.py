@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from telha_queue.render import typed
+from telha_queue.render import parse
 from telha_queue.scope import Scope
 from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 
@@ -26,4 +26,4 @@ def resume(ctx: PageContext) -> Redirect:
 
 def _meant(ctx: PageContext) -> tuple[Scope | None, str | None]:
     scope, kind = ctx.word("paused_scope"), ctx.word("kind")
-    return typed.scope_of(scope) if scope else None, kind or None
+    return parse.scope_of(scope) if scope else None, kind or None

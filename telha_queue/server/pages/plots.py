@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from telha_queue.render.text import span
+from telha_queue.render.text import duration
 from telha_queue.server.pages.history import KEPT_SECS, Sample
 
 WIDTH, HEIGHT = 1000, 100
@@ -50,12 +50,12 @@ def waits(samples: Sequence[Sample]) -> Plot:
     points = [(one.at_us, one.wait_us / 1e6) for one in samples]
     highest = max((secs for _, secs in points), default=0)
     top = next((secs for secs in _SPANS_SECS if secs >= highest), highest)
-    return _plot((points,), top, span(round(top * 1e6)))
+    return _plot((points,), top, duration(round(top * 1e6)))
 
 
 def _plot(curves: Iterable[Points], top: float, told: str) -> Plot:
     drawn = tuple(_curve(points, top) for points in curves)
-    return Plot(drawn, told, f"{span(KEPT_SECS * 1_000_000)} ago")
+    return Plot(drawn, told, f"{duration(KEPT_SECS * 1_000_000)} ago")
 
 
 def _rates(totals: Points) -> Points:

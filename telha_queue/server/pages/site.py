@@ -30,7 +30,7 @@ from telha_queue.server.pages.forms import FormTokens, words_of
 from telha_queue.server.pages.history import EVERY_SECS, Histories
 from telha_queue.server.pages.live import events
 from telha_queue.server.session import SessionFactory
-from telha_queue.worker.status_client import checked_address
+from telha_queue.worker.status_client import check_address
 
 Answer = Page | Redirect | Download
 
@@ -69,7 +69,7 @@ class Site:
 
     def __init__(self, sessions: SessionFactory, workers: Sequence[str]) -> None:
         self._sessions = sessions
-        self._workers = [checked_address(worker) for worker in workers]
+        self._workers = [check_address(worker) for worker in workers]
         self.histories = Histories(sessions.open(None, Exposure.OWNER))
         self._tokens = FormTokens()
         self._templates = Environment(
