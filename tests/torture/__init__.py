@@ -1,4 +1,5 @@
-"""Torture: kills, power cuts, failing disks, damaged files and races, each with what the queue must still hold.
+"""Fault-injection and stress harnesses, with one subpackage per family. See docs/internals/torture.md.
 
-`python -m tests.torture --help` runs them at length; the test files beside this one run them small.
+`python -m tests.torture` runs them at length. The test files in each subpackage run them briefly, and verify that they
+detect planted bugs.
 """

@@ -1,8 +1,7 @@
-"""Runs the harnesses at length: python -m tests.torture [--seed N] [--scale ci|nightly] [--only NAME,...] [--jobs 2].
+"""Run the torture harnesses.
 
-Prints the seed first. Each harness is a process of its own; what it found is kept as soon as it is over, so a run that
-is killed has what it had so far. With --report the page is written anew then; harnesses that were not run keep the
-figures of an earlier run.
+Each harness runs in its own process, and its result is saved as soon as it finishes, so an interrupted run keeps its
+results so far. --report rewrites the page after each harness; harnesses that did not run keep their saved results.
 """
 
 from __future__ import annotations
@@ -17,72 +16,71 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from tests.seed import SEED
-from tests.torture import alone, report, runner
-from tests.torture.harnesses import HARNESSES, named
-from tests.torture.protocol import SCALES
+from tests.torture import isolation, report, runner
+from tests.torture.harness import SCALES
+from tests.torture.registry import HARNESSES, by_name
 
 
 def main() -> int:
-    """Exit 0 when no harness that ran failed, else 1."""
-    arguments = _parse()
+    """Return the exit code: 1 if any harness failed, otherwise 0."""
+    arguments = _parse_arguments()
     seed = SEED if arguments.seed is None else arguments.seed
-    _say(f"seed {seed}, scale {arguments.scale}")
-    harnesses = [named(name) for name in arguments.only] if arguments.only else HARNESSES
+    _print(f"seed {seed}, scale {arguments.scale}")
+    harnesses = [by_name(name) for name in arguments.only] if arguments.only else HARNESSES
     failed = 0
-    place = arguments.folder or runner.default_folder()
+    parent = arguments.folder or runner.default_folder()
     with (
-        TemporaryDirectory(prefix="telha-torture-", dir=place, ignore_cleanup_errors=True) as folder,
+        TemporaryDirectory(prefix="telha-torture-", dir=parent, ignore_cleanup_errors=True) as folder,
         ThreadPoolExecutor(arguments.jobs) as pool,
     ):
-        _end_when_told(Path(folder))
-        order = alone.Order(arguments.scale, seed, arguments.count, Path(folder), arguments.keep)
-        running = {pool.submit(alone.run, harness, order): harness for harness in harnesses}
+        _exit_on_signal(Path(folder))
+        options = isolation.RunOptions(arguments.scale, seed, arguments.count, Path(folder), arguments.keep)
+        running = {pool.submit(isolation.run, harness, options): harness for harness in harnesses}
         for future in as_completed(running):
             harness, result = running[future], future.result()
-            failed += bool(result.faults)
-            report.keep(
-                harness, result, arguments.scale, seed, arguments.why
-            )  # before it is told: whoever reads that may be gone
-            _say(runner.told(harness, result, seed))
+            failed += bool(result.failures)
+            # Save first: printing fails if the reader of stdout has exited.
+            report.save(harness, result, arguments.scale, seed, arguments.why)
+            _print(runner.summarize(harness, result, seed))
             if arguments.report is not None:
                 report.write(arguments.report, HARNESSES)
     return 1 if failed else 0
 
 
-def _end_when_told(folder: Path) -> None:
-    """At Ctrl-C: at once. Harnesses end with this process, and what they have on disk or in memory goes too."""
+def _exit_on_signal(folder: Path) -> None:
+    """On SIGINT or SIGTERM, delete the working directory and exit at once. The harnesses die with this process."""
 
-    def end(*_: object) -> None:
+    def handle(*_: object) -> None:
         shutil.rmtree(folder, ignore_errors=True)
         os._exit(130)
 
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, end)
+        signal.signal(number, handle)
 
 
-def _parse() -> argparse.Namespace:
+def _parse_arguments() -> argparse.Namespace:
     names = ", ".join(harness.name for harness in HARNESSES)
     parser = argparse.ArgumentParser(prog="python -m tests.torture", description=__doc__.partition("\n")[0])
-    parser.add_argument("--seed", type=int, help="decides everything that is random here; another each time without it")
-    parser.add_argument("--scale", choices=SCALES, default="nightly", help="how much (default: nightly)")
-    parser.add_argument("--only", type=_names, help=f"from: {names}")
-    parser.add_argument("--count", type=int, help="so many cycles of each, in place of the scale's")
-    parser.add_argument("--why", default="", help="why --count asks for fewer than the scale does: the page says so")
-    parser.add_argument("--jobs", type=int, default=1, help="so many harnesses side by side (default: 1)")
-    parser.add_argument("--folder", type=Path, help="where queues are made (default: in memory where there is room)")
-    parser.add_argument("--keep", type=Path, help="copy directories that show a fault to this folder")
-    parser.add_argument("--report", type=Path, help="write the results to this page, such as docs/internals/torture.md")
+    parser.add_argument("--seed", type=int, help="random seed (default: TELHA_SEED, or a new one for each run)")
+    parser.add_argument("--scale", choices=SCALES, default="nightly", help="length of the run (default: nightly)")
+    parser.add_argument("--only", type=_parse_names, help=f"comma-separated harnesses to run, from: {names}")
+    parser.add_argument("--count", type=int, help="cycles per harness, overriding the scale")
+    parser.add_argument("--why", default="", help="reason for a reduced --count, shown in the report")
+    parser.add_argument("--jobs", type=int, default=1, help="harnesses to run in parallel (default: 1)")
+    parser.add_argument("--folder", type=Path, help="working directory (default: /dev/shm if it has 1 GiB free)")
+    parser.add_argument("--keep", type=Path, help="copy the files that reproduce a failure to this directory")
+    parser.add_argument("--report", type=Path, help="Markdown page to update, such as docs/internals/torture.md")
     return parser.parse_args()
 
 
-def _names(text: str) -> list[str]:
+def _parse_names(text: str) -> list[str]:
     names = text.split(",")
     if unknown := set(names) - {harness.name for harness in HARNESSES}:
-        raise argparse.ArgumentTypeError(f"no such harness: {', '.join(sorted(unknown))}")
+        raise argparse.ArgumentTypeError(f"no such harness: {', '.join(sorted(unknown))}; --help lists the names")
     return names
 
 
-def _say(text: str) -> None:
+def _print(text: str) -> None:
     sys.stdout.write(f"{text}\n")
     sys.stdout.flush()
 

@@ -1,6 +1,6 @@
-"""Processes that are started, told apart from those that hang or abort, and never left behind.
+"""Starts and kills workload processes, and distinguishes a deliberate kill from a crash or a hang.
 
-Always a new program (exec): RocksDB does not survive a fork.
+Children are always new programs (exec), because RocksDB does not survive a fork.
 """
 
 from __future__ import annotations
@@ -18,43 +18,44 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-PATIENCE_SECS = 60
-"""Catches a hang, and judges no speed: the machine may be busy."""
+TIMEOUT_SECS = 60
+"""Only detects hangs. It is generous because the machine may be busy."""
 
-Words = list[object]
+Arguments = list[object]
 Environment = Mapping[str, str]
-NOTHING: Environment = MappingProxyType({})
+NO_ENV: Environment = MappingProxyType({})
 
 
-class Ended(NamedTuple):
-    """How a process ended, and what it wrote."""
+class Outcome(NamedTuple):
+    """The exit status and output of a process."""
 
     code: int
     lines: list[str]
-    """Whole lines only: the last one may be cut."""
+    """The complete lines of stdout. A line truncated by a kill is dropped."""
     errors: str
     hung: bool
 
     @property
     def aborted(self) -> bool:
-        """It died of a signal that nobody sent: an assertion, a bad access."""
+        """Whether it died of a signal that the harness did not send, as after a failed assertion or a segfault."""
         return not self.hung and self.code < 0 and self.code != -signal.SIGKILL
 
 
-def environment(more: Environment = NOTHING) -> dict[str, str]:
-    """What a child gets: this source tree, no settings from outside, and a stack trace when it dies of a signal."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("TELHA_")}
-    return {**kept, "PYTHONPATH": str(ROOT), "PYTHONFAULTHANDLER": "1", **more}
+def environment(extra_env: Environment = NO_ENV) -> dict[str, str]:
+    """Return a child's environment: this source tree, no inherited TELHA_ settings, and faulthandler enabled."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("TELHA_")}
+    return {**inherited, "PYTHONPATH": str(ROOT), "PYTHONFAULTHANDLER": "1", **extra_env}
 
 
 @contextmanager
-def started(module: str, words: Words, errors: Path, more: Environment = NOTHING) -> Iterator[subprocess.Popen[str]]:
-    """Run a module of this package in a session of its own; killed at the end of the block, whatever happened.
+def start(
+    module: str, args: Arguments, errors: Path, extra_env: Environment = NO_ENV
+) -> Iterator[subprocess.Popen[str]]:
+    """Run a module under tests.torture in a new session, and kill it when the block exits.
 
-    It starts without `site`, which a queue does not need and which takes its time. `errors` is a file for what it
-    writes to standard error.
+    Its stderr goes to the file `errors`. It starts without `site`, which is slow and not needed.
     """
-    command = [sys.executable, "-S", "-m", f"tests.torture.{module}", *map(str, words)]
+    command = [sys.executable, "-S", "-m", f"tests.torture.{module}", *map(str, args)]
     with errors.open("w") as error_file:
         child = subprocess.Popen(
             command,
@@ -62,7 +63,7 @@ def started(module: str, words: Words, errors: Path, more: Environment = NOTHING
             stdout=subprocess.PIPE,
             stderr=error_file,
             text=True,
-            env=environment(more),
+            env=environment(extra_env),
             start_new_session=True,
         )
     try:
@@ -75,58 +76,57 @@ def started(module: str, words: Words, errors: Path, more: Environment = NOTHING
                 _close(stream.close)
 
 
-def ended(module: str, words: Words, errors: Path, more: Environment = NOTHING) -> Ended:
-    """Run it to its end, or to the end of patience."""
+def run(module: str, args: Arguments, errors: Path, extra_env: Environment = NO_ENV) -> Outcome:
+    """Run a module until it exits, or abort it after TIMEOUT_SECS."""
     hung = False
-    with started(module, words, errors, more) as child:
+    with start(module, args, errors, extra_env) as child:
         try:
-            out, _ = child.communicate(timeout=PATIENCE_SECS)
+            out, _ = child.communicate(timeout=TIMEOUT_SECS)
         except subprocess.TimeoutExpired:
             hung = True
-            child.send_signal(signal.SIGABRT)  # faulthandler then says where it hangs
+            child.send_signal(signal.SIGABRT)  # makes faulthandler print the stacks
             out, _ = child.communicate()
-    return Ended(child.returncode, _whole_lines(out), errors.read_text(errors="replace"), hung)
+    return Outcome(child.returncode, _complete_lines(out), errors.read_text(errors="replace"), hung)
 
 
-def killed(module: str, words: Words, errors: Path, lines: int, more: Environment = NOTHING) -> Ended:
-    """Run it until it has written so many lines, then kill -9. An end before that is its own."""
-    told: list[str] = []
-    with started(module, words, errors, more) as child:
+def run_and_kill(module: str, args: Arguments, errors: Path, lines: int, extra_env: Environment = NO_ENV) -> Outcome:
+    """Run a module and send it SIGKILL once it has printed `lines` lines."""
+    output: list[str] = []
+    with start(module, args, errors, extra_env) as child:
         assert child.stdout is not None
-        watch = _Alarm(child)
-        while len(told) < lines and (line := child.stdout.readline()):
-            told.append(line)
-        watch.stop()
+        watchdog = _Watchdog(child)
+        while len(output) < lines and (line := child.stdout.readline()):
+            output.append(line)
+        watchdog.stop()
         child.kill()
-        told += child.stdout.readlines()
+        output += child.stdout.readlines()
         code = child.wait()
-    return Ended(code, _whole_lines("".join(told)), errors.read_text(errors="replace"), watch.rang)
+    return Outcome(code, _complete_lines("".join(output)), errors.read_text(errors="replace"), watchdog.fired)
 
 
-class _Alarm:
-    """Kills a child that has not written what it was to write in time."""
+class _Watchdog:
+    """Kills a child after TIMEOUT_SECS unless stopped."""
 
     def __init__(self, child: subprocess.Popen[str]) -> None:
-        self.rang = False
+        self.fired = False
         self._child = child
-        self._timer = threading.Timer(PATIENCE_SECS, self._ring)
+        self._timer = threading.Timer(TIMEOUT_SECS, self._fire)
         self._timer.daemon = True
         self._timer.start()
 
     def stop(self) -> None:
         self._timer.cancel()
 
-    def _ring(self) -> None:
-        self.rang = True
+    def _fire(self) -> None:
+        self.fired = True
         self._child.kill()
 
 
 def remove(folder: Path) -> None:
-    """Take away what a cycle left."""
     shutil.rmtree(folder, ignore_errors=True)
 
 
-def _whole_lines(text: str) -> list[str]:
+def _complete_lines(text: str) -> list[str]:
     return text.splitlines() if text.endswith("\n") else text.splitlines()[:-1]
 
 

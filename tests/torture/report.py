@@ -1,151 +1,142 @@
-"""From results to docs/internals/torture.md. Results of an earlier run stay until their harness runs again."""
+"""Saves harness results and renders them into docs/internals/torture.md. A result is kept until its harness reruns."""
 
 from __future__ import annotations
 
 import fcntl
 import hashlib
 import json
-from collections import Counter
 from collections.abc import Iterable
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 from telha_queue import __version__, build_info
-from tests.torture.plan import NOT_HELD, PLAN
-from tests.torture.protocol import Harness, Result
+from tests.torture.harness import Harness, Result
 
 ROOT = Path(__file__).resolve().parents[2]
-KEPT = ROOT / "build" / "torture" / "results.json"
+RESULTS_FILE = ROOT / "build" / "torture" / "latest.json"
 BEGIN, END = "<!-- written by python -m tests.torture: begin -->", "<!-- written by python -m tests.torture: end -->"
-TITLE = "# Torture\n\n"
-COLUMNS = ("acknowledged", "lost", "invented", "double_leases", "aborts", "hangs")
-HEADS = ("test", "a night in the plan", "harness", "run", *(name.replace("_", " ") for name in COLUMNS), "verdict")
-SUMMED = {
-    "acknowledged": "calls acknowledged",
-    "lost": "of these lost",
-    "invented": "jobs or changes that nobody asked for",
-    "double_leases": "leases that two had at once",
-    "aborts": "processes that crashed",
-    "hangs": "processes that hung",
+TITLE = "# Torture testing\n\n"
+HEADINGS = ("Harness", "What it does", "Size", "Acknowledged", "Seconds", "Result")
+TOTALS = {
+    "acknowledged": "Acknowledged calls",
+    "lost": "Lost writes",
+    "phantom": "Phantom writes",
+    "double_leases": "Double leases",
+    "aborts": "Crashes",
+    "hangs": "Hangs",
 }
 KNOWN_GAP = "known gap"
-"""What counts of a harness begin with that are no fault only because nobody has mended it yet."""
-SOURCES = {".hpp", ".pxd", ".pxi", ".py", ".pyx"}
-AROUND = {"__init__.py", "_wire.pyx", "cli", "client", "server", "wire", "words", "worker"}
-"""What uses a queue, or names its parts, and is used by none."""
+"""The prefix of counters for known, unfixed problems. They qualify a pass instead of failing the harness."""
+SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx"}
+OUTER_LAYERS = {"__init__.py", "_wire.pyx", "cli", "client", "server", "wire", "render", "worker"}
+"""Path components of code that the embedded queue does not depend on."""
 Row = dict[str, Any]
 
 
-def keep(harness: Harness, result: Result, scale: str, seed: int, why: str = "") -> None:
-    """Note a result for the page; whole or not at all. `why` is the reason if fewer were asked for than usual."""
+def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "") -> None:
+    """Save a result atomically. `why` is the reason for a shortened run."""
     info = build_info()
     asserts = "with" if info["rocksdb_asserts"] else "without"
     row = {
         **result._asdict(),
-        "counted": dict(result.counted),
+        "counters": dict(result.counters),
         "scale": scale,
         "seed": seed,
         "why": why,
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
-        "code": code("T26" in harness.tests),
+        "code": source_hash(harness.name == "server"),
     }
-    KEPT.parent.mkdir(parents=True, exist_ok=True)
-    with KEPT.with_suffix(".lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # of another run
-        unfinished = KEPT.with_suffix(".new")
-        unfinished.write_text(json.dumps(read() | {harness.name: row}, indent=1))
-        unfinished.replace(KEPT)
+    RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
+    with RESULTS_FILE.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # excludes concurrent runs
+        temporary = RESULTS_FILE.with_suffix(".new")
+        temporary.write_text(json.dumps(read() | {harness.name: row}, indent=1))
+        temporary.replace(RESULTS_FILE)
 
 
-def code(of_server: bool = False) -> str:
-    """What was run, in 12 digits: of the SHA-256 over names and contents of the sources in ext/ and telha_queue/.
+def source_hash(with_outer_layers: bool = False) -> str:
+    """Return 12 digits of a SHA-256 over the names and contents of the sources in ext/ and telha_queue/.
 
-    What stands around the queue is left out, save for a harness of the server: no other runs it.
+    OUTER_LAYERS are included only for the `server` harness, because no other harness runs them.
     """
     digest = hashlib.sha256()
     for path in sorted(path for folder in ("ext", "telha_queue") for path in (ROOT / folder).rglob("*")):
         name = path.relative_to(ROOT)
-        if path.suffix in SOURCES and (of_server or not AROUND & set(name.parts)):
+        if path.suffix in SOURCE_SUFFIXES and (with_outer_layers or not OUTER_LAYERS & set(name.parts)):
             digest.update(f"{name}\0".encode() + path.read_bytes() + b"\0")
     return digest.hexdigest()[:12]
 
 
 def write(page: Path, harnesses: Iterable[Harness]) -> None:
-    """Write what is kept; text outside the marks stays."""
+    """Replace the text between the page's markers with the saved results."""
     text = page.read_text() if page.exists() else f"{TITLE}{BEGIN}\n{END}\n"
     before, _, rest = text.partition(BEGIN)
-    page.write_text(f"{before}{BEGIN}\n\n{told(list(harnesses), read())}\n{END}{rest.partition(END)[2]}")
+    page.write_text(f"{before}{BEGIN}\n\n{render(list(harnesses), read())}\n{END}{rest.partition(END)[2]}")
 
 
-def told(harnesses: list[Harness], kept: dict[str, Row]) -> str:
-    """The page's sums, its table in the order of the plan, and what each harness is about."""
-    rows = {harness.name: kept[harness.name] for harness in harnesses if harness.name in kept}
-    lines = [*_sums(harnesses, rows), "", f"| {' | '.join(HEADS)} |", "|" + "---|" * len(HEADS)]
-    for number, wanted in PLAN.items():
-        holding = [harness for harness in harnesses if number in harness.tests.split(", ")]
-        cells = [_cells(harness, rows.get(harness.name)) for harness in holding]
-        cells = cells or [["", "", *[""] * len(COLUMNS), NOT_HELD.get(number, "**no harness**")]]
-        lines += [f"| {' | '.join([number, wanted, *each])} |" for each in cells]
-    return "\n".join([*lines, "", *(_about(each, rows[each.name]) for each in harnesses if each.name in rows), ""])
+def render(harnesses: list[Harness], results: dict[str, Row]) -> str:
+    """Return the summary, a table row per harness, and the published metrics and first failures, as Markdown."""
+    harnesses = sorted(harnesses, key=lambda harness: harness.name)
+    rows = {harness.name: results[harness.name] for harness in harnesses if harness.name in results}
+    lines = [*_summary(harnesses, rows), "", f"| {' | '.join(HEADINGS)} |", "|" + "---|" * len(HEADINGS)]
+    for harness in harnesses:
+        lines.append(
+            f"| {harness.name} | {harness.description} | {' | '.join(_cells(harness, rows.get(harness.name)))} |"
+        )
+    notes = [note for harness in harnesses if harness.name in rows for note in _notes(harness, rows[harness.name])]
+    return "\n".join([*lines, "", *notes, ""])
 
 
-def _sums(harnesses: list[Harness], rows: dict[str, Row]) -> Iterable[str]:
-    """What is the same for all rows, or else the several; and what all of it comes to."""
-    for what, name in (("date", "date"), ("version", "run"), ("seed", "seed"), ("scale", "scale")):
-        yield f"- {what}: {', '.join(sorted({str(row[name]) for row in rows.values()})) or 'none yet'}"
-    by_code: dict[str, list[str]] = {}
+def _summary(harnesses: list[Harness], rows: dict[str, Row]) -> Iterable[str]:
+    for label, name in (("Date", "date"), ("Version", "run"), ("Seed", "seed"), ("Scale", "scale")):
+        yield f"- {label}: {', '.join(sorted({str(row[name]) for row in rows.values()})) or 'none yet'}"
+    by_hash: dict[str, list[str]] = {}
     for name, row in rows.items():
-        by_code.setdefault(row["code"], []).append(name)
-    parts = [f"`{digest}` ({', '.join(names)})" for digest, names in by_code.items()]
-    yield f"- code: {'; '.join(parts) if len(parts) > 1 else ''.join(f'`{digest}`' for digest in by_code)}"
-    failed = [name for name, row in rows.items() if row["faults"]]
+        by_hash.setdefault(row["code"], []).append(name)
+    parts = [f"`{digest}` ({', '.join(names)})" for digest, names in by_hash.items()]
+    yield f"- Source hash: {'; '.join(parts) if len(parts) > 1 else ''.join(f'`{digest}`' for digest in by_hash)}"
+    failed = [name for name, row in rows.items() if row["failures"]]
     skipped = [name for name, row in rows.items() if row["skipped"]]
     missing = [harness.name for harness in harnesses if harness.name not in rows]
     passed = len(rows) - len(failed) - len(skipped)
-    yield f"- harnesses that passed: {passed} of {len(harnesses)}" + "".join(
-        f"; {what}: {', '.join(names)}"
-        for what, names in (("**failed**", failed), ("skipped", skipped), ("not run", missing))
+    yield f"- Harnesses passed: {passed} of {len(harnesses)}" + "".join(
+        f"; {label}: {', '.join(names)}"
+        for label, names in (("**failed**", failed), ("skipped", skipped), ("not run", missing))
         if names
     )
-    for name, words in SUMMED.items():
-        yield f"- {words}: **{sum(row[name] for row in rows.values()):,}**"
-    done = Counter[str]()
-    for harness in harnesses:
-        if harness.name in rows:
-            done[harness.unit] += rows[harness.name]["cycles"]
-    yield f"- done: {', '.join(f'{count:,} {unit}' for unit, count in done.most_common())}"
+    for name, label in TOTALS.items():
+        yield f"- {label}: **{sum(row[name] for row in rows.values()):,}**"
 
 
 def _cells(harness: Harness, row: Row | None) -> list[str]:
     if row is None:
-        return [harness.name, "", *[""] * len(COLUMNS), "not run"]
+        return ["", "", "", "not run"]
     run = f"{row['cycles']:,} {harness.unit}"
-    wanted = harness.planned or harness.nightly
-    if row["cycles"] < wanted and not row["skipped"]:
-        why = row["why"] or (harness.lowered if row["scale"] == "nightly" else f"scale {row['scale']}")
-        run += f" of {wanted:,}: {why or 'it ended early'}"
-    return [harness.name, run, *(f"{row[name]:,}" for name in COLUMNS), _verdict(row)]
+    target = harness.planned or harness.nightly
+    if row["cycles"] < target and not row["skipped"]:
+        why = row["why"] or (harness.shortfall_reason if row["scale"] == "nightly" else f"scale {row['scale']}")
+        run += f" of {target:,}: {why or 'stopped early'}"
+    return [run, f"{row['acknowledged']:,}", f"{row['seconds']:,.0f}", _verdict(row)]
 
 
 def _verdict(row: Row) -> str:
-    if row["faults"]:
-        return f"**failed**, {len(row['faults'])} faults"
+    if row["failures"]:
+        return f"**failed** ({len(row['failures'])})"
     if row["skipped"]:
         return f"skipped: {row['skipped']}"
-    gaps = sum(count for name, count in row["counted"].items() if name.startswith(KNOWN_GAP))
-    return f"passed but for {gaps:,} times a known gap" if gaps else "passed"
+    gaps = sum(count for name, count in row["counters"].items() if name.startswith(KNOWN_GAP))
+    return f"passed with {gaps:,} occurrences of a known gap" if gaps else "passed"
 
 
-def _about(harness: Harness, row: Row) -> str:
-    counted = ", ".join(f"{count:,} {name}" for name, count in row["counted"].items())
-    faults = "".join(f"\n  - {' '.join(fault.split())[:300]}" for fault in row["faults"][:3])
-    about = f"- **{harness.name}** ({harness.tests}; {row['seconds']:.0f} s): {harness.about.rstrip('.')}."
-    return f"{about}{f' Counted: {counted}.' if counted else ''}{faults}"
+def _notes(harness: Harness, row: Row) -> Iterable[str]:
+    if metrics := [f"{name} {row['counters'][name]:,}" for name in harness.metrics if name in row["counters"]]:
+        yield f"- **{harness.name}**: {'; '.join(metrics)}."
+    for failure in row["failures"][:3]:
+        yield f"- **{harness.name}** failed: {' '.join(failure.split())[:300]}"
 
 
 def read() -> dict[str, Row]:
-    """What is kept, by the name of the harness."""
-    kept: dict[str, Row] = json.loads(KEPT.read_text()) if KEPT.exists() else {}
-    return {name: {"skipped": "", "code": "", "why": "", **row} for name, row in kept.items()}
+    """Return the saved results by harness name."""
+    return json.loads(RESULTS_FILE.read_text()) if RESULTS_FILE.exists() else {}

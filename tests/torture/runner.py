@@ -1,4 +1,4 @@
-"""Runs one harness in a folder of its own. The command and the test files go through here, so they do the same."""
+"""Runs a harness in a temporary directory. Shared by the command line and the tests."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from pathlib import Path
 from tempfile import TemporaryDirectory, gettempdir
 
 from tests.seed import SEED
-from tests.torture.protocol import Harness, Request, Result
+from tests.torture.harness import Harness, Request, Result
 
-MEMORY = Path("/dev/shm")
-MEMORY_BYTES = 2**30
-MAX_FAULTS = 20
+TMPFS = Path("/dev/shm")
+MIN_TMPFS_BYTES = 2**30
+MAX_FAILURES_SHOWN = 20
 
 
 def default_folder() -> Path:
-    """In memory where there is room: a store takes a dozen fsyncs to open, and thousands are opened."""
-    has_room = MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > MEMORY_BYTES
-    return MEMORY if has_room else Path(gettempdir())
+    """Prefer tmpfs if it has space: opening a store takes a dozen fsyncs, and a run opens thousands."""
+    has_space = TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > MIN_TMPFS_BYTES
+    return TMPFS if has_space else Path(gettempdir())
 
 
 def run(
@@ -27,45 +27,45 @@ def run(
     scale: str,
     seed: int,
     *,
-    wanted: int | None = None,
+    cycles: int | None = None,
     folder: Path | None = None,
     keep: Path | None = None,
 ) -> Result:
-    """Run a harness to its end; `wanted` overrides how many cycles."""
-    if wanted is None and harness.wanted(scale) == 0:
+    """Run a harness in this process. `cycles` overrides the scale's default."""
+    if cycles is None and harness.cycles(scale) == 0:
         return Result(0, skipped=f"not at scale {scale}")
     if keep is not None:
         keep.mkdir(parents=True, exist_ok=True)
-    with TemporaryDirectory(prefix=f"telha-{harness.name}-", dir=folder or default_folder()) as own:
-        request = Request(scale, harness.wanted(scale) if wanted is None else wanted, seed, Path(own), keep)
+    with TemporaryDirectory(prefix=f"telha-{harness.name}-", dir=folder or default_folder()) as directory:
+        request = Request(scale, harness.cycles(scale) if cycles is None else cycles, seed, Path(directory), keep)
         started = time.perf_counter()
         try:
             result = harness.run(request)
-        except Exception as error:  # noqa: BLE001  # a harness that breaks must not keep the others from running
-            result = Result(0, faults=(f"the harness broke: {''.join(traceback.format_exception(error))}",))
+        except Exception as error:  # noqa: BLE001  # a broken harness must not stop the others
+            result = Result(0, failures=(f"the harness raised: {''.join(traceback.format_exception(error))}",))
         return result._replace(seconds=time.perf_counter() - started)
 
 
-def told(harness: Harness, result: Result, seed: int) -> str:
-    """A result for a terminal; with the faults and the seed when there are any."""
+def summarize(harness: Harness, result: Result, seed: int) -> str:
+    """Format a result for the terminal, with the seed and the failures unless it passed."""
     counts = {
         harness.unit: result.cycles,
         "acknowledged": result.acknowledged,
         "lost": result.lost,
-        "invented": result.invented,
+        "phantom": result.phantom,
         "double leases": result.double_leases,
         "aborts": result.aborts,
         "hangs": result.hangs,
-        **result.counted,
+        **result.counters,
     }
-    line = ", ".join(f"{count:,} {what}" for what, count in counts.items())
+    line = ", ".join(f"{count:,} {label}" for label, count in counts.items())
     verdict = result.verdict + ("" if result.passed else f", seed {seed}")
-    faults = "".join(f"\n    {fault}" for fault in result.faults[:MAX_FAULTS])
-    return f"{harness.name} ({harness.tests}): {verdict} in {result.seconds:.0f} s: {line}{faults}"
+    failures = "".join(f"\n    {failure}" for failure in result.failures[:MAX_FAILURES_SHOWN])
+    return f"{harness.name}: {verdict} in {result.seconds:.0f} s: {line}{failures}"
 
 
-def check(harness: Harness, *, scale: str = "ci", wanted: int | None = None) -> Result:
-    """For a test: run it, and fail with the seed and all that was found."""
-    result = run(harness, scale, SEED, wanted=wanted)
-    assert result.passed, told(harness, result, SEED)
+def check(harness: Harness, *, scale: str = "ci", cycles: int | None = None) -> Result:
+    """Run a harness from a test and assert that it passes."""
+    result = run(harness, scale, SEED, cycles=cycles)
+    assert result.passed, summarize(harness, result, SEED)
     return result

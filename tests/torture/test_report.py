@@ -1,112 +1,121 @@
-"""A run of harnesses: each by itself, all of them told of; and the page is held to the test plan."""
+"""Tests of the command line, the harness registry and the report."""
 
 from __future__ import annotations
 
 import json
+import re
 import signal
+from pathlib import Path
 
 import pytest
 
 from tests.torture import __main__ as command
-from tests.torture import alone, clock_backoff, report, suite
-from tests.torture.harnesses import HARNESSES
-from tests.torture.plan import NOT_HELD, PLAN
-from tests.torture.protocol import Result
+from tests.torture import isolation, report
+from tests.torture.clock import backoff
+from tests.torture.harness import Result
+from tests.torture.registry import HARNESSES
+from tests.torture.suite import reruns
 
 
 @pytest.fixture(autouse=True)
-def kept(monkeypatch, tmp_path):
-    """A file of results for this test alone."""
-    monkeypatch.setattr(report, "KEPT", tmp_path / "kept" / "results.json")
-    return report.KEPT
+def results_file(monkeypatch, tmp_path):
+    monkeypatch.setattr(report, "RESULTS_FILE", tmp_path / "saved" / "results.json")
+    return report.RESULTS_FILE
 
 
-def line_of(page, harness):
-    [found] = [line for line in page.splitlines() if f"| {harness} |" in line and line.startswith("| T")]
+def table_row(page, harness):
+    [found] = [line for line in page.splitlines() if line.startswith(f"| {harness} |")]
     return found
 
 
-def test_a_run_keeps_every_result_and_writes_the_page_around_what_else_stands_there(monkeypatch, tmp_path, kept):
+def test_run_saves_results_and_rewrites_only_marked_section(monkeypatch, tmp_path, results_file):
     page = tmp_path / "page.md"
-    page.write_text(f"before\n{report.BEGIN}\nas it was\n{report.END}\nafter\n")
+    page.write_text(f"before\n{report.BEGIN}\nold results\n{report.END}\nafter\n")
     monkeypatch.setattr(signal, "signal", lambda *_: None)
-    words = f"torture --scale ci --seed 3 --count 5 --only backoff,clock --jobs 2 --report {page}"
-    monkeypatch.setattr("sys.argv", words.split())
+    args = f"torture --scale ci --seed 3 --count 5 --only backoff,clock --jobs 2 --report {page}"
+    monkeypatch.setattr("sys.argv", args.split())
     assert command.main() == 0
-    assert {name: row["cycles"] for name, row in json.loads(kept.read_text()).items()} == {"backoff": 5, "clock": 5}
+    assert {name: row["cycles"] for name, row in json.loads(results_file.read_text()).items()} == {
+        "backoff": 5,
+        "clock": 5,
+    }
     text = page.read_text()
     assert text.startswith("before\n")
     assert text.endswith("after\n")
-    assert "as it was" not in text
-    assert "| 5 settings of " in line_of(text, "backoff")
-    assert "scale ci" in line_of(text, "backoff")
-    assert line_of(text, "clock").endswith("| passed |")
-    assert line_of(text, "kill").endswith("| not run |")
+    assert "old results" not in text
+    assert "| 5 settings of " in table_row(text, "backoff")
+    assert "scale ci" in table_row(text, "backoff")
+    assert table_row(text, "clock").endswith("| passed |")
+    assert table_row(text, "kill").endswith("| not run |")
 
 
-def test_what_a_scale_has_no_room_for_is_skipped(tmp_path):
-    result = alone.run(suite.AGAIN, alone.Order("ci", 1, None, tmp_path, None))
+def test_harness_without_cycles_at_scale_is_skipped(tmp_path):
+    result = isolation.run(reruns.SHUTDOWN, isolation.RunOptions("ci", 1, None, tmp_path, None))
     assert result.skipped == "not at scale ci"
 
 
-def test_a_harness_that_dies_is_a_failed_row(tmp_path):
-    order = alone.Order("ci", 1, None, tmp_path, None)
-    result = alone.run(clock_backoff.HARNESS._replace(name="nobody knows it"), order)
+def test_harness_process_error_is_a_failure(tmp_path):
+    options = isolation.RunOptions("ci", 1, None, tmp_path, None)
+    result = isolation.run(backoff.HARNESS._replace(name="unregistered"), options)
     assert not result.passed
-    assert "KeyError" in result.faults[0]
+    assert "KeyError" in result.failures[0]
 
 
-def told(harness, **fields):
-    report.keep(harness, Result(**{"cycles": harness.nightly, **fields}), "nightly", 7)
-    return report.told([harness], report.read())
+def render(harness, **fields):
+    report.save(harness, Result(**{"cycles": harness.nightly, **fields}), "nightly", 7)
+    return report.render([harness], report.read())
 
 
-def test_a_row_says_what_failed_and_what_was_skipped():
-    harness = clock_backoff.HARNESS
-    text = told(harness, lost=2, faults=("a job\nis gone",))
-    assert line_of(text, "backoff").endswith("| **failed**, 1 faults |")
-    assert "of these lost: **2**" in text
+def test_report_shows_failures_and_skips():
+    harness = backoff.HARNESS
+    text = render(harness, lost=2, failures=("a job\nis gone",))
+    assert table_row(text, "backoff").endswith("| **failed** (1) |")
+    assert "Lost writes: **2**" in text
     assert "a job is gone" in text
-    text = told(harness, skipped="no compiler")
-    assert line_of(text, "backoff").endswith("| skipped: no compiler |")
-    assert "harnesses that passed: 0 of 1; skipped: backoff" in text
+    text = render(harness, skipped="no compiler")
+    assert table_row(text, "backoff").endswith("| skipped: no compiler |")
+    assert "Harnesses passed: 0 of 1; skipped: backoff" in text
 
 
-def test_a_known_gap_is_no_pass():
-    text = told(clock_backoff.HARNESS, counted={"known gap: it snows": 3})
-    assert line_of(text, "backoff").endswith("| passed but for 3 times a known gap |")
+def test_known_gap_qualifies_pass():
+    text = render(backoff.HARNESS, counters={"known gap: example": 3})
+    assert table_row(text, "backoff").endswith("| passed with 3 occurrences of a known gap |")
 
 
-def test_a_figure_below_the_plans_is_told_with_its_reason():
-    harness = clock_backoff.HARNESS._replace(planned=10**6, lowered="there are no more")
-    assert " of 1,000,000: there are no more |" in line_of(told(harness), "backoff")
-    assert "no more" not in line_of(told(clock_backoff.HARNESS), "backoff")
+def test_report_shows_only_published_metrics():
+    text = render(backoff.HARNESS._replace(metrics=("lease (ns)",)), counters={"lease (ns)": 5000, "other": 1})
+    assert "- **backoff**: lease (ns) 5,000.\n" in text
 
 
-def test_every_number_of_the_plan_is_held_by_a_harness_or_said_not_to_be():
-    held = {number for harness in HARNESSES for number in harness.tests.split(", ")}
-    assert held | set(NOT_HELD) == set(PLAN)
-    assert not held & set(NOT_HELD)
+def test_report_shows_shortfall_reason():
+    harness = backoff.HARNESS._replace(planned=10**6, shortfall_reason="there are no more")
+    assert " of 1,000,000: there are no more |" in table_row(render(harness), "backoff")
+    assert "no more" not in table_row(render(backoff.HARNESS), "backoff")
 
 
-def test_a_figure_that_is_lowered_has_its_reason():
-    assert all(harness.lowered for harness in HARNESSES if harness.planned > harness.nightly)
+def test_every_harness_is_registered():
+    source = "".join(path.read_text() for path in Path(__file__).parent.glob("*/*.py"))
+    assert set(re.findall(r'= Harness\(\s*name="(.+?)"', source)) == {harness.name for harness in HARNESSES}
+
+
+def test_harnesses_have_shortfall_reasons_and_unique_names():
+    assert all(harness.shortfall_reason for harness in HARNESSES if harness.planned > harness.nightly)
     assert len({harness.name for harness in HARNESSES}) == len(HARNESSES)
 
 
-def test_harnesses_that_ran_on_other_code_are_named():
-    first, second = HARNESSES[:2]
+def test_report_groups_harnesses_by_source_hash():
+    first, second = sorted(HARNESSES[:2])
     for harness in (first, second):
-        report.keep(harness, Result(cycles=harness.nightly), "nightly", 7)
-    text = report.told(HARNESSES, report.read())
-    assert f"- code: `{report.code()}`\n" in text
-    kept = report.read()
-    kept[second.name]["code"] = "0123456789ab"
-    text = report.told(HARNESSES, kept)
-    assert f"- code: `{report.code()}` ({first.name}); `0123456789ab` ({second.name})\n" in text
+        report.save(harness, Result(cycles=harness.nightly), "nightly", 7)
+    text = report.render(HARNESSES, report.read())
+    assert f"- Source hash: `{report.source_hash()}`\n" in text
+    results = report.read()
+    results[second.name]["code"] = "0123456789ab"
+    text = report.render(HARNESSES, results)
+    assert f"- Source hash: `{report.source_hash()}` ({first.name}); `0123456789ab` ({second.name})\n" in text
 
 
-def test_a_run_of_fewer_than_usual_says_why():
+def test_report_shows_reason_for_reduced_count():
     harness = HARNESSES[0]
-    report.keep(harness, Result(cycles=harness.nightly // 2), "nightly", 7, "for want of time")
-    assert "for want of time" in line_of(report.told(HARNESSES, report.read()), harness.name)
+    report.save(harness, Result(cycles=harness.nightly // 2), "nightly", 7, "short of time")
+    assert "short of time" in table_row(report.render(HARNESSES, report.read()), harness.name)

@@ -1,0 +1,29 @@
+"""A short run of every profile on every engine.
+
+TELHA_SEED reproduces a failure. TELHA_ORACLE_EXAMPLES scales the length of the run; the default is 100.
+"""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+
+from tests.model import driver
+from tests.model.rules import RULES
+from tests.seed import SEED
+
+EXAMPLES = int(os.environ.get("TELHA_ORACLE_EXAMPLES", "100"))
+STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25}
+
+
+@pytest.mark.timeout(300)
+@pytest.mark.parametrize("profile", driver.PROFILES)
+def test_engine_matches_reference(engines, profile):
+    _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.turns)
+    assert failure is None, failure
+
+
+def test_every_rule_belongs_to_a_profile():
+    groups = {group for profile in driver.PROFILES.values() for group in profile.groups}
+    assert {rule.group for rule in RULES.values()} == groups

@@ -1,0 +1,1 @@
+"""Invalid arguments to the Python API."""

@@ -1,0 +1,1 @@
+"""Clock jumps and time arithmetic."""

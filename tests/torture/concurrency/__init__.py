@@ -1,0 +1,1 @@
+"""Races between threads: linearizability, interleavings and wake-ups."""

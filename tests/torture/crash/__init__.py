@@ -1,0 +1,1 @@
+"""Kills, power cuts, I/O errors, exhausted resources and corrupt files."""

@@ -1,0 +1,144 @@
+"""The `damage` harness: flips a bit in, truncates or deletes one file of a closed queue, then opens the queue.
+
+The queue must be intact or report the corruption, either as a whole or row by row. Silently missing or altered jobs,
+inconsistent rows, crashes and hangs are failures.
+"""
+
+from __future__ import annotations
+
+import shutil
+from collections import Counter
+from pathlib import Path
+from random import Random
+from uuid import UUID
+
+from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope
+from tests.torture import children
+from tests.torture.crash.inspector import Inspection, Inspector
+from tests.torture.harness import Harness, Request, Result, total
+
+EXPECTED_ERRORS = ("CorruptionError", "CorruptRecord", "UnsupportedVersion", "StorageError", "InvalidPath")
+METHODS = ("flip", "cut", "delete")
+WEIGHTS = (12, 6, 1)
+JOBS = 240
+STORES = ("log", "tables", "both")
+"""Where the jobs are stored: in the WAL, in SST files, or half in each."""
+
+
+def run(request: Request) -> Result:
+    share = -(-request.cycles // len(STORES))  # rounded up
+    with Inspector(request.folder) as inspector:
+        return total(_Sweep(request, kind, inspector).run(share) for kind in STORES)
+
+
+class _Sweep:
+    """Corrupts copies of one store, each at a different location."""
+
+    def __init__(self, request: Request, kind: str, inspector: Inspector) -> None:
+        self._request = request
+        self._kind = kind
+        self._rng = request.rng(kind)
+        self._store = request.folder / kind
+        self._image = request.folder / "image"
+        self._before = request.folder / "before"
+        self._ids = request.folder / f"{kind}.ids"
+        self._inspector = inspector
+        self._jobs = {job.job_id.bytes: job for job in _create_store(self._store, kind)}
+        self._ids.write_text("".join(f"{UUID(bytes=job_id)}\n" for job_id in self._jobs))
+
+    def run(self, count: int) -> Result:
+        files = sorted(path.name for path in self._store.iterdir())
+        results = []
+        for number in range(count):
+            rng = self._request.rng(self._kind, number)
+            results.append(self._check_image(files[number % len(files)], rng))
+        return total(results)
+
+    def _check_image(self, name: str, rng: Random) -> Result:
+        shutil.copytree(self._store, self._image)
+        label = _corrupt(self._image / name, rng)
+        if self._request.keep is not None:
+            children.remove(self._before)
+            shutil.copytree(self._image, self._before)
+        inspection = self._inspector.inspect(self._image, self._ids)
+        children.remove(self._image)
+        category, failures = self._classify(inspection)
+        if failures and self._request.keep is not None:
+            shutil.move(self._before, self._request.keep / f"{self._kind} {label}")
+        return Result(
+            1,
+            lost=inspection.missing,
+            aborts=inspection.error == "died",
+            hangs=inspection.error == "hung",
+            counters=Counter({category: 1}),
+            failures=tuple(f"store {self._kind}, {label}: {text}" for text in failures),
+        )
+
+    def _classify(self, inspection: Inspection) -> tuple[str, list[str]]:
+        """Return the category of the outcome and its failures."""
+        if inspection.error in EXPECTED_ERRORS:
+            return f"rejected with {inspection.error}", []
+        if inspection.error:
+            return inspection.error, [f"{inspection.error}: {inspection.text}"]
+        changed = [job for job_id, job in inspection.jobs.items() if self._jobs.get(job_id) != job]
+        if changed and inspection.missing == 0 and not all(self._is_earlier(job) for job in changed):
+            return "changed", [f"{len(changed)} jobs were altered, such as {changed[0]!r}"]
+        if inspection.missing or changed:
+            text = f"silent loss: {inspection.missing} of {len(self._jobs)} jobs missing, {len(changed)} rolled back"
+            return "silent_loss", [text, *inspection.inconsistencies[:1]]
+        if inspection.reported:
+            return "rows reported", []
+        if inspection.inconsistencies:
+            return "silent_inconsistency", list(inspection.inconsistencies[:3])
+        return "intact", []
+
+    def _is_earlier(self, job: JobRecord) -> bool:
+        """Whether the record is an earlier version of the job, without its newest transitions."""
+        original = self._jobs.get(job.job_id.bytes)
+        return original is not None and original.events[: len(job.events)] == job.events
+
+
+def _corrupt(path: Path, rng: Random) -> str:
+    """Corrupt a file and return a description of the change."""
+    data = bytearray(path.read_bytes())
+    method = rng.choices(METHODS, WEIGHTS)[0] if data else "delete"
+    if method == "delete":
+        path.unlink()
+        return f"{path.name} deleted"
+    offset = rng.randrange(len(data))
+    if method == "cut":
+        path.write_bytes(data[:offset])
+        return f"{path.name} truncated to {offset} of {len(data)} bytes"
+    bit = rng.randrange(8)
+    data[offset] ^= 1 << bit
+    path.write_bytes(data)
+    return f"{path.name} bit {bit} of byte {offset} flipped"
+
+
+def _create_store(path: Path, kind: str) -> list[JobRecord]:
+    """Create a store with jobs in every state. Small memtables put them in SST files, large ones in the WAL."""
+    buffers = {"log": [64 << 20], "tables": [64 << 10] * 2, "both": [64 << 10, 64 << 20]}[kind]
+    scope = Scope.named("acme")
+    for session, memtable_bytes in enumerate(buffers):
+        config = QueueConfig(durability="os", memtable_bytes=memtable_bytes, max_attempts=1)
+        with Queue.open(path, config) as queue:
+            for n in range(0, JOBS // len(buffers), 10):
+                payload = b"p" * (6000 if n % 40 == 0 else 300)
+                keys = [f"key {session} {n} {i}" if i % 2 else None for i in range(10)]
+                queue.enqueue_many(scope, [JobSpec("x", payload, idempotency_key=key) for key in keys])
+                leases = queue.lease_many(scope, 6, worker_id="w")
+                queue.complete_many(leases[:3])
+                queue.fail(leases[3], "broken")
+                queue.checkpoint(leases[4], b"half way")
+            jobs = [*queue.list(limit=1000)]  # reopening to list them would flush the WAL
+    return jobs
+
+
+HARNESS = Harness(
+    name="damage",
+    description="Corrupts, truncates or deletes a file",
+    unit="images",
+    ci=200,
+    nightly=5000,
+    run=run,
+)

@@ -1,0 +1,152 @@
+"""A child process that runs random operations and prints each call and its result.
+
+It extends tests/rocks/kill_worker.py with a step limit, repeated open-to-close sessions, and these output lines:
+
+    <thread> err <operation> <error> <outcome>    a write raised StorageError
+    failed <phase> <error>                        opening, reading or closing raised
+    violation <message>                           the workload itself detected a bug
+    done                                          all sessions have finished
+"""
+
+from __future__ import annotations
+
+import sys
+import threading
+from collections.abc import Callable
+from typing import Any
+from uuid import UUID
+
+from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig
+from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
+from tests.rocks.kill_worker import SCOPES, Caller, tell
+
+
+class Worker(Caller):
+    """One workload thread. It reports storage errors and continues."""
+
+    def __init__(self, queue: Queue, name: str, seed: str) -> None:
+        super().__init__(queue, name, seed)
+        self.acknowledged: dict[bytes, int] = {}
+        """The number of events in the newest acknowledged record, by job id."""
+
+    def told(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
+        tell(self.name, "try", operation, detail)
+        try:
+            result = function()
+        except (LeaseConflict, InvalidTransition):
+            tell(self.name, "no", operation)
+            return None
+        except StorageError as error:
+            tell(self.name, "err", operation, type(error).__name__, error.outcome, str(error).replace("\n", " "))
+            return None
+        items = result if isinstance(result, list) else [result]
+        jobs = [job for job in items if isinstance(job, JobRecord)]
+        tell(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
+        self.acknowledged.update((job.job_id.bytes, len(job.events)) for job in jobs)
+        return result
+
+    def steps(self, count: int) -> None:
+        """Run `count` random steps of one or a few calls each."""
+        try:
+            for _ in range(count):
+                self.step()
+        except StorageError as error:  # from a read; writes report their own errors
+            tell("failed", "read", type(error).__name__)
+        except BaseException as error:  # noqa: BLE001  # report every exception to the parent
+            tell("violation", "untyped", repr(error).replace("\n", " "))
+
+    def step(self) -> None:
+        roll = self.random.random()
+        self.count += 1
+        kind = f"{self.run}:{self.name}:{self.count}"
+        payload = self.random.randbytes(self.random.choice((20, 60, 600, 5000)))
+        scope = self.random.choice(SCOPES)
+        if roll < 0.4:
+            key = kind if self.random.random() < 0.5 else None
+            priority = self.random.choice((0, 128, 255))
+            expires_secs = self.random.choice((None, None, 0.01, 3600))
+            self.call(
+                "enqueue",
+                scope,
+                kind,
+                payload,
+                detail=kind,
+                priority=priority,
+                idempotency_key=key,
+                expires_secs=expires_secs,
+            )
+        elif roll < 0.5:
+            self.call("enqueue_many", scope, [JobSpec(kind, payload)] * 5, detail=kind)
+        elif roll < 0.92:
+            self.work_once()
+        else:
+            self.operate_once()
+
+    def operate_once(self) -> None:
+        self.call("reap_expired")
+        for dead in self.queue.list(state=JobState.DEAD, limit=5):
+            self.call("retry", dead.scope, dead.job_id)
+        for job in self.queue.list(state=JobState.PENDING, limit=2):
+            self.call("reschedule", job.scope, job.job_id, priority=self.random.choice((0, 128, 200)))
+        for state in (JobState.PENDING, JobState.LEASED):
+            for job in self.queue.list(state=state, limit=1):
+                self.call("cancel", job.scope, job.job_id, "enough")
+
+    def check_reads(self) -> None:
+        """Even after write errors, a read must return the acknowledged data or raise StorageError."""
+        for job_id, events in self.acknowledged.items():
+            try:
+                found = self.queue.find(UUID(bytes=job_id))
+            except StorageError as error:
+                tell("failed", "find", type(error).__name__)
+                return
+            if len(found.events) < events:
+                tell("violation", "read", f"{job_id.hex()} has lost events")
+        try:
+            total = sum(self.queue.counts().values())
+        except StorageError as error:
+            tell("failed", "counts", type(error).__name__)
+            return
+        if total < len(self.acknowledged):
+            tell("violation", "counts", total, "of", len(self.acknowledged))
+
+
+def session(path: str, config: QueueConfig, seed: str, threads: int, steps: int) -> None:
+    """Open the queue, run the workers, check their reads and close it."""
+    tell("opening")
+    queue = Queue.open(path, config)
+    tell("open")
+    workers = [Worker(queue, f"t{n}", f"{seed}.{n}") for n in range(threads)]
+    running = [threading.Thread(target=worker.steps, args=(steps,)) for worker in workers[1:]]
+    for thread in running:
+        thread.start()
+    workers[0].steps(steps)
+    for thread in running:
+        thread.join()
+    for worker in workers:
+        worker.check_reads()
+    tell("closing")
+    queue.close()
+    tell("closed")
+
+
+def main(path: str, durability: str, memtable_bytes: str, seed: str, threads: str, steps: str, sessions: str) -> None:
+    config = QueueConfig(
+        durability=durability,
+        memtable_bytes=int(memtable_bytes),
+        group_sync_ms=2,
+        backoff_base_secs=0,
+        max_attempts=3,
+    )
+    for n in range(int(sessions)):
+        try:
+            session(path, config, f"{seed}.{n}", int(threads), int(steps))
+        except JobError as error:
+            tell("failed", "session", type(error).__name__)
+        except BaseException as error:  # noqa: BLE001  # report every exception to the parent
+            tell("violation", "untyped", repr(error).replace("\n", " "))
+    tell("done")
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,1 @@
+"""On-disk format compatibility."""

@@ -1,0 +1,1 @@
+"""Resource use over long runs and with large backlogs."""

@@ -1,0 +1,1 @@
+"""Long runs of the model-based tests in tests/model."""

@@ -1,0 +1,1 @@
+"""Forks, interpreter shutdown and closing under load."""

@@ -1,0 +1,51 @@
+"""All harnesses in start order, longest first. Register a new harness here."""
+
+from __future__ import annotations
+
+from tests.torture.api import arguments
+from tests.torture.clock import backoff, jumps
+from tests.torture.concurrency import contention, schedules, wakeups
+from tests.torture.crash import corruption, exhaustion, invalid_paths, io_faults, kill, kill_points, power_loss
+from tests.torture.format import compatibility
+from tests.torture.harness import Harness
+from tests.torture.load import backlog, soak
+from tests.torture.model import sequences
+from tests.torture.native import sanitizers
+from tests.torture.process import forks_and_exits
+from tests.torture.server import malformed_requests
+from tests.torture.suite import reruns
+
+HARNESSES: tuple[Harness, ...] = (
+    io_faults.HARNESS,
+    contention.HARNESS,
+    malformed_requests.HARNESS,
+    sequences.HARNESS,
+    kill.HARNESS,
+    reruns.SANITIZED_SUITE,
+    sanitizers.FUZZ,
+    arguments.HARNESS,
+    power_loss.HARNESS,
+    kill_points.HARNESS,
+    corruption.HARNESS,
+    schedules.HARNESS,
+    reruns.SHUTDOWN,
+    exhaustion.DISK,
+    reruns.BACKUPS,
+    forks_and_exits.EXITS,
+    forks_and_exits.FORKS,
+    soak.HARNESS,
+    backlog.TOMBSTONES,
+    jumps.HARNESS,
+    sanitizers.RACES_HARNESS,
+    wakeups.HARNESS,
+    backlog.DELAYED,
+    exhaustion.DESCRIPTORS,
+    invalid_paths.HARNESS,
+    backoff.HARNESS,
+    compatibility.HARNESS,
+)
+
+
+def by_name(name: str) -> Harness:
+    """Return the harness with this name, or raise KeyError."""
+    return {harness.name: harness for harness in HARNESSES}[name]

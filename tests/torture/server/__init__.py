@@ -1,0 +1,1 @@
+"""Malformed and unauthorized requests to the server."""

@@ -1,0 +1,1 @@
+"""Repeated and sanitized runs of the regular test suite."""
