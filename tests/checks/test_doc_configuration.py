@@ -54,9 +54,9 @@ def test_limit_matches_constant(row: dict[str, str]) -> None:
 
 def test_write_buffer_total() -> None:
     [documented_mib] = re.findall(r"\| write buffers \| (\d+) MiB", CONFIGURATION)
-    source = page("ext/database.hpp")
+    source = page("ext/storage/column_families.hpp")
     small, medium = map(int, re.findall(r"settings\.memtable_bytes / (\d+)", source))
-    cases = len(re.findall(r"case Family::", source))
+    cases = len(re.findall(r"case ColumnFamily::", source))
     families = len(re.findall(r"^  k\w+(?: = 0)?,$", source, re.MULTILINE))
     size = QueueConfig().memtable_bytes
     # Two cases are `jobs` (full size) and `default` (negligible); the rest are small. Unlisted families are medium.
