@@ -25,7 +25,7 @@ void require(bool holds) {
   if (!holds) std::abort();
 }
 
-bool equal(const Bytes& left, const Bytes& right) {
+bool identical(const Bytes& left, const Bytes& right) {
   return is_nil(left) == is_nil(right) && (is_nil(left) || telha::equal(left, right));
 }
 
@@ -44,16 +44,17 @@ RecordView decoded(const std::string& value) {
 
 // The fields that stay, whatever is done to trail and head.
 void require_same_job(const RecordView& left, const RecordView& right) {
-  require(equal(left.job_id, right.job_id) && equal(left.kind, right.kind) && equal(left.payload, right.payload));
-  require(equal(left.worker_id, right.worker_id) && equal(left.idempotency_key, right.idempotency_key));
-  require(equal(left.continuation, right.continuation) && equal(left.dead_reason, right.dead_reason));
-  require(equal(left.reaped_worker_id, right.reaped_worker_id) && equal(left.extra, right.extra));
+  require(identical(left.job_id, right.job_id) && identical(left.kind, right.kind) &&
+          identical(left.payload, right.payload));
+  require(identical(left.worker_id, right.worker_id) && identical(left.idempotency_key, right.idempotency_key));
+  require(identical(left.continuation, right.continuation) && identical(left.dead_reason, right.dead_reason));
+  require(identical(left.reaped_worker_id, right.reaped_worker_id) && identical(left.extra, right.extra));
   require(left.priority == right.priority && left.state == right.state && left.created_at == right.created_at);
   require(left.attempts == right.attempts && left.crashes == right.crashes);
   require(left.lease_generation == right.lease_generation && left.payload_bytes == right.payload_bytes);
   require(left.lease_deadline == right.lease_deadline && left.not_before == right.not_before);
   require(left.max_attempts == right.max_attempts && left.extra_count == right.extra_count);
-  require(left.lease_ttl_us == right.lease_ttl_us && equal(left.headers, right.headers));
+  require(left.lease_ttl_us == right.lease_ttl_us && identical(left.headers, right.headers));
 }
 
 void require_survives(const RecordView& view, const NewEvent* appended) {
@@ -62,7 +63,7 @@ void require_survives(const RecordView& view, const NewEvent* appended) {
   const RecordView again = decoded(value);
   require_same_job(view, again);
   if (appended == nullptr) {
-    require(equal(view.events, again.events) && view.events_count == again.events_count);
+    require(identical(view.events, again.events) && view.events_count == again.events_count);
     require(view.detail_bytes == again.detail_bytes && view.events_dropped == again.events_dropped);
   } else {
     require(again.events_count >= 1 && again.events_count <= view.events_count + 1);
