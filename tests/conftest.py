@@ -1,4 +1,4 @@
-"""Fixtures of the whole suite: engines to run it on, a clock moved by hand, threads that report back."""
+"""Shared fixtures: the engines under test, a manual clock and concurrency helpers."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
-from tests.seed import SEED, TOLD
+from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
 
 PATIENCE_SECS = 20
-"""How long a test waits for what should happen at once, before it fails."""
+"""How long a test waits for something that should happen immediately."""
 QUICK = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
-"""Writes are handed to the operating system only, and little is set aside for them."""
+"""Settings for fast tests: no fsync and small memtables."""
 TMPFS = Path("/dev/shm")
 TMPFS_BYTES = 2**30
 
@@ -62,11 +62,11 @@ def _open_tls(path: Path, config: QueueConfig) -> Engine:
     return open_served(path, config, is_tls=True)
 
 
-# Whoever runs the tests in the background may have Ctrl-C ignored, and every process started from here inherits that.
+# A background shell job may ignore SIGINT, and every subprocess would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
-# Thousands of programs are started from here, and each would compile the package for itself.
+# The suite starts thousands of subprocesses; without cached bytecode each would recompile the package.
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
-# Where several processes run the suite, each collects it, and they have to agree on its order: on that of sets, too.
+# Parallel workers collect tests independently and must agree on the order, including set iteration order.
 os.environ.setdefault("PYTHONHASHSEED", str(SEED))
 
 ENGINES: dict[str, Callable[[Path, QueueConfig], Engine]] = {
@@ -76,50 +76,50 @@ ENGINES: dict[str, Callable[[Path, QueueConfig], Engine]] = {
     "tls": _open_tls,
     "async": _open_looped,
 }
-"""Every engine passes tests/engine/; a new one lands by adding its line here."""
-CHOSEN = os.environ.get("TELHA_ENGINES", "memory,rocks,served").split(",")
-BRIEFLY = {
+"""Register a new engine here. Every engine must pass tests/engine/."""
+SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,served").split(",")
+SMOKE_TEST_FILES = {
     "tls": ("test_batches.py", "test_blocking_lease.py", "test_fencing.py"),
     "async": ("test_blocking_lease.py", "test_chains.py", "test_complete_and_lease.py", "test_data.py"),
 }
-"""What differs from another engine by its connection alone runs in these files, unless engines are chosen."""
+"""Engines that differ from "served" only in transport run just these files, unless TELHA_ENGINES is set."""
 
-TURNS = {"served": 12, "tls": 12, "async": 24}
-"""What takes long is done so many times less on an engine whose calls are slow; `make torture` makes up for it."""
+SLOWDOWN = {"served": 12, "tls": 12, "async": 24}
+"""Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""
 
 
 class Engines:
-    """Opens engines of one make, each in a place of its own, and closes them after the test."""
+    """Opens engines of one type, each in its own directory, and closes them after the test."""
 
-    def __init__(self, make: str, root: Path) -> None:
-        self._opener = ENGINES[make]
-        self.turns = TURNS.get(make, 1)
-        self._make = make
+    def __init__(self, name: str, root: Path) -> None:
+        self._opener = ENGINES[name]
+        self.turns = SLOWDOWN.get(name, 1)
+        self._name = name
         self._root = root
         self._opened: list[tuple[Engine, Path, QueueConfig]] = []
 
     def open(self, config: QueueConfig | None = None) -> Engine:
-        """An empty engine."""
+        """Open an empty engine."""
         return self._open(self._root / f"queue{len(self._opened)}", config or QUICK)
 
     def reopen(self, engine: Engine) -> Engine:
-        """Close an engine and open what it left behind. Skips the test if it leaves nothing behind."""
+        """Close an engine and reopen its directory. Skips the test if the engine is not durable."""
         if not engine.capabilities.durable:
-            pytest.skip("nothing survives this engine")
+            pytest.skip("the engine is not durable")
         engine.close()
-        path, config = next((path, config) for known, path, config in self._opened if known is engine)
+        path, config = next((path, config) for candidate, path, config in self._opened if candidate is engine)
         return self._open(path, config)
 
     def queue(self, engine: Engine, config: QueueConfig, clock: ManualClock) -> Queue:
-        """What users of an engine of this make see."""
-        if self._make != "async":
+        """Wrap an engine in the matching queue class."""
+        if self._name != "async":
             return Queue(engine, config, clock)
         from tests.looped import LoopedQueue
 
         return LoopedQueue(engine, config, clock)
 
     def close(self) -> None:
-        """Close them all."""
+        """Close every engine opened so far."""
         for engine, _, _ in self._opened:
             engine.close()
 
@@ -131,7 +131,7 @@ class Engines:
 
 @pytest.fixture
 def quick_path(tmp_path: Path) -> Iterator[Path]:
-    """A directory in memory, where there is room: opening a store takes a dozen fsyncs, and this suite opens many."""
+    """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
     has_room = TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
     with TemporaryDirectory(prefix="telha-", dir=TMPFS if has_room else tmp_path) as path:
         yield Path(path)
@@ -139,23 +139,27 @@ def quick_path(tmp_path: Path) -> Iterator[Path]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """A test that fails tells the seed: with it, chance falls the same way again."""
+    """Add the random seed to each failure report so that the run can be reproduced."""
     report = yield
     if report.failed:
-        report.sections.append(("Seed", TOLD))
+        report.sections.append(("Seed", SEED_SETTING))
     return report
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
-    """Run a test on every engine that is for it."""
+    """Parametrize a test over the engines that apply to it."""
     if "engines" in metafunc.fixturenames:
-        brief = [make for make, files in BRIEFLY.items() if metafunc.definition.path.name in files]
-        metafunc.parametrize("engines", CHOSEN if "TELHA_ENGINES" in os.environ else CHOSEN + brief, indirect=True)
+        smoke_engines = [name for name, files in SMOKE_TEST_FILES.items() if metafunc.definition.path.name in files]
+        metafunc.parametrize(
+            "engines",
+            SELECTED_ENGINES if "TELHA_ENGINES" in os.environ else SELECTED_ENGINES + smoke_engines,
+            indirect=True,
+        )
 
 
 @pytest.fixture
 def engines(request: pytest.FixtureRequest, quick_path: Path) -> Iterator[Engines]:
-    """Opens engines of the make under test."""
+    """A factory for the engine type under test."""
     engines = Engines(request.param, quick_path)
     yield engines
     engines.close()
@@ -163,7 +167,7 @@ def engines(request: pytest.FixtureRequest, quick_path: Path) -> Iterator[Engine
 
 @pytest.fixture
 def engine(engines: Engines) -> Engine:
-    """The engine under test, as the seam knows it."""
+    """An empty instance of the engine under test."""
     return engines.open()
 
 
@@ -181,7 +185,7 @@ def queue(engines: Engines, engine: Engine, clock: ManualClock) -> Queue:
 
 @pytest.fixture
 def make_queue(engines: Engines, clock: ManualClock) -> Callable[..., Queue]:
-    """Builds an empty queue with other settings: make_queue(max_attempts=1)."""
+    """Build an empty queue with custom settings: make_queue(max_attempts=1)."""
 
     def build(**settings: Any) -> Queue:
         config = QUICK.replace(**settings)
@@ -192,31 +196,31 @@ def make_queue(engines: Engines, clock: ManualClock) -> Callable[..., Queue]:
 
 @pytest.fixture
 def reopen(engines: Engines, clock: ManualClock) -> Callable[[Queue], Queue]:
-    """Closes a queue and opens what it left behind; skips the test on an engine that is not durable."""
+    """Close and reopen a queue. Skips the test if the engine is not durable."""
     return lambda queue: engines.queue(engines.reopen(queue._engine), queue.config, clock)
 
 
 @pytest.fixture
 def rows() -> Callable[[Queue], list[tuple[bytes, bytes, bytes]]]:
-    """Reads everything that a queue holds: key, value and payload of every job, in key order; archived ones then."""
+    """Read the key, value and payload of every job: live jobs, then archived jobs, each in key order."""
 
     def read(queue: Queue) -> list[tuple[bytes, bytes, bytes]]:
-        found: list[JobRecord] = []
+        jobs: list[JobRecord] = []
         for archived in (False, True):
             after: JobRecord | None = None
             while page := queue.list(limit=1000, after=after, archived=archived):
-                found += page
+                jobs += page
                 after = page[-1]
-        return [(job.key, job.value, job.payload) for job in found]
+        return [(job.key, job.value, job.payload) for job in jobs]
 
     return read
 
 
 @pytest.fixture
 def refused(rows: Callable[[Queue], object]) -> Callable[..., AbstractContextManager[pytest.ExceptionInfo[Any]]]:
-    """with refused(queue, SomeError): the block raises it and changes not one byte of the queue.
+    """with refused(queue, SomeError): assert that the block raises the error and leaves every job unchanged.
 
-    A test that runs through many cases says which one by `case`.
+    `case` labels the failure in tests that loop over several inputs.
     """
 
     @contextmanager
@@ -235,16 +239,16 @@ def refused(rows: Callable[[Queue], object]) -> Callable[..., AbstractContextMan
 
 @pytest.fixture
 def together() -> Callable[..., list[Any]]:
-    """together(f, g, ...): run functions at once, a thread each, from a common start; return their results."""
+    """together(f, g, ...): start the functions simultaneously, one thread each, and return their results."""
 
     def run(*functions: Callable[[], T]) -> list[T]:
         start = threading.Barrier(len(functions))
 
-        def started(function: Callable[[], T]) -> T:
+        def run_after_barrier(function: Callable[[], T]) -> T:
             start.wait(PATIENCE_SECS)
             return function()
 
         with ThreadPoolExecutor(len(functions)) as pool:
-            return list(pool.map(started, functions))
+            return list(pool.map(run_after_barrier, functions))
 
     return run

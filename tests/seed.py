@@ -1,6 +1,6 @@
-"""The seed of all that the tests leave to chance: TELHA_SEED, or one that is drawn and handed on to every process.
+"""The suite's random seed: TELHA_SEED if set, otherwise a random value that is exported to subprocesses.
 
-And that no test fails because a busy machine is slow at it.
+Also disables Hypothesis deadlines so that tests do not fail on a busy machine.
 """
 
 from __future__ import annotations
@@ -12,8 +12,8 @@ from hypothesis import HealthCheck, settings
 
 VARIABLE = "TELHA_SEED"
 SEED = int(os.environ.get(VARIABLE) or random.SystemRandom().randrange(1, 2**32))
-TOLD = f"{VARIABLE}={SEED}"
+SEED_SETTING = f"{VARIABLE}={SEED}"
 os.environ[VARIABLE] = str(SEED)
 
-settings.register_profile("unhurried", deadline=None, suppress_health_check=[HealthCheck.too_slow])
-settings.load_profile("unhurried")
+settings.register_profile("no_deadline", deadline=None, suppress_health_check=[HealthCheck.too_slow])
+settings.load_profile("no_deadline")

@@ -1,4 +1,4 @@
-"""Fixtures of the tests of keepers: a queue on each kind of time, and waiting that turns the clock."""
+"""Fixtures for the lease keeper tests, which run on both a manual clock and the system clock."""
 
 from __future__ import annotations
 
@@ -13,97 +13,97 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
 
-sys.path.append(str(Path(__file__).parent))  # lets the tests of this folder share their helpers, as in tests/rocks/
+sys.path.append(str(Path(__file__).parent))  # makes the helper modules in this directory importable
 
 ACME = Scope.named("acme")
-PATIENCE_SECS = 20
+TIMEOUT_SECS = 20
 
 
-class Turned:
-    """Time is a clock that is turned a little whenever somebody waits."""
+class ManualTime:
+    """A manual clock that advances on every poll."""
 
     ttl_secs = 300.0
 
     def __init__(self):
         self.clock = ManualClock()
 
-    def turn(self):
+    def tick(self):
         self.clock.advance(secs=self.ttl_secs / 20)
 
 
-class Passing:
-    """Time passes by itself."""
+class SystemTime:
+    """The system clock."""
 
     ttl_secs = 0.15
     clock = None
 
-    def turn(self):
+    def tick(self):
         pass
 
 
-TIMES = {"turned": Turned, "passing": Passing}
+TIME_SOURCES = {"manual_clock": ManualTime, "system_clock": SystemTime}
 
 
-@pytest.fixture(params=TIMES)
-def passing(request):
-    """How time goes by."""
-    return TIMES[request.param]()
+@pytest.fixture(params=TIME_SOURCES)
+def time_source(request):
+    """The time source under test."""
+    return TIME_SOURCES[request.param]()
 
 
 @pytest.fixture
-def kept_queue(engine, passing):
-    """On each engine, with the keeper that it has for a clock of the test and for the system's."""
-    with Queue(engine, None, passing.clock) as queue:
+def keeper_queue(engine, time_source):
+    """A queue on the time source under test. The engine and the clock determine its keeper implementation."""
+    with Queue(engine, None, time_source.clock) as queue:
         yield queue
 
 
 @pytest.fixture
-def keeper(kept_queue):
+def keeper(keeper_queue):
     """The keeper under test."""
-    return kept_queue.keeper()
+    return keeper_queue.keeper()
 
 
 @pytest.fixture
-def take(kept_queue, passing):
-    """take(n): lease n new jobs."""
+def lease_jobs(keeper_queue, time_source):
+    """lease_jobs(n): enqueue and lease n jobs."""
 
     def lease(n):
-        kept_queue.enqueue_many(ACME, [JobSpec("embed")] * n)
-        return kept_queue.lease_many(ACME, n, worker_id="w", lease_ttl_secs=passing.ttl_secs)
+        keeper_queue.enqueue_many(ACME, [JobSpec("embed")] * n)
+        return keeper_queue.lease_many(ACME, n, worker_id="w", lease_ttl_secs=time_source.ttl_secs)
 
     return lease
 
 
 @pytest.fixture
-def until(passing):
-    """until(condition): turn the clock, or let time pass, until it is true; returns what it then is."""
+def wait_until(time_source):
+    """wait_until(condition): advance time until the condition is truthy, and return its value."""
 
     def wait(condition):
-        for _ in range(PATIENCE_SECS * 500):
+        for _ in range(TIMEOUT_SECS * 500):
             if value := condition():
                 return value
-            passing.turn()
+            time_source.tick()
             threading.Event().wait(0.002)
-        return pytest.fail("it never came to be")
+        return pytest.fail("timed out waiting for the condition")
 
     return wait
 
 
 @pytest.fixture
-def found(keeper, until):
-    """found(n): the next n holds that the keeper gives up."""
+def wait_dropped(keeper, wait_until):
+    """wait_dropped(n): wait until the keeper has stopped renewing n more holds, and return them."""
 
     def wait(n):
         holds = []
-        until(lambda: holds.extend(keeper.wait(0)) or len(holds) >= n)
+        wait_until(lambda: holds.extend(keeper.wait(0)) or len(holds) >= n)
         return holds
 
     return wait
 
 
 @pytest.fixture
-def renewals(kept_queue):
-    """renewals(lease): how often it was renewed."""
+def renewals(keeper_queue):
+    """renewals(lease): the number of times the lease was renewed."""
     return lambda lease: sum(
-        event.count for event in kept_queue.find(lease.job_id).events if event.transition == "extended"
+        event.count for event in keeper_queue.find(lease.job_id).events if event.transition == "extended"
     )

@@ -1,219 +1,214 @@
-"""Finished jobs leave the live ones at an age, into the archive, and that at a second one. Nothing else moves."""
+"""Retention: finished jobs are archived and later purged by age. Unfinished jobs are unaffected."""
 
 from __future__ import annotations
 
 import pytest
-from finished import ACME, LARGE, OTHER, completed, dead, passed
+from finished_jobs import ACME, LARGE, OTHER, completed, dead, run_retention
 
 from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict
 from telha_queue.job import JobSpec, JobState, Lease
 from tests.counted import agree
 
 HOUR = 3600
-KEPT = {"archive_after_secs": HOUR, "purge_after_secs": 10 * HOUR}
+RETENTION = {"archive_after_secs": HOUR, "purge_after_secs": 10 * HOUR}
 
 
 @pytest.fixture
-def keeps(make_queue):
-    """keeps(): a queue that archives after an hour and purges after ten; other settings may be given."""
-    return lambda **settings: make_queue(max_attempts=1, **(KEPT | settings))
+def queue(make_queue):
+    """A queue that archives after one hour and purges after ten."""
+    return make_queue(max_attempts=1, **RETENTION)
 
 
-@pytest.fixture
-def kept_queue(keeps):
-    """A queue that archives after an hour and purges after ten."""
-    return keeps()
-
-
-def test_a_finished_job_is_archived_at_its_age_and_not_before(kept_queue, clock):
-    agree(kept_queue)  # from here on the numbers are known, and kept
-    cancelled = kept_queue.cancel(ACME, kept_queue.enqueue(ACME, "x").job_id)
-    jobs = [completed(kept_queue), dead(kept_queue, OTHER), cancelled]
+def test_finished_job_is_archived_exactly_at_configured_age(queue, clock):
+    agree(queue)  # loads the counts, which are maintained incrementally from here on
+    cancelled = queue.cancel(ACME, queue.enqueue(ACME, "x").job_id)
+    jobs = [completed(queue), dead(queue, OTHER), cancelled]
     clock.advance_us(HOUR * 1_000_000 - 1)
-    assert passed(kept_queue) == (0, 0)
-    assert not any(kept_queue.find(job.job_id).is_archived for job in jobs)
+    assert run_retention(queue) == (0, 0)
+    assert not any(queue.find(job.job_id).is_archived for job in jobs)
     clock.advance_us(1)
-    assert passed(kept_queue) == (3, 0)
-    assert passed(kept_queue) == (0, 0)
-    assert [kept_queue.find(job.job_id).is_archived for job in jobs] == [True] * 3
-    assert sum(kept_queue.counts().values()) == 0
-    agree(kept_queue)
+    assert run_retention(queue) == (3, 0)
+    assert run_retention(queue) == (0, 0)
+    assert [queue.find(job.job_id).is_archived for job in jobs] == [True] * 3
+    assert sum(queue.counts().values()) == 0
+    agree(queue)
 
 
-def test_the_age_counts_from_the_end_of_the_job_and_not_from_its_beginning(kept_queue, clock):
-    kept_queue.enqueue(ACME, "slow")
+def test_archive_age_is_measured_from_finish_time(queue, clock):
+    queue.enqueue(ACME, "slow")
     clock.advance(secs=20 * HOUR)
-    kept_queue.complete(kept_queue.lease_next(ACME, worker_id="w"))
-    assert passed(kept_queue) == (0, 0)
+    queue.complete(queue.lease_next(ACME, worker_id="w"))
+    assert run_retention(queue) == (0, 0)
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
+    assert run_retention(queue) == (1, 0)
 
 
-def test_jobs_that_wait_or_run_stay_however_old_they_are(kept_queue, clock):
-    waiting = kept_queue.enqueue(ACME, "a")
-    running = kept_queue.enqueue(ACME, "b")
-    lease = kept_queue.lease_next(ACME, "b", worker_id="w", lease_ttl_secs=1000 * HOUR)
+def test_pending_and_leased_jobs_are_never_archived(queue, clock):
+    waiting = queue.enqueue(ACME, "a")
+    running = queue.enqueue(ACME, "b")
+    lease = queue.lease_next(ACME, "b", worker_id="w", lease_ttl_secs=1000 * HOUR)
     clock.advance(secs=100 * HOUR)
-    assert passed(kept_queue) == (0, 0)
-    assert kept_queue.get(ACME, waiting.job_id).state == JobState.PENDING
-    assert kept_queue.complete(lease).job_id == running.job_id
+    assert run_retention(queue) == (0, 0)
+    assert queue.get(ACME, waiting.job_id).state == JobState.PENDING
+    assert queue.complete(lease).job_id == running.job_id
 
 
-def test_an_archived_job_is_the_same_in_all_that_can_be_asked_of_it(kept_queue, clock):
-    job = completed(kept_queue, payload=LARGE, result=LARGE[::-1], idempotency_key="k")
+def test_archived_job_reads_back_unchanged(queue, clock):
+    job = completed(queue, payload=LARGE, result=LARGE[::-1], idempotency_key="k")
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
+    assert run_retention(queue) == (1, 0)
     for found in (
-        kept_queue.get(ACME, job.job_id),
-        kept_queue.find(job.job_id),
-        kept_queue.wait(ACME, job.job_id, 0),
-        kept_queue.enqueue(ACME, "embed", LARGE, idempotency_key="k"),
-        kept_queue.enqueue_many(ACME, [JobSpec("embed", LARGE, idempotency_key="k")])[0],
+        queue.get(ACME, job.job_id),
+        queue.find(job.job_id),
+        queue.wait(ACME, job.job_id, 0),
+        queue.enqueue(ACME, "embed", LARGE, idempotency_key="k"),
+        queue.enqueue_many(ACME, [JobSpec("embed", LARGE, idempotency_key="k")])[0],
     ):
         assert (found, found.is_archived) == (job, True)
         assert (found.payload, found.result, found.events) == (LARGE, LARGE[::-1], job.events)
     with pytest.raises(JobNotFound):
-        kept_queue.get(OTHER, job.job_id)
-    assert kept_queue.find_leased_any(job.job_id) is None
+        queue.get(OTHER, job.job_id)
+    assert queue.find_leased_any(job.job_id) is None
 
 
-def test_a_retry_brings_an_archived_job_back_as_it_was(kept_queue, clock):
-    job = dead(kept_queue, payload=LARGE, headers={"a": "b"}, idempotency_key="k", priority=3)
+def test_retry_restores_archived_job(queue, clock):
+    job = dead(queue, payload=LARGE, headers={"a": "b"}, idempotency_key="k", priority=3)
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
-    again = kept_queue.retry(ACME, job.job_id)
+    assert run_retention(queue) == (1, 0)
+    again = queue.retry(ACME, job.job_id)
     assert (again.state, again.is_archived) == (JobState.PENDING, False)
     assert (again.payload, again.headers) == (LARGE, {"a": "b"})
     assert again.events[:-1] == job.events
-    assert kept_queue.list() == [again]
-    assert kept_queue.list(archived=True) == []
-    lease = kept_queue.lease_next_any(worker_id="w")
+    assert queue.list() == [again]
+    assert queue.list(archived=True) == []
+    lease = queue.lease_next_any(worker_id="w")
     assert (lease.job_id, lease.lease_generation) == (job.job_id, job.lease_generation + 1)
-    assert kept_queue.complete(lease).priority == 3
+    assert queue.complete(lease).priority == 3
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
+    assert run_retention(queue) == (1, 0)
 
 
-def test_a_retry_in_a_transaction_that_is_refused_leaves_the_job_in_the_archive(kept_queue, clock):
-    job, done = dead(kept_queue, kind="a"), completed(kept_queue, kind="b")
+def test_retry_in_rejected_transaction_leaves_job_archived(queue, clock):
+    job, done = dead(queue, kind="a"), completed(queue, kind="b")
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (2, 0)
+    assert run_retention(queue) == (2, 0)
     with pytest.raises(InvalidTransition):
-        retry_both(kept_queue, job, done)
-    assert kept_queue.find(job.job_id).is_archived
-    with kept_queue.transaction() as tx:
+        retry_in_transaction(queue, job, done)
+    assert queue.find(job.job_id).is_archived
+    with queue.transaction() as tx:
         tx.retry(ACME, job.job_id)
-    assert not kept_queue.find(job.job_id).is_archived
+    assert not queue.find(job.job_id).is_archived
 
 
-def retry_both(queue, *jobs):
+def retry_in_transaction(queue, *jobs):
     with queue.transaction() as tx:
         for job in jobs:
             tx.retry(ACME, job.job_id)
 
 
-def test_other_verbs_are_refused_as_they_are_for_any_job_that_has_ended(kept_queue, clock, refused):
-    job = completed(kept_queue)
+def test_archived_job_rejects_same_operations_as_finished_job(queue, clock, refused):
+    job = completed(queue)
     lease = Lease(ACME, job.job_id, "w", 1)
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
-    for verb in (kept_queue.complete, kept_queue.extend, kept_queue.release):
-        with refused(kept_queue, LeaseConflict):
-            verb(lease)
-    with refused(kept_queue, InvalidTransition):
-        kept_queue.retry(ACME, job.job_id)
-    with refused(kept_queue, InvalidTransition):
-        kept_queue.cancel(ACME, job.job_id)
-    with refused(kept_queue, InvalidTransition):
-        kept_queue.reschedule(ACME, job.job_id, priority=1)
-    assert kept_queue.find(job.job_id).is_archived
+    assert run_retention(queue) == (1, 0)
+    for operation in (queue.complete, queue.extend, queue.release):
+        with refused(queue, LeaseConflict):
+            operation(lease)
+    with refused(queue, InvalidTransition):
+        queue.retry(ACME, job.job_id)
+    with refused(queue, InvalidTransition):
+        queue.cancel(ACME, job.job_id)
+    with refused(queue, InvalidTransition):
+        queue.reschedule(ACME, job.job_id, priority=1)
+    assert queue.find(job.job_id).is_archived
 
 
-def test_a_late_completion_finds_its_job_in_the_archive(kept_queue, clock):
-    kept_queue.enqueue(ACME, "a")
-    lease = kept_queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
+def test_late_completion_restores_archived_job(queue, clock):
+    queue.enqueue(ACME, "a")
+    lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
-    assert kept_queue.reap_expired().dead == 1
+    assert queue.reap_expired().dead == 1
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
-    done = kept_queue.complete(lease, late="accept_if_unclaimed", result=b"r")
-    assert (done.state, done.is_archived, kept_queue.counts()[JobState.COMPLETED]) == (JobState.COMPLETED, False, 1)
-    assert kept_queue.list(archived=True) == []
+    assert run_retention(queue) == (1, 0)
+    done = queue.complete(lease, late="accept_if_unclaimed", result=b"r")
+    assert (done.state, done.is_archived, queue.counts()[JobState.COMPLETED]) == (JobState.COMPLETED, False, 1)
+    assert queue.list(archived=True) == []
 
 
-def test_the_archive_is_listed_by_itself_in_key_order_and_by_page(kept_queue, clock):
-    jobs = [completed(kept_queue, scope, kind) for scope in (OTHER, ACME) for kind in ("a", "b", "a")]
-    jobs += [dead(kept_queue, ACME, "a", priority=1)]
+def test_archive_listing_is_separate_ordered_and_paginated(queue, clock):
+    jobs = [completed(queue, scope, kind) for scope in (OTHER, ACME) for kind in ("a", "b", "a")]
+    jobs += [dead(queue, ACME, "a", priority=1)]
     clock.advance(secs=HOUR)
-    live = completed(kept_queue)
-    assert passed(kept_queue) == (7, 0)
+    live = completed(queue)
+    assert run_retention(queue) == (7, 0)
     ordered = sorted(jobs, key=lambda job: job.key)
-    assert kept_queue.list(archived=True) == ordered
-    assert kept_queue.list() == [live]
-    assert kept_queue.list(ACME, archived=True, state=JobState.DEAD) == [jobs[6]]
-    assert kept_queue.list(OTHER, archived=True, kinds="b") == [jobs[1]]
-    assert kept_queue.list(archived=True, limit=3, after=ordered[2]) == ordered[3:6]
-    assert all(job.is_archived for job in kept_queue.list(archived=True))
-    assert kept_queue.archived_estimate() == 7
+    assert queue.list(archived=True) == ordered
+    assert queue.list() == [live]
+    assert queue.list(ACME, archived=True, state=JobState.DEAD) == [jobs[6]]
+    assert queue.list(OTHER, archived=True, kinds="b") == [jobs[1]]
+    assert queue.list(archived=True, limit=3, after=ordered[2]) == ordered[3:6]
+    assert all(job.is_archived for job in queue.list(archived=True))
+    assert queue.archived_estimate() == 7
 
 
-def test_a_scope_of_which_all_is_archived_is_still_a_scope(kept_queue, clock):
-    completed(kept_queue, OTHER)
+def test_scope_with_only_archived_jobs_is_listed(queue, clock):
+    completed(queue, OTHER)
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
-    assert [scope.name for scope in kept_queue.scopes()] == ["other"]
-    kept_queue.enqueue(ACME, "a")
-    assert kept_queue.scopes() == sorted((ACME, OTHER), key=lambda scope: scope.key)
+    assert run_retention(queue) == (1, 0)
+    assert [scope.name for scope in queue.scopes()] == ["other"]
+    queue.enqueue(ACME, "a")
+    assert queue.scopes() == sorted((ACME, OTHER), key=lambda scope: scope.key)
 
 
-def test_a_job_is_purged_at_the_second_age_with_all_that_belongs_to_it(kept_queue, clock):
-    job = completed(kept_queue, payload=LARGE, result=LARGE, idempotency_key="k", expires_secs=100 * HOUR)
+def test_job_and_its_rows_are_purged_at_configured_age(queue, clock):
+    job = completed(queue, payload=LARGE, result=LARGE, idempotency_key="k", expires_secs=100 * HOUR)
     clock.advance(secs=HOUR)
-    assert passed(kept_queue) == (1, 0)
-    seen = kept_queue.find(job.job_id)
+    assert run_retention(queue) == (1, 0)
+    snapshot = queue.find(job.job_id)
     clock.advance_us(9 * HOUR * 1_000_000 - 1)
-    assert passed(kept_queue) == (0, 0)
+    assert run_retention(queue) == (0, 0)
     clock.advance_us(1)
-    assert passed(kept_queue) == (0, 1)
-    for ask in (kept_queue.get, kept_queue.retry, kept_queue.cancel):
+    assert run_retention(queue) == (0, 1)
+    for operation in (queue.get, queue.retry, queue.cancel):
         with pytest.raises(JobNotFound):
-            ask(ACME, job.job_id)
-    for field in ("payload", "result"):  # they stood in rows of their own
+            operation(ACME, job.job_id)
+    for field in ("payload", "result"):  # stored in separate rows and loaded lazily
         with pytest.raises(JobNotFound):
-            getattr(seen, field)
-    assert (kept_queue.list(), kept_queue.list(archived=True), kept_queue.scopes()) == ([], [], [])
-    assert kept_queue.enqueue(ACME, "embed", idempotency_key="k").job_id != job.job_id
-    assert kept_queue.fsck().is_clean
+            getattr(snapshot, field)
+    assert (queue.list(), queue.list(archived=True), queue.scopes()) == ([], [], [])
+    assert queue.enqueue(ACME, "embed", idempotency_key="k").job_id != job.job_id
+    assert queue.fsck().is_clean
 
 
-def test_one_that_was_never_archived_is_purged_from_where_it_is(keeps, clock):
-    queue = keeps(archive_after_secs=0)
+def test_purge_works_with_archiving_disabled(make_queue, clock):
+    queue = make_queue(max_attempts=1, **(RETENTION | {"archive_after_secs": 0}))
     completed(queue)
     clock.advance(secs=10 * HOUR)
-    assert passed(queue) == (0, 1)
+    assert run_retention(queue) == (0, 1)
     assert queue.scopes() == []
 
 
-def test_one_that_was_not_looked_at_until_its_second_age_is_purged_at_once(kept_queue, clock):
-    completed(kept_queue)
+def test_job_past_purge_age_skips_archive(queue, clock):
+    completed(queue)
     clock.advance(secs=10 * HOUR)
-    assert passed(kept_queue) == (0, 1)
+    assert run_retention(queue) == (0, 1)
 
 
-def test_nothing_is_archived_or_purged_unless_the_settings_say_so(queue, clock):
+def test_retention_is_disabled_by_default(make_queue, clock):
+    queue = make_queue()
     job = completed(queue)
     clock.advance(secs=5 * 365 * 24 * HOUR)
-    assert passed(queue) == (0, 0)
+    assert run_retention(queue) == (0, 0)
     assert not queue.find(job.job_id).is_archived
 
 
-def test_a_job_that_ends_while_others_age_is_archived_in_its_turn(kept_queue, clock):
+def test_staggered_jobs_are_archived_as_each_comes_due(queue, clock):
     for _ in range(5):
-        completed(kept_queue)
+        completed(queue)
         clock.advance(secs=HOUR / 4)
-        kept_queue.reap_expired()
-    ages = []
+        queue.reap_expired()
+    archived_counts = []
     for _ in range(4):
         clock.advance(secs=HOUR / 4)
-        ages.append(passed(kept_queue)[0])
-    assert ages == [1, 1, 1, 0]  # two were due within the first hour and a quarter
+        archived_counts.append(run_retention(queue)[0])
+    assert archived_counts == [1, 1, 1, 0]  # two were due within the first hour and a quarter

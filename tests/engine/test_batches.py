@@ -1,4 +1,4 @@
-"""Verbs for many jobs: each as that many single calls would be, in one step."""
+"""Batch operations: each is equivalent to the corresponding single calls, applied in one step."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
 
-def test_nothing_to_do_is_nothing_done(queue):
+def test_empty_batch_is_noop(queue):
     assert queue.enqueue_many(ACME, []) == []
     assert queue.complete_many([]) == []
     assert queue.scopes() == []
 
 
-def test_a_batch_of_specs_becomes_jobs_in_order(queue, clock):
+def test_enqueue_many_preserves_order(queue, clock):
     specs = [
         JobSpec("a"),
         JobSpec("b", b"payload", priority=3),
@@ -40,7 +40,7 @@ def test_a_batch_of_specs_becomes_jobs_in_order(queue, clock):
     assert [queue.get(ACME, job.job_id).value for job in jobs] == [job.value for job in jobs]
 
 
-def test_large_payloads_of_a_batch_come_back(queue):
+def test_enqueue_many_round_trips_large_payloads(queue):
     payloads = [bytes([n]) * (4000 + n * 50) for n in range(5)]
     jobs = queue.enqueue_many(ACME, [JobSpec("embed", payload) for payload in payloads])
     assert [queue.get(ACME, job.job_id).payload for job in jobs] == payloads
@@ -50,7 +50,7 @@ def test_large_payloads_of_a_batch_come_back(queue):
 BAD_SPECS = (JobSpec(""), JobSpec("embed", priority=256), "embed", ("embed", b""), None)
 
 
-def test_one_bad_spec_harms_no_other(queue):
+def test_invalid_spec_does_not_affect_rest_of_batch(queue):
     for bad in BAD_SPECS:
         first, error, last = queue.enqueue_many(ACME, [JobSpec("embed"), bad, JobSpec("index")])
         assert isinstance(error, InvalidArgument)
@@ -59,20 +59,20 @@ def test_one_bad_spec_harms_no_other(queue):
     assert queue.counts()[JobState.PENDING] == 2 * len(BAD_SPECS)
 
 
-def test_of_bad_specs_alone_nothing_is_stored(queue, refused):
+def test_batch_of_invalid_specs_stores_nothing(queue, refused):
     outcomes = queue.enqueue_many(ACME, BAD_SPECS)
     assert [type(error) for error in outcomes] == [InvalidArgument, InvalidArgument, *[InvalidType] * 3]
     assert queue.list() == []
 
 
-def test_one_bad_spec_refuses_an_atomic_batch(queue, refused):
+def test_invalid_spec_aborts_atomic_batch(queue, refused):
     queue.enqueue(ACME, "embed")
     for bad in BAD_SPECS:
         with refused(queue, InvalidArgument):
             queue.enqueue_many(ACME, [JobSpec("embed"), bad], atomic=True)
 
 
-def test_a_batch_is_bounded_in_jobs_and_in_bytes(queue, refused):
+def test_batch_count_and_size_limits(queue, refused):
     assert len(queue.enqueue_many(ACME, [JobSpec("embed")] * 1000)) == 1000
     with refused(queue, InvalidArgument):
         queue.enqueue_many(ACME, [JobSpec("embed")] * 1001)
@@ -81,7 +81,7 @@ def test_a_batch_is_bounded_in_jobs_and_in_bytes(queue, refused):
     assert (caught.value.size_bytes, caught.value.limit_bytes) == (17 * 2**20, 2**24)
 
 
-def test_leasing_many_is_leasing_one_by_one(queue, clock):
+def test_lease_many_matches_single_leases(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("b", priority=9), JobSpec("a", priority=1), JobSpec("a", delay_secs=1)])
     best = queue.enqueue(ACME, "a", priority=0)
     leases = queue.lease_many(ACME, 10, "a", worker_id="w", lease_ttl_secs=60)
@@ -94,26 +94,26 @@ def test_leasing_many_is_leasing_one_by_one(queue, clock):
     assert [lease.kind for lease in queue.lease_many(ACME, 10, worker_id="w")] == ["b"]
 
 
-def test_leasing_many_takes_no_more_than_asked_for(queue):
+def test_lease_many_respects_count(queue):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed")] * 10)
     leased = [lease.job_id for n in (3, 1, 5, 5) for lease in queue.lease_many(ACME, n, worker_id="w")]
     assert leased == [job.job_id for job in jobs]
     assert queue.lease_many(ACME, 5, worker_id="w") == []
 
 
-def test_leasing_many_heeds_scopes_and_exact_kinds(queue):
+def test_lease_many_filters_by_scope_and_exact_kind(queue):
     queue.enqueue_many(OTHER, [JobSpec("embed")] * 3)
     queue.enqueue_many(ACME, [JobSpec("embedding"), JobSpec("embed")] * 2)
     assert [lease.kind for lease in queue.lease_many(ACME, 9, Exact("embed"), worker_id="w")] == ["embed"] * 2
 
 
-def test_leasing_many_of_any_scope_goes_by_priority_and_age(queue):
+def test_lease_many_across_scopes_orders_by_priority_then_age(queue):
     jobs = [queue.enqueue(scope, "x", priority=p) for p in (5, 1) for scope in (OTHER, ACME, Scope.SYSTEM)]
     leased = queue.lease_many(None, 5, worker_id="w")
     assert [job.job_id for job in leased] == [job.job_id for job in [*jobs[3:], *jobs[:2]]]
 
 
-def test_each_lease_of_a_batch_stands_alone(queue):
+def test_batch_leases_are_independent(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
     first, second, third = queue.lease_many(ACME, 3, worker_id="w")
     queue.fail(second, "error", retryable=False)
@@ -121,7 +121,7 @@ def test_each_lease_of_a_batch_stands_alone(queue):
     assert queue.extend(first).state == JobState.LEASED
 
 
-def test_completing_many_finishes_each(queue, clock):
+def test_complete_many_completes_every_job(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("embed", bytes([n])) for n in range(50)])
     leases = queue.lease_many(ACME, 50, worker_id="w")
     clock.advance(secs=1)
@@ -134,15 +134,15 @@ def test_completing_many_finishes_each(queue, clock):
     assert queue.counts(ACME)[JobState.COMPLETED] == 50
 
 
-def test_a_refused_completion_harms_no_other(queue):
+def test_rejected_completion_does_not_affect_rest_of_batch(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     queue.enqueue(OTHER, "embed")
-    first, gone, stale, last = queue.lease_many(ACME, 4, worker_id="w")
+    first, released, stale, last = queue.lease_many(ACME, 4, worker_id="w")
     foreign = queue.lease_next(OTHER, worker_id="w")
-    queue.release(gone)
+    queue.release(released)
     leases = [
         first,
-        gone,
+        released,
         Lease(ACME, stale.job_id, "w", 9),
         Lease(ACME, foreign.job_id, "w", 1),
         Lease(ACME, UUID(int=5), "w", 1),
@@ -159,12 +159,12 @@ def test_a_refused_completion_harms_no_other(queue):
         "JobRecord",
         "JobRecord",
     ]
-    assert (outcomes[1].job_id, outcomes[1].state) == (gone.job_id, JobState.PENDING)
+    assert (outcomes[1].job_id, outcomes[1].state) == (released.job_id, JobState.PENDING)
     assert (outcomes[2].held, outcomes[2].presented) == (1, 9)
     assert queue.get(ACME, stale.job_id).value == stale.value
 
 
-def test_one_job_named_twice_is_finished_once(queue):
+def test_complete_many_completes_duplicate_lease_once(queue):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     done, again = queue.complete_many([lease, lease])
@@ -174,7 +174,7 @@ def test_one_job_named_twice_is_finished_once(queue):
     assert queue.get(ACME, lease.job_id).value == done.value
 
 
-def test_refusals_alone_change_nothing(queue, rows):
+def test_fully_rejected_batch_changes_nothing(queue, rows):
     queue.enqueue(ACME, "embed")
     before = rows(queue)
     outcomes = queue.complete_many([Lease(ACME, UUID(int=5), "w", 1)] * 3)
@@ -183,7 +183,7 @@ def test_refusals_alone_change_nothing(queue, rows):
 
 
 @pytest.mark.parametrize("bad", [None, "lease", ("w", 1), 5])
-def test_one_bad_lease_refuses_the_whole_call(queue, refused, bad):
+def test_invalid_lease_argument_rejects_whole_batch(queue, refused, bad):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     with refused(queue, InvalidArgument):

@@ -1,4 +1,4 @@
-"""Cancelling a job: it is dead at once, its lease is refused from then on, and a race with its end has one winner."""
+"""Cancellation: the job is dead immediately, its lease is invalidated, and a race with completion has one winner."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
 
-def test_a_pending_job_is_dead_at_once_and_says_why(queue, clock):
+def test_cancel_marks_pending_job_dead_with_reason(queue, clock):
     job = queue.enqueue(ACME, "embed", b"x", delay_secs=60)
     clock.advance(secs=5)
     dead = queue.cancel(ACME, job.job_id, "a typo")
@@ -25,23 +25,23 @@ def test_a_pending_job_is_dead_at_once_and_says_why(queue, clock):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-def test_without_a_reason_the_event_has_none(queue):
+def test_cancel_without_reason_has_no_event_detail(queue):
     job = queue.enqueue(ACME, "embed")
     assert queue.cancel(ACME, job.job_id).events[-1].detail is None
 
 
-def test_the_trail_says_who_has_asked_as_it_does_of_the_verb_alone(queue):
-    alone, together = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
-    queue.cancel(ACME, alone.job_id, "a typo", actor="alice")
-    queue.retry(ACME, alone.job_id, actor="bob")
+def test_transaction_records_actor_like_direct_call(queue):
+    direct, in_tx = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
+    queue.cancel(ACME, direct.job_id, "a typo", actor="alice")
+    queue.retry(ACME, direct.job_id, actor="bob")
     with queue.transaction() as tx:
-        tx.cancel(ACME, together.job_id, "a typo", actor="alice")
-        tx.retry(ACME, together.job_id, actor="bob")
-    told = [[event.detail for event in queue.get(ACME, job.job_id).events[-2:]] for job in (alone, together)]
-    assert told == [["by alice: a typo", "by bob"]] * 2
+        tx.cancel(ACME, in_tx.job_id, "a typo", actor="alice")
+        tx.retry(ACME, in_tx.job_id, actor="bob")
+    details = [[event.detail for event in queue.get(ACME, job.job_id).events[-2:]] for job in (direct, in_tx)]
+    assert details == [["by alice: a typo", "by bob"]] * 2
 
 
-def test_a_reason_is_kept_up_to_4_kib(queue):
+def test_cancel_reason_is_truncated_to_4_kib(queue):
     job = queue.enqueue(ACME, "embed")
     detail = queue.cancel(ACME, job.job_id, "x" * 10_000).events[-1].detail
     assert 4000 < len(detail) <= 4096
@@ -49,20 +49,20 @@ def test_a_reason_is_kept_up_to_4_kib(queue):
         queue.cancel(ACME, job.job_id, None)
 
 
-def test_a_job_that_waits_in_line_is_leased_no_more(queue):
+def test_cancelled_job_is_not_leased(queue):
     first, second = queue.enqueue(ACME, "embed"), queue.enqueue(ACME, "embed")
-    queue.release(queue.lease_next(ACME, worker_id="w"))  # so that whatever remembers who is next knows both
+    queue.release(queue.lease_next(ACME, worker_id="w"))  # loads both jobs into the ready window
     queue.cancel(ACME, first.job_id)
     assert queue.lease_next(ACME, worker_id="w").job_id == second.job_id
     assert queue.lease_next_any(worker_id="w") is None
 
 
-def test_the_lease_of_a_cancelled_job_is_refused_by_every_verb(queue, refused):
+def test_cancel_invalidates_lease_for_every_operation(queue, refused):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     dead = queue.cancel(ACME, lease.job_id, "no longer needed")
     assert (dead.state, dead.worker_id, dead.lease_deadline) == (JobState.DEAD, None, None)
-    for verb in (
+    for operation in (
         lambda: queue.extend(lease),
         lambda: queue.checkpoint(lease, b"here"),
         lambda: queue.stats(lease, "line"),
@@ -73,11 +73,11 @@ def test_the_lease_of_a_cancelled_job_is_refused_by_every_verb(queue, refused):
         lambda: queue.complete_and_lease(lease),
     ):
         with refused(queue, LeaseConflict) as caught:
-            verb()
+            operation()
         assert (caught.value.state, caught.value.held) == (JobState.DEAD, lease.lease_generation)
 
 
-def test_a_job_that_the_reaper_took_back_cannot_be_finished_late_once_it_is_cancelled(queue, clock, refused):
+def test_cancel_prevents_late_completion(queue, clock, refused):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -87,7 +87,7 @@ def test_a_job_that_the_reaper_took_back_cannot_be_finished_late_once_it_is_canc
         queue.complete(lease, late="accept_if_unclaimed")
 
 
-def test_the_reaper_passes_a_cancelled_lease_by(queue, clock):
+def test_reaper_skips_cancelled_job(queue, clock):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
     dead = queue.cancel(ACME, lease.job_id)
@@ -96,21 +96,21 @@ def test_the_reaper_passes_a_cancelled_lease_by(queue, clock):
     assert queue.get(ACME, lease.job_id) == dead
 
 
-@pytest.mark.parametrize("end", ["complete", "bury", "cancel"])
-def test_a_job_that_has_ended_cannot_be_cancelled(queue, refused, end):
+@pytest.mark.parametrize("end", ["complete", "fail", "cancel"])
+def test_cancel_rejects_finished_job(queue, refused, end):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     if end == "complete":
         ended = queue.complete(lease)
     else:
-        ended = queue.fail(lease, "no", retryable=False) if end == "bury" else queue.cancel(ACME, lease.job_id)
+        ended = queue.fail(lease, "no", retryable=False) if end == "fail" else queue.cancel(ACME, lease.job_id)
     with refused(queue, InvalidTransition) as caught:
         queue.cancel(ACME, lease.job_id, "too late")
     assert (caught.value.verb, caught.value.state) == ("cancel", ended.state)
     assert "cannot cancel a job that is" in str(caught.value)
 
 
-def test_a_cancelled_job_can_be_retried(queue):
+def test_cancelled_job_can_be_retried(queue):
     job = queue.enqueue(ACME, "embed", max_attempts=2)
     queue.lease_next(ACME, worker_id="w")
     queue.cancel(ACME, job.job_id)
@@ -121,20 +121,20 @@ def test_a_cancelled_job_can_be_retried(queue):
     assert queue.complete(lease).state == JobState.COMPLETED
 
 
-def test_a_job_of_another_scope_or_none_cannot_be_cancelled(queue, refused):
+def test_cancel_rejects_unknown_job_and_wrong_scope(queue, refused):
     job = queue.enqueue(ACME, "embed")
     for scope, job_id in ((OTHER, job.job_id), (Scope.SYSTEM, job.job_id), (ACME, UUID(int=1))):
         with refused(queue, JobNotFound):
             queue.cancel(scope, job_id)
 
 
-def test_an_idempotency_key_goes_on_standing_for_the_cancelled_job(queue):
+def test_cancelled_job_keeps_idempotency_key(queue):
     job = queue.enqueue(ACME, "embed", idempotency_key="once")
     dead = queue.cancel(ACME, job.job_id)
     assert queue.enqueue(ACME, "embed", idempotency_key="once") == dead
 
 
-def test_a_cancelled_job_is_so_after_a_restart(queue, reopen):
+def test_cancellation_survives_restart(queue, reopen):
     job = queue.enqueue(ACME, "embed")
     dead = queue.cancel(ACME, job.job_id, "enough")
     queue = reopen(queue)
@@ -142,17 +142,19 @@ def test_a_cancelled_job_is_so_after_a_restart(queue, reopen):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-def test_of_a_cancel_and_a_completion_at_the_same_time_exactly_one_wins(queue, together):
+def test_cancel_racing_complete_has_one_winner(queue, together):
     jobs = 400
     queue.enqueue_many(ACME, [JobSpec("embed")] * jobs)
     leases = queue.lease_many(ACME, jobs, worker_id="w")
 
     def complete():
-        return {lease.job_id: won(lambda lease=lease: queue.complete(lease), LeaseConflict) for lease in leases}
+        return {lease.job_id: succeeds(lambda lease=lease: queue.complete(lease), LeaseConflict) for lease in leases}
 
     def cancel():
-        return {lease.job_id: won(lambda lease=lease: queue.cancel(ACME, lease.job_id), InvalidTransition)
-                for lease in reversed(leases)}  # fmt: skip
+        return {
+            lease.job_id: succeeds(lambda lease=lease: queue.cancel(ACME, lease.job_id), InvalidTransition)
+            for lease in reversed(leases)
+        }
 
     completed, cancelled = together(complete, cancel)
     for lease in leases:
@@ -162,18 +164,18 @@ def test_of_a_cancel_and_a_completion_at_the_same_time_exactly_one_wins(queue, t
         assert job.events[-1].transition == ("completed" if completed[lease.job_id] else "cancelled")
 
 
-def test_jobs_that_are_cancelled_while_others_lease_them_end_one_way(queue, together):
+def test_cancel_racing_workers_finishes_each_job_once(queue, together):
     jobs = [job.job_id for job in queue.enqueue_many(ACME, [JobSpec("embed")] * 300)]
 
     def work():
         done = set()
         while lease := queue.lease_next(ACME, worker_id="w"):
-            if won(lambda lease=lease: queue.complete(lease), LeaseConflict):
+            if succeeds(lambda lease=lease: queue.complete(lease), LeaseConflict):
                 done.add(lease.job_id)
         return done
 
     def cancel():
-        return {job for job in jobs if won(lambda job=job: queue.cancel(ACME, job), InvalidTransition)}
+        return {job for job in jobs if succeeds(lambda job=job: queue.cancel(ACME, job), InvalidTransition)}
 
     *done, cancelled = together(work, work, cancel)
     assert sorted([*done[0], *done[1], *cancelled]) == jobs
@@ -181,10 +183,10 @@ def test_jobs_that_are_cancelled_while_others_lease_them_end_one_way(queue, toge
     assert (counts[JobState.DEAD], counts[JobState.COMPLETED]) == (len(cancelled), len(jobs) - len(cancelled))
 
 
-def won(verb, refusal):
-    """Whether a call went through, and was not refused so."""
+def succeeds(operation, error_type):
+    """Run the operation; return False if it raises `error_type`."""
     try:
-        verb()
-    except refusal:
+        operation()
+    except error_type:
         return False
     return True

@@ -1,4 +1,4 @@
-"""The feed of changes: every change once, in order, resumable, and never a gap that is not told."""
+"""The change feed: each change is delivered once and in order, reads are resumable, and gaps raise an error."""
 
 from __future__ import annotations
 
@@ -8,26 +8,26 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Scope
 from telha_queue.errors import ChangesLost, ChangesNotKept, InvalidArgument, LeaseConflict
-from tests.counted import everything, in_one
+from tests.counted import all_jobs, run_transaction
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
 
-def follow(queue, after=0, **more):
-    """Every change behind a number, page by page."""
-    told, lag = [], 1
+def read_feed(queue, after=0, **options):
+    """Read every change after a sequence number, following pagination."""
+    changes, lag = [], 1
     while lag:
-        page = queue.changes(after, **more)
-        told += page.changes
+        page = queue.changes(after, **options)
+        changes += page.changes
         after, lag = page.after, page.lag
-    return told
+    return changes
 
 
-def facts(changes):
+def summarize(changes):
     return [(change.kind, change.state.name, change.transition) for change in changes]
 
 
-def test_nothing_is_kept_until_it_is_asked_for(queue):
+def test_feed_is_disabled_by_default(queue):
     queue.enqueue(ACME, "before")
     with pytest.raises(ChangesNotKept):
         queue.changes()
@@ -41,7 +41,7 @@ def test_nothing_is_kept_until_it_is_asked_for(queue):
     assert change.scope.name == "acme"
 
 
-def test_every_change_is_told_in_order_and_heartbeats_are_none(queue, clock):
+def test_feed_records_transitions_in_order_without_heartbeats(queue, clock):
     after = queue.keep_changes()
     job = queue.enqueue(ACME, "a", max_attempts=2)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -56,15 +56,15 @@ def test_every_change_is_told_in_order_and_heartbeats_are_none(queue, clock):
     queue.retry(ACME, job.job_id)
     queue.reschedule(ACME, job.job_id, priority=3)
     queue.cancel(ACME, job.job_id)
-    told = queue.changes(after).changes
+    changes = queue.changes(after).changes
     events = [event.transition for event in queue.find(job.job_id).events]
-    assert [change.transition for change in told] == [name for name in events if name != "extended"]
-    assert [change.at_us for change in told] == sorted(change.at_us for change in told)
-    assert {change.job_id for change in told} == {job.job_id}
-    assert told[-1].state == queue.find(job.job_id).state
+    assert [change.transition for change in changes] == [name for name in events if name != "extended"]
+    assert [change.at_us for change in changes] == sorted(change.at_us for change in changes)
+    assert {change.job_id for change in changes} == {job.job_id}
+    assert changes[-1].state == queue.find(job.job_id).state
 
 
-def test_a_call_on_many_jobs_is_told_job_by_job_and_a_refused_one_not_at_all(queue):
+def test_feed_records_batches_per_job_and_omits_rejected_calls(queue):
     after = queue.keep_changes()
     queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b", idempotency_key="k"), JobSpec("c", idempotency_key="k")])
     one, two = queue.lease_many(ACME, 2, worker_id="w")
@@ -73,9 +73,9 @@ def test_a_call_on_many_jobs_is_told_job_by_job_and_a_refused_one_not_at_all(que
         queue.complete_many([two, one], atomic=True)
     finish = [lambda tx: tx.complete(two), lambda tx: tx.enqueue(OTHER, "then")]
     with pytest.raises(LeaseConflict):
-        in_one(queue, *finish, lambda tx: tx.complete(one))
-    in_one(queue, *finish)
-    assert facts(follow(queue, after)) == [
+        run_transaction(queue, *finish, lambda tx: tx.complete(one))
+    run_transaction(queue, *finish)
+    assert summarize(read_feed(queue, after)) == [
         ("a", "PENDING", "enqueued"),
         ("b", "PENDING", "enqueued"),
         ("a", "LEASED", "leased"),
@@ -86,7 +86,7 @@ def test_a_call_on_many_jobs_is_told_job_by_job_and_a_refused_one_not_at_all(que
     ]
 
 
-def test_pages_follow_each_other_and_tell_the_lag(queue):
+def test_feed_pagination_and_lag(queue):
     after = queue.keep_changes()
     for n in range(10):
         queue.enqueue(OTHER if n % 3 else ACME, f"k{n}")
@@ -95,33 +95,33 @@ def test_pages_follow_each_other_and_tell_the_lag(queue):
     rest = queue.changes(first.after)
     assert ([change.kind for change in rest.changes], rest.lag) == ([f"k{n}" for n in range(4, 10)], 0)
     assert queue.changes(rest.after) == ([], rest.after, 0)
-    assert [change.kind for change in follow(queue, after, scope=ACME, limit=2)] == ["k0", "k3", "k6", "k9"]
-    assert follow(queue, after, scope=Scope.SYSTEM) == []
+    assert [change.kind for change in read_feed(queue, after, scope=ACME, limit=2)] == ["k0", "k3", "k6", "k9"]
+    assert read_feed(queue, after, scope=Scope.SYSTEM) == []
 
 
-def test_what_is_too_old_to_be_told_whole_is_an_error(queue):
+def test_cursor_outside_retained_range_raises_changes_lost(queue):
     after = queue.keep_changes(1000)
     for _ in range(3):
         queue.enqueue_many(ACME, [JobSpec("a")] * 1000)
     with pytest.raises(ChangesLost) as lost:
         queue.changes(after)
     assert lost.value.after == after
-    told = follow(queue, lost.value.oldest)
-    assert 1000 <= len(told) <= 1250
-    assert [change.seq for change in told] == list(range(after + 3001 - len(told), after + 3001))
+    changes = read_feed(queue, lost.value.oldest)
+    assert 1000 <= len(changes) <= 1250
+    assert [change.seq for change in changes] == list(range(after + 3001 - len(changes), after + 3001))
     with pytest.raises(ChangesLost):
         queue.changes(lost.value.oldest - 1)
     with pytest.raises(ChangesLost):
-        queue.changes(told[-1].seq + 1)
-    assert queue.changes(told[-1].seq).changes == []
+        queue.changes(changes[-1].seq + 1)
+    assert queue.changes(changes[-1].seq).changes == []
 
 
-def test_a_feed_that_was_off_for_a_while_is_not_taken_for_whole(queue):
+def test_reenabled_feed_reports_gap(queue):
     after = queue.keep_changes(5000)
     for _ in range(2):
         queue.enqueue_many(ACME, [JobSpec("a")] * 750)
     assert queue.keep_changes(1000) == after + 500
-    assert len(follow(queue, after + 500)) == 1000
+    assert len(read_feed(queue, after + 500)) == 1000
     assert queue.keep_changes(0) == after + 1500
     with pytest.raises(ChangesNotKept):
         queue.changes(after + 1500)
@@ -131,10 +131,10 @@ def test_a_feed_that_was_off_for_a_while_is_not_taken_for_whole(queue):
     with pytest.raises(ChangesLost):
         queue.changes(again - 1)
     queue.enqueue(ACME, "b")
-    assert [change.kind for change in follow(queue, again)] == ["b"]
+    assert [change.kind for change in read_feed(queue, again)] == ["b"]
 
 
-def test_changes_survive_restarts_and_go_on_counting(queue, reopen):
+def test_feed_and_sequence_survive_restart(queue, reopen):
     after = queue.keep_changes()
     expected = []
     for n in range(4):
@@ -142,14 +142,14 @@ def test_changes_survive_restarts_and_go_on_counting(queue, reopen):
         expected.append(job.job_id)
         queue.reopen() if n % 2 else None
         queue = reopen(queue)
-        told = follow(queue, after)
-        assert [change.job_id for change in told] == expected
-        assert [change.seq for change in told] == sorted({change.seq for change in told})
+        changes = read_feed(queue, after)
+        assert [change.job_id for change in changes] == expected
+        assert [change.seq for change in changes] == sorted({change.seq for change in changes})
 
 
-def test_one_who_follows_beside_writers_sees_each_change_once_and_in_order(queue, together):
+def test_concurrent_reader_sees_each_change_once_in_order(queue, together):
     after = queue.keep_changes()
-    over = threading.Event()
+    stop = threading.Event()
 
     def write(name):
         for n in range(40):
@@ -160,31 +160,31 @@ def test_one_who_follows_beside_writers_sees_each_change_once_and_in_order(queue
 
     def write_all():
         together(*(lambda name=f"w{n}": write(name) for n in range(3)))
-        over.set()
+        stop.set()
 
     def read():
-        told, at = [], after
+        changes, at = [], after
         while True:
-            was_over = over.is_set()
+            was_stopped = stop.is_set()
             page = queue.changes(at, limit=7)
-            told += page.changes
+            changes += page.changes
             at = page.after
-            if was_over and not page.lag:
-                return told
+            if was_stopped and not page.lag:
+                return changes
 
-    told, *_ = together(read, write_all)
-    assert [change.seq for change in told] == list(range(after + 1, after + 361))
-    assert told == follow(queue, after)
+    changes, *_ = together(read, write_all)
+    assert [change.seq for change in changes] == list(range(after + 1, after + 361))
+    assert changes == read_feed(queue, after)
     states, events = {}, {}
-    for change in told:
+    for change in changes:
         states[change.job_id] = change.state
         events.setdefault(change.job_id, []).append(change.transition)
-    jobs = everything(queue)
+    jobs = all_jobs(queue)
     assert states == {job.job_id: job.state for job in jobs}
     assert events == {job.job_id: [event.transition for event in job.events] for job in jobs}
 
 
-def test_who_begins_to_keep_changes_beside_writers_misses_none(queue, together):
+def test_enabling_feed_during_writes_misses_no_change(queue, together):
     def write(name):
         for _ in range(60):
             queue.enqueue(ACME, name)
@@ -192,15 +192,15 @@ def test_who_begins_to_keep_changes_beside_writers_misses_none(queue, together):
 
     def begin():
         after = queue.keep_changes()
-        return after, {job.job_id: job.state for job in everything(queue)}
+        return after, {job.job_id: job.state for job in all_jobs(queue)}
 
     (after, states), *_ = together(begin, *(lambda name=f"w{n}": write(name) for n in range(3)))
-    for change in follow(queue, after):
+    for change in read_feed(queue, after):
         states[change.job_id] = change.state
-    assert states == {job.job_id: job.state for job in everything(queue)}
+    assert states == {job.job_id: job.state for job in all_jobs(queue)}
 
 
-def test_what_goes_into_the_archive_and_out_of_it_is_told(queue):
+def test_feed_records_archive_restore_and_purge(queue):
     after = queue.keep_changes()
     job = queue.enqueue(ACME, "a")
     queue.cancel(ACME, job.job_id)
@@ -209,9 +209,9 @@ def test_what_goes_into_the_archive_and_out_of_it_is_told(queue):
     queue.cancel(ACME, job.job_id)
     queue.archive(ACME, [job.job_id])
     queue.purge(ACME, [job.job_id])
-    told = [(change.kind, change.transition) for change in follow(queue, after)]
-    once = [("a", "cancelled"), ("a", "archived")]
-    assert told == [("a", "enqueued"), *once, ("a", "retried"), *once, ("", "removed")]
+    changes = [(change.kind, change.transition) for change in read_feed(queue, after)]
+    cycle = [("a", "cancelled"), ("a", "archived")]
+    assert changes == [("a", "enqueued"), *cycle, ("a", "retried"), *cycle, ("", "removed")]
 
 
 @pytest.mark.parametrize(
@@ -229,7 +229,7 @@ def test_what_goes_into_the_archive_and_out_of_it_is_told(queue):
         lambda q: q.changes(0, scope="acme"),
     ],
 )
-def test_arguments_out_of_range_are_refused(queue, call):
+def test_feed_rejects_invalid_arguments(queue, call):
     queue.keep_changes()
     with pytest.raises(InvalidArgument):
         call(queue)

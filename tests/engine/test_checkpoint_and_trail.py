@@ -1,4 +1,4 @@
-"""What a lease keeps while it lasts, and what the job's trail tells afterwards."""
+"""Checkpoints, lease extension and the event trail."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ ACME = Scope.named("acme")
 
 @pytest.fixture
 def lease(queue):
-    """A job of scope ACME, leased by w for 300 s."""
+    """A job in scope ACME, leased to worker "w" for 300 s."""
     queue.enqueue(ACME, "embed")
     return queue.lease_next(ACME, worker_id="w")
 
@@ -21,16 +21,16 @@ def transitions(job):
     return [event.transition for event in job.events]
 
 
-def test_a_checkpoint_is_kept_and_extends_the_lease(queue, clock, lease):
+def test_checkpoint_stores_continuation_and_extends_lease(queue, clock, lease):
     clock.advance(secs=100)
-    kept = queue.checkpoint(lease, b"page 7", lease_ttl_secs=250)
-    assert (kept.state, kept.continuation) == (JobState.LEASED, b"page 7")
-    assert kept.lease_deadline == clock() + 250_000_000
-    assert kept.events[-1][:3] == (clock(), "checkpoint", "6 bytes")
+    updated = queue.checkpoint(lease, b"page 7", lease_ttl_secs=250)
+    assert (updated.state, updated.continuation) == (JobState.LEASED, b"page 7")
+    assert updated.lease_deadline == clock() + 250_000_000
+    assert updated.events[-1][:3] == (clock(), "checkpoint", "6 bytes")
     assert queue.get(ACME, lease.job_id).continuation == b"page 7"
 
 
-def test_the_last_checkpoint_counts(queue, lease):  # Q15
+def test_latest_checkpoint_wins(queue, lease):
     for page in range(4):
         queue.checkpoint(lease, b"page %d" % page)
     assert queue.get(ACME, lease.job_id).continuation == b"page 3"
@@ -38,13 +38,13 @@ def test_the_last_checkpoint_counts(queue, lease):  # Q15
 
 
 @pytest.mark.parametrize("size_bytes", [255, 256, 4097, 65536, 1024 * 1024])
-def test_a_continuation_of_any_size_comes_back(queue, lease, size_bytes):
+def test_continuation_round_trips(queue, lease, size_bytes):
     assert queue.checkpoint(lease, b"c" * size_bytes).continuation == b"c" * size_bytes
     assert queue.get(ACME, lease.job_id).continuation == b"c" * size_bytes
 
 
 @pytest.mark.parametrize("end", ["release", "fail", "die", "reap", "complete"])
-def test_a_continuation_ends_with_its_lease(queue, clock, lease, end):
+def test_continuation_is_cleared_when_lease_ends(queue, clock, lease, end):
     queue.checkpoint(lease, b"page 7")
     if end == "release":
         queue.release(lease)
@@ -63,13 +63,13 @@ def test_a_continuation_ends_with_its_lease(queue, clock, lease, end):
     assert successor is None or successor.continuation is None
 
 
-def test_an_extension_counts_from_now(queue, clock, lease):
+def test_extend_is_relative_to_now(queue, clock, lease):
     clock.advance(secs=200)
     assert queue.extend(lease).lease_deadline == clock() + 300_000_000
     assert queue.extend(lease, lease_ttl_secs=400.5).lease_deadline == clock() + 400_500_000
 
 
-def test_a_heartbeat_extends_by_what_the_lease_was_taken_for(queue, clock):
+def test_heartbeat_defaults_to_original_ttl(queue, clock):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=7.5)
     for heartbeat in (
@@ -85,19 +85,19 @@ def test_a_heartbeat_extends_by_what_the_lease_was_taken_for(queue, clock):
     assert queue.extend(lease).lease_deadline == clock() + 300_000_000
 
 
-def test_an_extension_never_shortens_the_lease(queue, lease):
+def test_extend_never_shortens_lease(queue, lease):
     assert queue.extend(lease, lease_ttl_secs=1).lease_deadline == lease.lease_deadline
     assert queue.checkpoint(lease, b"x", lease_ttl_secs=1).lease_deadline == lease.lease_deadline
 
 
-def test_extending_by_id_alone_is_the_same(queue, clock, lease):
+def test_extend_any_needs_no_scope(queue, clock, lease):
     clock.advance(secs=1)
     extended = queue.extend_any(lease.job_id, "w", 1, lease_ttl_secs=500)
     assert extended.lease_deadline == clock() + 500_000_000
     assert extended.scope == ACME
 
 
-def test_the_trail_tells_the_whole_life(queue, clock, lease):
+def test_trail_records_full_life_cycle(queue, clock, lease):
     for step in (queue.extend, lambda job: queue.checkpoint(job, b"12"), lambda job: queue.stats(job, "3 pages")):
         clock.advance(secs=1)
         step(lease)
@@ -132,7 +132,7 @@ def test_the_trail_tells_the_whole_life(queue, clock, lease):
     assert job.events_dropped == 0
 
 
-def test_heartbeats_in_a_row_are_one_event(queue, clock, lease):
+def test_consecutive_heartbeats_coalesce_into_one_event(queue, clock, lease):
     first_us = clock.advance(secs=1)
     queue.extend(lease)
     assert queue.get(ACME, lease.job_id).events[-1] == (first_us, "extended", None, 1, None)
@@ -146,7 +146,7 @@ def test_heartbeats_in_a_row_are_one_event(queue, clock, lease):
     assert job.events[-1].count == 1
 
 
-def test_a_million_heartbeats_would_not_grow_the_record(queue, clock, lease):
+def test_heartbeats_do_not_grow_record(queue, clock, lease):
     queue.extend(lease)
     clock.advance(secs=1)
     size = len(queue.extend(lease).value)
@@ -157,7 +157,7 @@ def test_a_million_heartbeats_would_not_grow_the_record(queue, clock, lease):
     assert record.events[-1].count == 122
 
 
-def test_the_trail_keeps_the_first_and_the_newest_events(queue, lease):
+def test_trail_keeps_first_and_newest_events(queue, lease):
     for line in range(400):
         job = queue.stats(lease, f"line {line}")
     assert len(job.events) == 257
@@ -166,7 +166,7 @@ def test_the_trail_keeps_the_first_and_the_newest_events(queue, lease):
     assert [event.detail for event in job.events[1:]] == [f"line {line}" for line in range(144, 400)]
 
 
-def test_a_job_given_back_again_and_again_stays_small(queue, lease):  # Q19
+def test_record_size_is_bounded_under_repeated_release(queue, lease):
     queue.release(lease)
     sizes = []
     for _ in range(600):
@@ -176,7 +176,7 @@ def test_a_job_given_back_again_and_again_stays_small(queue, lease):  # Q19
     assert (job.attempts, job.lease_generation, job.events_dropped) == (0, 601, 1 + 601 * 2 - 257)
 
 
-def test_long_details_push_out_older_ones(queue, lease):
+def test_long_event_details_evict_older_events(queue, lease):
     for line in range(40):
         job = queue.stats(lease, f"{line:02d}" + "x" * 4094)
     details = [event.detail for event in job.events if event.transition == "stats"]

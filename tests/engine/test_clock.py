@@ -1,4 +1,4 @@
-"""Time: it never runs backwards for a queue, and its ends do no harm."""
+"""Queue time is monotonic, and extreme timestamps do not overflow."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from telha_queue.testing import START_US, ManualClock
 
 ACME = Scope.named("acme")
 HOUR_US = 3_600_000_000
-LAST_US = 2**63 - 1
+MAX_TIME_US = 2**63 - 1
 
 
-def test_a_clock_set_back_does_not_reorder(queue, clock):
+def test_clock_rollback_preserves_lease_order(queue, clock):
     jobs = []
     for step_us in (0, -HOUR_US, -24 * HOUR_US, 5, HOUR_US):
         clock.set_us(clock() + step_us)
@@ -25,17 +25,17 @@ def test_a_clock_set_back_does_not_reorder(queue, clock):
     assert [queue.lease_next(ACME, worker_id="w").job_id for _ in jobs] == [job.job_id for job in jobs]
 
 
-def test_a_clock_set_back_keeps_an_expired_lease_expired(queue, clock):
+def test_clock_rollback_keeps_lease_expired(queue, clock):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     clock.set_us(lease.lease_deadline)
     queue.counts()
-    assert queue.lease_next(ACME, worker_id="w") is None  # the queue has seen this time
+    assert queue.lease_next(ACME, worker_id="w") is None  # makes the queue read the clock
     clock.advance_us(-HOUR_US)
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_a_clock_set_back_keeps_an_open_gate_open(queue, clock):  # D13
+def test_clock_rollback_keeps_delayed_job_due(queue, clock):
     job = queue.enqueue(ACME, "embed", delay_secs=60)
     other = queue.enqueue(ACME, "embed", priority=0)
     clock.advance(secs=60)
@@ -44,7 +44,7 @@ def test_a_clock_set_back_keeps_an_open_gate_open(queue, clock):  # D13
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_a_clock_set_back_expires_nothing_twice(queue, clock):
+def test_clock_rollback_does_not_reap_twice(queue, clock):
     queue.enqueue(ACME, "embed")
     clock.set_us(queue.lease_next(ACME, worker_id="w").lease_deadline)
     assert queue.reap_expired().reclaimed == 1
@@ -57,7 +57,7 @@ def test_a_clock_set_back_expires_nothing_twice(queue, clock):
     assert queue.reap_expired().reclaimed == 0
 
 
-def test_a_trail_written_over_a_step_back_stays_in_order(queue, clock):
+def test_clock_rollback_keeps_trail_ordered(queue, clock):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     clock.advance_us(-HOUR_US)
@@ -66,7 +66,7 @@ def test_a_trail_written_over_a_step_back_stays_in_order(queue, clock):
     assert [event.at for event in job.events] == [START_US] * 4
 
 
-def test_a_clock_that_stands_still_does_no_harm(queue):
+def test_operations_work_with_frozen_clock(queue):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     assert queue.extend(lease).lease_deadline == lease.lease_deadline
@@ -74,7 +74,7 @@ def test_a_clock_that_stands_still_does_no_harm(queue):
     assert queue.fail(lease, "error").not_before == START_US + 10_000_000
 
 
-def test_a_leap_forward_expires_leases_and_fencing_holds(queue, clock, refused):
+def test_forward_clock_jump_expires_and_fences_leases(queue, clock, refused):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     clock.advance(secs=10 * 365 * 24 * 3600)
@@ -83,7 +83,7 @@ def test_a_leap_forward_expires_leases_and_fencing_holds(queue, clock, refused):
         queue.complete(lease)
 
 
-def test_a_clock_set_back_while_the_queue_was_closed_goes_on_from_the_latest_job(queue, clock, reopen):
+def test_clock_rollback_while_closed_resumes_from_latest_timestamp(queue, clock, reopen):
     first = queue.enqueue(ACME, "embed")
     clock.advance(secs=100)
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=60)
@@ -96,15 +96,15 @@ def test_a_clock_set_back_while_the_queue_was_closed_goes_on_from_the_latest_job
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_created_at_goes_on_growing_after_a_restart_in_one_tick(queue, reopen):
+def test_created_at_increases_across_restart_with_frozen_clock(queue, reopen):
     created = [queue.enqueue(ACME, "embed").created_at for _ in range(50)]
     queue = reopen(queue)
     created += [queue.enqueue(ACME, "embed").created_at for _ in range(50)]
     assert created == list(range(START_US, START_US + 100))
 
 
-def live(queue):
-    """Put a job through every verb."""
+def run_life_cycle(queue):
+    """Run one job through every life-cycle operation."""
     job = queue.enqueue(ACME, "embed", max_attempts=2)
     lease = queue.lease_next(ACME, worker_id="w")
     queue.extend(lease)
@@ -119,42 +119,42 @@ def live(queue):
 
 
 @pytest.mark.parametrize("start_us", [0, 1, 999, START_US])
-def test_every_verb_works_at_any_time_of_the_past(engine, start_us):
+def test_life_cycle_works_at_early_timestamps(engine, start_us):
     clock = ManualClock(start_us)
     queue = Queue(engine, None, clock)
-    _, done = live(queue)
+    _, done = run_life_cycle(queue)
     assert (done.state, done.created_at) == (JobState.COMPLETED, max(start_us, 1))
     assert {event.at for event in done.events} == {start_us}
 
 
-def test_the_end_of_time_overflows_nothing(engine):
-    queue = Queue(engine, None, ManualClock(LAST_US))
-    failed, done = live(queue)
+def test_life_cycle_works_at_max_timestamp(engine):
+    queue = Queue(engine, None, ManualClock(MAX_TIME_US))
+    failed, done = run_life_cycle(queue)
     assert (failed.not_before, done.state) == (None, JobState.COMPLETED)
-    assert done.created_at == LAST_US
+    assert done.created_at == MAX_TIME_US
 
 
-def test_deadlines_and_gates_end_at_the_end_of_time(engine, clock):
+def test_deadline_and_not_before_saturate_at_max_timestamp(engine, clock):
     queue = Queue(engine, None, clock)
     queue.enqueue(ACME, "embed")
-    clock.set_us(LAST_US - 5)
+    clock.set_us(MAX_TIME_US - 5)
     lease = queue.lease_next(ACME, worker_id="w")
-    assert lease.lease_deadline == LAST_US
-    assert queue.extend(lease).lease_deadline == LAST_US
-    assert queue.fail(lease, "error").not_before == LAST_US
+    assert lease.lease_deadline == MAX_TIME_US
+    assert queue.extend(lease).lease_deadline == MAX_TIME_US
+    assert queue.fail(lease, "error").not_before == MAX_TIME_US
     assert queue.lease_next(ACME, worker_id="w") is None
-    clock.set_us(LAST_US)
-    assert queue.lease_next(ACME, worker_id="w").lease_deadline == LAST_US
+    clock.set_us(MAX_TIME_US)
+    assert queue.lease_next(ACME, worker_id="w").lease_deadline == MAX_TIME_US
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_jobs_of_the_last_microsecond_are_kept(engine):
-    queue = Queue(engine, None, ManualClock(LAST_US))
+def test_jobs_enqueued_at_max_timestamp_do_not_collide(engine):
+    queue = Queue(engine, None, ManualClock(MAX_TIME_US))
     jobs = {queue.enqueue(ACME, "embed").job_id for _ in range(3)}
     assert {queue.lease_next(ACME, worker_id="w").job_id for _ in range(3)} == jobs
 
 
-def test_the_latest_time_is_what_the_jobs_bear_witness_to(engine, clock):
+def test_last_seen_tracks_latest_job_timestamp(engine, clock):
     assert engine.last_seen_us() == 0
     queue = Queue(engine, None, clock)
     clock.advance(secs=5)

@@ -1,4 +1,4 @@
-"""One job finished and the next of its scope leased in one write; that the first is finished is never lost."""
+"""complete_and_lease: both steps share one write, and a later error never hides a successful completion."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
 
-def test_one_is_finished_and_the_next_leased(queue, clock):
+def test_completes_job_and_leases_next(queue, clock):
     jobs = queue.enqueue_many(ACME, [JobSpec("x", bytes([n])) for n in range(3)])
     queue.enqueue(OTHER, "x", priority=0)
     lease = queue.lease_next(ACME, worker_id="w")
@@ -31,27 +31,27 @@ def test_one_is_finished_and_the_next_leased(queue, clock):
     assert queue.counts(OTHER)[JobState.PENDING] == 1
 
 
-def test_a_lost_lease_takes_nothing(queue, refused):
+def test_stale_lease_does_not_lease_next_job(queue, refused):
     queue.enqueue_many(ACME, [JobSpec("lost"), JobSpec("held")])
-    lost, held = queue.lease_many(ACME, 2, worker_id="w")
+    lost, active = queue.lease_many(ACME, 2, worker_id="w")
     queue.release(lost)
     queue.lease_next(ACME, worker_id="v")
     queue.enqueue(ACME, "next")
     with refused(queue, LeaseConflict):
         queue.complete_and_lease(lost)
     with refused(queue, JobNotFound):
-        queue.complete_and_lease(Lease(OTHER, held.job_id, "w", 1))
+        queue.complete_and_lease(Lease(OTHER, active.job_id, "w", 1))
     assert queue.lease_next(ACME, worker_id="w").kind == "next"
 
 
-def test_the_next_is_of_a_wanted_kind(queue):
+def test_complete_and_lease_filters_by_kind(queue):
     queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b"), JobSpec("a")])
     lease = queue.lease_next(ACME, worker_id="w")
     assert queue.complete_and_lease(lease, "a").kind == "a"
     assert queue.counts(ACME)[JobState.PENDING] == 1
 
 
-def test_the_next_may_be_waited_for(engine):
+def test_complete_and_lease_waits_for_next_job(engine):
     queue = Queue(engine)
     queue.enqueue(ACME, "x")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -62,56 +62,56 @@ def test_the_next_may_be_waited_for(engine):
     assert queue.get(ACME, lease.job_id).state == JobState.COMPLETED
 
 
-class Interrupted:
-    """An engine to which something happens as a call reaches it."""
+class FaultyEngine:
+    """An engine proxy that injects a fault just before the named method is called."""
 
-    def __init__(self, engine, call, happening):
+    def __init__(self, engine, call, fault):
         self._engine = engine
         self._call = call
-        self._happening = happening
+        self._fault = fault
 
     def __getattr__(self, name):
         if name == self._call:
-            self._happening()
+            self._fault()
         return getattr(self._engine, name)
 
 
-def broken():
+def raise_storage_error():
     raise StorageError("no disk", outcome="unknown")
 
 
-@pytest.mark.parametrize("happening", ["close", "break"])
+@pytest.mark.parametrize("fault", ["close", "break"])
 @pytest.mark.parametrize("call", ["ready_ticket", "lease_next", "next_due_us", "wait_ready"])
-def test_that_the_first_is_finished_is_told_whatever_becomes_of_the_wait(engines, engine, call, happening):
+def test_error_while_waiting_does_not_hide_completion(engines, engine, call, fault):
     queue = Queue(engine)
     queue.enqueue(ACME, "x")
     lease = queue.lease_next(ACME, worker_id="w")
-    interrupted = Queue(Interrupted(engine, call, engine.close if happening == "close" else broken))
-    assert interrupted.complete_and_lease(lease, wait_secs=20) is None
-    with pytest.raises(StorageError):  # the cause is met by the next call
-        interrupted.lease_next(ACME, worker_id="w", wait_secs=20)
+    faulty = Queue(FaultyEngine(engine, call, engine.close if fault == "close" else raise_storage_error))
+    assert faulty.complete_and_lease(lease, wait_secs=20) is None
+    with pytest.raises(StorageError):  # the next call reports the error
+        faulty.lease_next(ACME, worker_id="w", wait_secs=20)
     if engine.capabilities.durable:
         queue = Queue(engines.reopen(engine))
-    if engine.capabilities.durable or happening == "break":
+    if engine.capabilities.durable or fault == "break":
         assert queue.get(ACME, lease.job_id).state == JobState.COMPLETED
 
 
-def test_that_the_first_is_not_finished_is_told_too(engines, engine):
+def test_error_before_completion_is_raised(engines, engine):
     queue = Queue(engine)
     queue.enqueue(ACME, "x")
     lease = queue.lease_next(ACME, worker_id="w")
     with pytest.raises(StoreClosed):
-        Queue(Interrupted(engine, "complete_and_lease", engine.close)).complete_and_lease(lease, wait_secs=20)
+        Queue(FaultyEngine(engine, "complete_and_lease", engine.close)).complete_and_lease(lease, wait_secs=20)
     if engine.capabilities.durable:
         assert Queue(engines.reopen(engine)).get(ACME, lease.job_id).state == JobState.LEASED
 
 
-def test_nobody_is_waited_for_in_vain(queue):
+def test_complete_and_lease_times_out(queue):
     queue.enqueue(ACME, "x")
     assert queue.complete_and_lease(queue.lease_next(ACME, worker_id="w"), wait_secs=0.01) is None
 
 
-def test_many_workers_share_the_jobs_out(engine):
+def test_concurrent_complete_and_lease_processes_each_job_once(engine):
     queue = Queue(engine)
     jobs = queue.enqueue_many(ACME, [JobSpec("x")] * 400)
     done: list[object] = []

@@ -1,4 +1,4 @@
-"""How many jobs there are, by scope, kind and state, and how old the oldest ready one is: exact, whatever happens."""
+"""Job counts (by scope, kind and state) and oldest_ready stay exact after every operation."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pytest
 
 from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue.errors import InvalidArgument, LeaseConflict
-from tests.counted import EMPTY, agree, in_one, listed, listed_by_kind
+from tests.counted import EMPTY, agree, expected_counts, expected_counts_by_kind, run_transaction
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
@@ -18,7 +18,7 @@ FILTERS = ("a:", "a:one", Exact("a:one"), Exact("a:"), ["a:", "a:o", Exact("b")]
 
 @pytest.fixture
 def mixed(queue):
-    """Jobs of four kinds in two scopes, in every state that there is."""
+    """A queue with jobs of four kinds, in two scopes and in every state."""
     for scope in (ACME, OTHER):
         for kind in ("a:one", "a:one", "a:two", "b", "b", "b", "élan"):
             queue.enqueue(scope, kind)
@@ -32,16 +32,16 @@ def mixed(queue):
     return queue
 
 
-def test_counts_of_every_filter_are_those_of_the_jobs(mixed):
+def test_counts_match_listing_for_every_filter(mixed):
     for scope in (None, ACME, OTHER, Scope.SYSTEM):
-        assert mixed.counts(scope) == listed(mixed, scope)
+        assert mixed.counts(scope) == expected_counts(mixed, scope)
         for kinds in FILTERS:
-            assert mixed.counts(scope, kinds) == listed(mixed, scope, kinds)
-        assert mixed.counts_by_kind(scope) == listed_by_kind(mixed, scope)
+            assert mixed.counts(scope, kinds) == expected_counts(mixed, scope, kinds)
+        assert mixed.counts_by_kind(scope) == expected_counts_by_kind(mixed, scope)
     assert list(mixed.counts_by_kind(ACME)) == ["a:one", "a:two", "b", "élan"]
 
 
-def test_counts_that_are_known_follow_every_verb(queue, clock):
+def test_cached_counts_track_every_operation(queue, clock):
     assert queue.counts() == EMPTY
     job = queue.enqueue(ACME, "a", max_attempts=2, expires_secs=1000)
     steps = [
@@ -67,7 +67,7 @@ def test_counts_that_are_known_follow_every_verb(queue, clock):
     assert queue.counts()[JobState.COMPLETED] == 2
 
 
-def test_what_is_refused_or_given_up_counts_nothing(queue):
+def test_rejected_writes_do_not_change_counts(queue):
     lease = queue.lease_next(ACME, worker_id="w") or (
         queue.enqueue(ACME, "a") and queue.lease_next(ACME, worker_id="w")
     )
@@ -75,46 +75,46 @@ def test_what_is_refused_or_given_up_counts_nothing(queue):
     before = queue.counts_by_kind()
     queue.enqueue(ACME, "late")
     with pytest.raises(LeaseConflict):
-        in_one(queue, lambda tx: tx.enqueue(ACME, "never"), lambda tx: tx.complete(lease))
+        run_transaction(queue, lambda tx: tx.enqueue(ACME, "never"), lambda tx: tx.complete(lease))
     with pytest.raises(LeaseConflict):
         queue.complete_many([queue.lease_next(ACME, worker_id="w"), lease], atomic=True)
     queue.complete_many(queue.list(state=JobState.LEASED))
     assert queue.counts_by_kind() == before | {"late": EMPTY | {JobState.COMPLETED: 1}}
 
 
-def test_counts_are_the_same_after_a_clean_close(mixed, reopen):
+def test_counts_survive_clean_close(mixed, reopen):
     before = (mixed.counts_by_kind(), mixed.counts(ACME), mixed.counts(None, "a:"))
     for _ in range(3):
         mixed = reopen(mixed)
         assert (mixed.counts_by_kind(), mixed.counts(ACME), mixed.counts(None, "a:")) == before
         mixed.enqueue(OTHER, "more")
-        assert mixed.counts(OTHER, "more") == listed(mixed, OTHER, "more")
+        assert mixed.counts(OTHER, "more") == expected_counts(mixed, OTHER, "more")
         before = (mixed.counts_by_kind(), mixed.counts(ACME), mixed.counts(None, "a:"))
 
 
-def test_writers_beside_the_count_are_counted_once(queue, together):
+def test_writes_during_initial_count_are_counted_once(queue, together):
     queue.enqueue_many(ACME, [JobSpec(f"k{n % 7}") for n in range(900)])
     queue.reopen()
-    begun = threading.Event()
+    started = threading.Event()
 
     def work(name):
         for i in range(60):
             queue.enqueue(OTHER, f"k{i % 7}")
             queue.complete(queue.lease_next(ACME, worker_id=name))
             if i == 2:
-                begun.set()
+                started.set()
 
     def count():
-        begun.wait(20)
+        started.wait(20)
         return [queue.counts() for _ in range(3)]
 
-    told, *_ = together(count, count, *(lambda name=f"w{n}": work(name) for n in range(4)))
-    assert all(sum(counts.values()) >= 900 for counts in told)
+    samples, *_ = together(count, count, *(lambda name=f"w{n}": work(name) for n in range(4)))
+    assert all(sum(counts.values()) >= 900 for counts in samples)
     agree(queue)
     assert sum(queue.counts().values()) == 900 + 4 * 60
 
 
-def test_the_oldest_ready_job_is_the_one_that_was_ready_first(queue, clock):
+def test_oldest_ready_returns_earliest_ready_time(queue, clock):
     assert queue.oldest_ready() is None
     first = queue.enqueue(ACME, "a", priority=200)
     clock.advance_us(10)
@@ -130,15 +130,15 @@ def test_the_oldest_ready_job_is_the_one_that_was_ready_first(queue, clock):
     assert queue.oldest_ready() == second.created_at
 
 
-def test_jobs_that_were_made_ahead_of_the_clock_are_looked_at_too(queue, clock):
-    """Those of one call have times that follow each other."""
-    gates = [{"delay_secs": 60}, {"not_before": clock() + 1}, {}]
-    *_, last = queue.enqueue_many(ACME, [JobSpec("a", **gate) for gate in gates])
+def test_oldest_ready_includes_jobs_created_ahead_of_clock(queue, clock):
+    """Jobs in one batch get consecutive timestamps, which can run ahead of the clock."""
+    schedules = [{"delay_secs": 60}, {"not_before": clock() + 1}, {}]
+    *_, last = queue.enqueue_many(ACME, [JobSpec("a", **schedule) for schedule in schedules])
     assert queue.oldest_ready(ACME) == last.created_at
 
 
-def test_old_jobs_that_come_back_in_any_order_are_known_by_their_age(make_queue):
-    queue = make_queue(window_jobs=16)  # and more of them than it remembers
+def test_oldest_ready_tracks_jobs_released_out_of_order(make_queue):
+    queue = make_queue(window_jobs=16)  # smaller than the number of jobs
     queue.enqueue_many(ACME, [JobSpec("a")] * 200)
     leases = queue.lease_many(ACME, 200, worker_id="w")
     assert queue.oldest_ready(ACME) is None
@@ -149,9 +149,9 @@ def test_old_jobs_that_come_back_in_any_order_are_known_by_their_age(make_queue)
     assert queue.oldest_ready(ACME) == leases[100].created_at
 
 
-def test_a_job_is_ready_from_its_gate_on_and_until_it_expires(queue, clock):
+def test_oldest_ready_respects_not_before_and_expiry(queue, clock):
     start = clock()
-    gated = queue.enqueue(ACME, "a", priority=0, delay_secs=5)
+    delayed = queue.enqueue(ACME, "a", priority=0, delay_secs=5)
     queue.enqueue(ACME, "a", expires_secs=3)
     clock.set_us(start + 1_000_000)
     late = queue.enqueue(ACME, "a", priority=255)
@@ -161,13 +161,13 @@ def test_a_job_is_ready_from_its_gate_on_and_until_it_expires(queue, clock):
     clock.set_us(start + 9_000_000)
     assert queue.oldest_ready(ACME) == late.created_at
     queue.complete(queue.lease_many(ACME, 2, worker_id="w")[1])
-    queue.release(queue.find(gated.job_id), delay_secs=2)
+    queue.release(queue.find(delayed.job_id), delay_secs=2)
     assert queue.oldest_ready(ACME) is None
     clock.set_us(start + 11_000_000)
     assert queue.oldest_ready(ACME) == start + 11_000_000
 
 
-def test_many_gated_jobs_in_front_hide_no_ready_one(queue, clock):
+def test_delayed_jobs_do_not_hide_oldest_ready(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("a", delay_secs=60)] * 500)
     ready = queue.enqueue(ACME, "a")
     for priority in (0, 255):
@@ -175,7 +175,7 @@ def test_many_gated_jobs_in_front_hide_no_ready_one(queue, clock):
     assert queue.oldest_ready() == queue.oldest_ready(ACME) == ready.created_at
 
 
-def test_a_job_that_is_paused_is_not_ready(queue):
+def test_oldest_ready_excludes_paused_jobs(queue):
     first, second, third = queue.enqueue(ACME, "a"), queue.enqueue(OTHER, "a"), queue.enqueue(OTHER, "b")
     assert queue.oldest_ready() == first.created_at
     queue.pause(ACME)
@@ -190,7 +190,7 @@ def test_a_job_that_is_paused_is_not_ready(queue):
 
 
 @pytest.mark.parametrize("bad", [b"a", 3, [], [None]])
-def test_a_filter_that_is_none_is_refused(queue, bad):
+def test_statistics_reject_invalid_kind_filter(queue, bad):
     with pytest.raises(InvalidArgument):
         queue.counts(ACME, bad)
     with pytest.raises(InvalidArgument):

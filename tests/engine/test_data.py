@@ -1,4 +1,4 @@
-"""Rows of a program's own: families of keys and values, in the order of the keys, apart from each other."""
+"""Application data: named, isolated families of key-value pairs, ordered by key."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ def put(queue, family, rows):
             tx.put(family, key, value)
 
 
-def test_a_value_is_there_until_it_is_deleted(queue):
+def test_put_get_and_delete(queue):
     put(queue, "f", {b"k": b"v", b"empty": b""})
     assert queue.data("f").get(b"k") == b"v"
     assert queue.data("f").get(b"empty") == b""
@@ -26,7 +26,7 @@ def test_a_value_is_there_until_it_is_deleted(queue):
     assert queue.data("f").get(b"k") is None
 
 
-def test_the_last_word_on_a_key_counts(queue):
+def test_last_write_to_key_wins(queue):
     with queue.transaction() as tx:
         tx.put("f", b"a", b"1")
         tx.delete("f", b"a")
@@ -35,7 +35,7 @@ def test_the_last_word_on_a_key_counts(queue):
     assert queue.data("f").scan() == [(b"b", b"2")]
 
 
-def test_a_scan_is_in_the_order_of_the_keys_and_goes_page_by_page(queue):
+def test_scan_is_ordered_and_paginated(queue):
     keys = [bytes([n]) for n in (0, 1, 127, 128, 254, 255)]
     put(queue, "f", dict.fromkeys(reversed(keys), b"v"))
     data = queue.data("f")
@@ -45,7 +45,7 @@ def test_a_scan_is_in_the_order_of_the_keys_and_goes_page_by_page(queue):
     assert data.scan(after=keys[-1]) == []
 
 
-def test_a_prefix_is_a_part_of_the_key_and_a_whole_one(queue):
+def test_scan_prefix_matches_partial_and_full_keys(queue):
     put(queue, "f", dict.fromkeys([b"a", b"ab", b"ab\xff", b"ac", b"b", b"\xff", b"\xff\xff"], b""))
     data = queue.data("f")
     assert [key for key, _ in data.scan(b"ab")] == [b"ab", b"ab\xff"]
@@ -55,7 +55,7 @@ def test_a_prefix_is_a_part_of_the_key_and_a_whole_one(queue):
     assert data.scan(b"a", after=b"b") == []
 
 
-def test_families_are_apart_whatever_their_names(queue):
+def test_data_families_are_isolated(queue):
     names = ["a", "aa", "b", "ä", "x" * 64]
     for name in names:
         put(queue, name, {b"a": name.encode(), b"aa": name.encode()})
@@ -65,7 +65,7 @@ def test_families_are_apart_whatever_their_names(queue):
     assert queue.data("nothing").scan() == []
 
 
-def test_a_page_ends_before_it_is_too_large(make_queue):
+def test_scan_page_is_limited_in_bytes(make_queue):
     queue = make_queue(max_payload_bytes=7 << 20)
     for n in range(5):
         put(queue, "f", {bytes([n]): bytes(7 << 20)})
@@ -76,13 +76,13 @@ def test_a_page_ends_before_it_is_too_large(make_queue):
     assert pages == [2, 2, 1]
 
 
-def test_it_is_there_after_a_restart(queue, reopen):
+def test_data_survives_restart(queue, reopen):
     put(queue, "f", {b"k": b"v"})
     assert reopen(queue).data("f").scan() == [(b"k", b"v")]
 
 
 @pytest.mark.parametrize("name", ["", "x" * 65, "a\nb", 7, None])
-def test_a_family_has_a_short_printable_name(queue, name):
+def test_invalid_family_name_is_rejected(queue, name):
     with pytest.raises(InvalidArgument):
         queue.data(name)
 
@@ -99,19 +99,19 @@ def test_a_family_has_a_short_printable_name(queue, name):
         lambda data: data.scan(limit=1001),
     ],
 )
-def test_bad_arguments_of_a_read_are_refused(queue, read):
+def test_data_reads_reject_invalid_arguments(queue, read):
     with pytest.raises(InvalidArgument):
         read(queue.data("f"))
 
 
-def nothing(queue):
+def commit_empty(queue):
     with queue.transaction():
         pass
 
 
-def test_a_closed_queue_has_no_rows_and_commits_nothing(queue):
+def test_closed_queue_rejects_data_reads_and_commits(queue):
     data = queue.data("f")
     queue.close()
-    for use in (lambda: data.get(b"k"), data.scan, lambda: nothing(queue)):
+    for call in (lambda: data.get(b"k"), data.scan, lambda: commit_empty(queue)):
         with pytest.raises(StoreClosed):
-            use()
+            call()

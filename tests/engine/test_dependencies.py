@@ -1,65 +1,68 @@
-"""Jobs that wait for others: held until those are completed, and what becomes of them when one of those dies."""
+"""Job dependencies: blocking, policies for dead dependencies, graphs, retention and races."""
 
 from __future__ import annotations
 
+from functools import partial
 from itertools import pairwise
 from uuid import UUID
 
 import pytest
-from finished import ACME, OTHER, completed, dead
+from finished_jobs import ACME, OTHER, completed, dead, run_retention
 
-from telha_queue.errors import InvalidTransition, JobNotFound
-from telha_queue.job import JobSpec, JobState
+from telha_queue import Unique
+from telha_queue._clock import MAX_TIME_US
+from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, JobAwaited, JobNotFound
+from telha_queue.job import Exact, JobSpec, JobState
 from tests.counted import agree
 
 POLICIES = ("hold", "cancel", "proceed")
 
 
-def finish(queue, job, **how):
-    """Lease that job and complete it."""
+def finish(queue, job, **options):
+    """Lease the job and complete it."""
     lease = queue.lease_next(job.scope, job.kind, worker_id="w")
     assert lease.job_id == job.job_id
-    return queue.complete(lease, **how)
+    return queue.complete(lease, **options)
 
 
-def kill(queue, job):
-    """Lease that job and fail it for good."""
+def fail_permanently(queue, job):
+    """Lease the job and fail it permanently."""
     lease = queue.lease_next(job.scope, job.kind, worker_id="w")
     assert lease.job_id == job.job_id
     return queue.fail(lease, "boom", retryable=False)
 
 
-def steps(job):
+def transitions(job):
     return [event.transition for event in job.events]
 
 
-def test_a_job_is_held_until_all_that_it_depends_on_are_completed(queue):
+def test_job_is_blocked_until_all_dependencies_complete(queue):
     first, second = queue.enqueue(ACME, "a"), queue.enqueue(ACME, "b")
     join = queue.enqueue(ACME, "join", depends_on=[first, second.job_id, first])
     assert (join.state, join.is_held, join.dependency_policy) == (JobState.PENDING, True, "hold")
     assert join.depends_on == join.waits_for == (first.job_id, second.job_id)
     assert queue.lease_next(ACME, "join", worker_id="w") is None
     finish(queue, second)
-    left = queue.find(join.job_id)
-    assert (left.is_held, left.waits_for, left.depends_on) == (True, (first.job_id,), join.depends_on)
+    blocked = queue.find(join.job_id)
+    assert (blocked.is_held, blocked.waits_for, blocked.depends_on) == (True, (first.job_id,), join.depends_on)
     finish(queue, first)
-    opened = queue.lease_next(ACME, "join", worker_id="w")
-    assert (opened.job_id, opened.is_held, opened.waits_for) == (join.job_id, False, ())
-    assert steps(opened) == ["enqueued", "settled", "settled", "leased"]
-    assert [event.detail for event in opened.events[1:3]] == [
+    unblocked = queue.lease_next(ACME, "join", worker_id="w")
+    assert (unblocked.job_id, unblocked.is_held, unblocked.waits_for) == (join.job_id, False, ())
+    assert transitions(unblocked) == ["enqueued", "settled", "settled", "leased"]
+    assert [event.detail for event in unblocked.events[1:3]] == [
         f"dependency {job.job_id} completed" for job in (second, first)
     ]
     agree(queue)
     assert queue.fsck().found == {}
 
 
-def test_one_who_depends_on_nobody_is_as_any_other(queue):
+def test_empty_depends_on_creates_ordinary_job(queue):
     for depends_on in (None, [], iter(())):
         job = queue.enqueue(ACME, "a", depends_on=depends_on, dependency_policy="cancel")
         assert (job.is_held, job.depends_on, job.waits_for, job.dependency_policy) == (False, (), (), None)
 
 
-def test_what_is_completed_already_holds_nobody(queue):
+def test_completed_dependency_does_not_block(queue):
     done = completed(queue)
     other = completed(queue)
     queue.archive(ACME, [other.job_id])
@@ -68,9 +71,9 @@ def test_what_is_completed_already_holds_nobody(queue):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_a_job_that_is_not_there_and_one_of_another_scope_are_refused_alike(queue, refused):
-    known, stranger = queue.enqueue(ACME, "a"), queue.enqueue(OTHER, "a")
-    for bad in (UUID(int=1), stranger.job_id, stranger):
+def test_unknown_and_cross_scope_dependencies_raise_not_found(queue, refused):
+    known, foreign = queue.enqueue(ACME, "a"), queue.enqueue(OTHER, "a")
+    for bad in (UUID(int=1), foreign.job_id, foreign):
         with refused(queue, JobNotFound) as error:
             queue.enqueue(ACME, "join", depends_on=[known, bad])
         assert error.value.job_id == getattr(bad, "job_id", bad)
@@ -83,7 +86,7 @@ def test_a_job_that_is_not_there_and_one_of_another_scope_are_refused_alike(queu
     assert queue.fsck().found == {}
 
 
-def test_the_gate_of_its_own_counts_once_it_is_held_no_more(queue, clock):
+def test_not_before_still_applies_after_unblocking(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=60)
     assert join.not_before == clock() + 60_000_000
@@ -94,21 +97,21 @@ def test_the_gate_of_its_own_counts_once_it_is_held_no_more(queue, clock):
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
 
 
-def test_a_held_job_that_is_rescheduled_stays_held(queue, clock):
+def test_rescheduled_job_stays_blocked(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=60)
-    moved = queue.reschedule(ACME, join.job_id, delay_secs=5, priority=1)
-    assert (moved.is_held, moved.not_before, moved.priority) == (True, clock() + 5_000_000, 1)
+    rescheduled = queue.reschedule(ACME, join.job_id, delay_secs=5, priority=1)
+    assert (rescheduled.is_held, rescheduled.not_before, rescheduled.priority) == (True, clock() + 5_000_000, 1)
     assert queue.reschedule(ACME, join.job_id, delay_secs=0).not_before is None
     assert queue.lease_next(ACME, "join", worker_id="w") is None
     finish(queue, first)
     assert queue.lease_next(ACME, "join", worker_id="w").job_id == join.job_id
 
 
-def test_a_dead_one_holds_the_barrier_until_it_is_retried_and_completed(queue):
+def test_hold_policy_blocks_until_dead_dependency_is_retried_and_completed(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
-    kill(queue, first)
+    fail_permanently(queue, first)
     assert queue.find(join.job_id) == join
     queue.retry(ACME, first.job_id)
     assert queue.find(join.job_id).is_held
@@ -116,53 +119,62 @@ def test_a_dead_one_holds_the_barrier_until_it_is_retried_and_completed(queue):
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
 
 
-def test_by_cancel_the_jobs_behind_a_dead_one_die_down_to_the_last(queue):
+def test_cancel_policy_cascades(queue):
     first = queue.enqueue(ACME, "a")
     chain = [first]
     for _ in range(5):
         chain.append(queue.enqueue(ACME, "next", depends_on=[chain[-1]], dependency_policy="cancel"))
-    holding = queue.enqueue(ACME, "holds", depends_on=[chain[-1]])
-    kill(queue, first)
+    blocked = queue.enqueue(ACME, "holds", depends_on=[chain[-1]])
+    fail_permanently(queue, first)
     for before, job in pairwise(chain):
-        gone = queue.find(job.job_id)
-        assert (gone.state, gone.dead_reason) == (JobState.DEAD, "dependency")
-        assert gone.events[-1][1:3] == ("dead", f"dependency {before.job_id} dead")
-    assert queue.find(holding.job_id) == holding
+        cancelled = queue.find(job.job_id)
+        assert (cancelled.state, cancelled.dead_reason) == (JobState.DEAD, "dependency")
+        assert cancelled.events[-1][1:3] == ("dead", f"dependency {before.job_id} dead")
+    assert queue.find(blocked.job_id) == blocked
     agree(queue)
     assert queue.fsck().found == {}
 
 
-def test_by_proceed_a_dead_one_opens_the_barrier(queue):
+def test_proceed_policy_unblocks_on_dead_dependency(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first], dependency_policy="proceed")
-    kill(queue, first)
-    opened = queue.lease_next(ACME, worker_id="w")
-    assert opened.job_id == join.job_id
-    assert opened.events[-2][1:3] == ("settled", f"dependency {first.job_id} dead")
+    fail_permanently(queue, first)
+    unblocked = queue.lease_next(ACME, worker_id="w")
+    assert unblocked.job_id == join.job_id
+    assert unblocked.events[-2][1:3] == ("settled", f"dependency {first.job_id} dead")
 
 
 @pytest.mark.parametrize("is_archived", [False, True])
-def test_of_one_that_is_dead_already_it_is_judged_at_once(queue, is_archived):
+def test_policy_applies_at_enqueue_if_dependency_is_already_dead(queue, is_archived):
     first = dead(queue)
     if is_archived:
         queue.archive(ACME, [first.job_id])
-    held, gone, ready = (
+    blocked, cancelled, ready = (
         queue.enqueue(ACME, "join", depends_on=[first], dependency_policy=policy) for policy in POLICIES
     )
-    assert (held.state, held.is_held, gone.state, ready.is_held) == (JobState.PENDING, True, JobState.DEAD, False)
-    assert (gone.is_new, gone.dead_reason, steps(gone)) == (True, "dependency", ["enqueued", "dead"])
+    assert (blocked.state, blocked.is_held, cancelled.state, ready.is_held) == (
+        JobState.PENDING,
+        True,
+        JobState.DEAD,
+        False,
+    )
+    assert (cancelled.is_new, cancelled.dead_reason, transitions(cancelled)) == (
+        True,
+        "dependency",
+        ["enqueued", "dead"],
+    )
     assert queue.find(first.job_id).is_archived is is_archived
-    assert queue.find(gone.job_id) == gone
+    assert queue.find(cancelled.job_id) == cancelled
     queue.retry(ACME, first.job_id)
     assert queue.lease_next(ACME, "join", worker_id="w").job_id == ready.job_id
     finish(queue, first)
-    assert queue.lease_next(ACME, "join", worker_id="w").job_id == held.job_id
+    assert queue.lease_next(ACME, "join", worker_id="w").job_id == blocked.job_id
     assert queue.fsck().found == {}
 
 
-def test_every_end_of_a_job_is_told(make_queue, clock):
+def test_every_terminal_transition_releases_dependents(make_queue, clock):
     queue = make_queue(max_attempts=1, lease_ttl_secs=10)
-    ends = {
+    operations = {
         "complete_many": lambda job: queue.complete_many([job]),
         "complete_and_lease": queue.complete_and_lease,
         "fail": lambda job: queue.fail(job, "boom"),
@@ -171,12 +183,12 @@ def test_every_end_of_a_job_is_told(make_queue, clock):
         "reap": lambda job: (clock.advance(secs=11), queue.reap_expired()),
         "release": lambda job: queue.release(job, delay_secs=9000),
     }
-    for how, end in ends.items():
-        first = queue.enqueue(ACME, how, expires_secs=8000)
+    for name, operation in operations.items():
+        first = queue.enqueue(ACME, name, expires_secs=8000)
         join = queue.enqueue(ACME, "join", depends_on=[first], dependency_policy="proceed")
-        lease = queue.lease_next(ACME, how, worker_id="w")
-        end(lease)
-        assert not queue.find(join.job_id).is_held, how
+        lease = queue.lease_next(ACME, name, worker_id="w")
+        operation(lease)
+        assert not queue.find(join.job_id).is_held, name
         queue.cancel(ACME, join.job_id)
     first = queue.enqueue(ACME, "expires", expires_secs=1)
     join = queue.enqueue(ACME, "join", depends_on=[first], dependency_policy="proceed")
@@ -185,7 +197,7 @@ def test_every_end_of_a_job_is_told(make_queue, clock):
     assert not queue.find(join.job_id).is_held
 
 
-def test_a_completion_that_comes_late_opens_the_barrier(queue, clock):
+def test_late_completion_releases_dependents(queue, clock):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
     lease = queue.lease_next(ACME, worker_id="w")
@@ -196,18 +208,18 @@ def test_a_completion_that_comes_late_opens_the_barrier(queue, clock):
     assert not queue.find(join.job_id).is_held
 
 
-def test_a_worker_that_finishes_the_last_one_may_get_the_job_behind_it(queue):
+def test_complete_and_lease_can_return_released_dependent(queue):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
     lease = queue.lease_next(ACME, worker_id="w")
     assert queue.complete_and_lease(lease).job_id == join.job_id
 
 
-def test_a_held_job_expires_and_is_cancelled_as_any_other(queue, clock):
+def test_blocked_job_can_expire_or_be_cancelled(queue, clock):
     first = queue.enqueue(ACME, "a")
     late = queue.enqueue(ACME, "join", depends_on=[first], expires_secs=5)
-    off = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=7)
-    assert queue.cancel(ACME, off.job_id).not_before is None
+    cancelled = queue.enqueue(ACME, "join", depends_on=[first], delay_secs=7)
+    assert queue.cancel(ACME, cancelled.job_id).not_before is None
     clock.advance(secs=6)
     assert queue.reap_expired().expired == 1
     assert queue.find(late.job_id).dead_reason == "expired"
@@ -216,17 +228,292 @@ def test_a_held_job_expires_and_is_cancelled_as_any_other(queue, clock):
     assert queue.fsck().found == {}
 
 
-def test_a_dead_one_that_is_retried_waits_for_those_that_have_not_ended_well(queue):
+def test_retried_dependent_waits_for_incomplete_dependencies(queue):
     jobs = [queue.enqueue(ACME, kind) for kind in "abc"]
     join = queue.enqueue(ACME, "join", depends_on=jobs, dependency_policy="cancel")
-    kill(queue, jobs[1])
+    fail_permanently(queue, jobs[1])
     finish(queue, jobs[0])
-    back = queue.retry(ACME, join.job_id)
-    assert (back.is_held, back.waits_for) == (True, (jobs[1].job_id, jobs[2].job_id))
-    assert steps(back) == ["enqueued", "dead", "retried"]
+    retried = queue.retry(ACME, join.job_id)
+    assert (retried.is_held, retried.waits_for) == (True, (jobs[1].job_id, jobs[2].job_id))
+    assert transitions(retried) == ["enqueued", "dead", "retried"]
     queue.retry(ACME, jobs[1].job_id)
     finish(queue, jobs[1])
     finish(queue, jobs[2])
     assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
     with pytest.raises(InvalidTransition):
         queue.retry(ACME, join.job_id)
+
+
+# Graphs, listing dependents and retention
+
+
+def lease_all(queue):
+    """Lease every ready job."""
+    return queue.lease_many(ACME, 1000, worker_id="w")
+
+
+def test_graph_is_enqueued_atomically(queue):
+    split = JobSpec("split")
+    pages = [JobSpec("page", bytes([n]), depends_on=[split]) for n in range(3)]
+    jobs = queue.enqueue_many(ACME, [split, *pages, JobSpec("join", depends_on=[*pages, split])], atomic=True)
+    assert [job.is_held for job in jobs] == [False, True, True, True, True]
+    assert jobs[4].waits_for == tuple(job.job_id for job in (*jobs[1:4], jobs[0]))
+    for kinds in (["split"], ["page"] * 3, ["join"], []):
+        leased = lease_all(queue)
+        assert [job.kind for job in leased] == kinds
+        queue.complete_many(leased)
+    agree(queue)
+    assert queue.fsck().found == {}
+
+
+def test_dependency_on_repeated_spec_covers_all_its_jobs(queue):
+    pages = [JobSpec("page")] * 3
+    jobs = queue.enqueue_many(ACME, [*pages, JobSpec("join", depends_on=pages)], atomic=True)
+    assert jobs[3].depends_on == tuple(job.job_id for job in jobs[:3])
+
+
+def test_transactions_and_chains_accept_graphs(queue):
+    queue.enqueue(ACME, "first")
+    first = JobSpec("a", idempotency_key="one")
+    [lease] = lease_all(queue)
+    queue.complete(lease, then=[first, JobSpec("join", depends_on=[first, lease])])
+    with queue.transaction() as tx:
+        tx.enqueue(OTHER, "x")
+        for _ in range(2):
+            again = JobSpec("a", idempotency_key="one")
+            tx.enqueue_many(ACME, [JobSpec("more"), again, JobSpec("join", depends_on=[again])])
+    a = queue.enqueue(ACME, "a", idempotency_key="one")
+    joins = queue.list(ACME, kinds="join")
+    assert [job.waits_for for job in joins] == [(a.job_id,)] * 3
+    assert queue.dependents(ACME, a.job_id) == joins
+
+
+def test_transaction_can_complete_dependency_of_new_job(queue):
+    queue.enqueue(ACME, "a")
+    [lease] = lease_all(queue)
+    with queue.transaction() as tx:
+        tx.enqueue(ACME, "join", depends_on=[lease])
+        tx.complete(lease)
+    assert not tx.jobs[0].is_held
+
+
+def test_self_and_forward_dependencies_are_rejected(queue, refused):
+    later = JobSpec("later")
+    cyclic = []
+    cyclic.append(JobSpec("a", depends_on=cyclic))
+    for jobs in ([JobSpec("a", depends_on=[later]), later], cyclic):
+        with refused(queue, InvalidArgument) as error:
+            queue.enqueue_many(ACME, jobs, atomic=True)
+        assert "cycle" in str(error.value)
+    with refused(queue, InvalidArgument, case="not in the call"):
+        queue.enqueue_many(ACME, [JobSpec("a", depends_on=[later])], atomic=True)
+    with refused(queue, InvalidArgument, case="single enqueue"):
+        queue.enqueue(ACME, "a", depends_on=[later])
+    stored, rejection = queue.enqueue_many(ACME, [later, JobSpec("a", depends_on=[later])])
+    assert stored.is_new
+    assert isinstance(rejection, InvalidArgument)
+
+
+def test_deduplicated_job_keeps_original_dependencies(queue, refused):
+    first, second = queue.enqueue(ACME, "a"), queue.enqueue(ACME, "b")
+    join = queue.enqueue(ACME, "join", depends_on=[first], idempotency_key="k", unique=Unique("u"))
+    assert queue.enqueue(ACME, "join", depends_on=[second], idempotency_key="k") == join
+    assert queue.enqueue(ACME, "join", depends_on=[join], unique=Unique("u")) == join
+    coalesced = queue.enqueue(ACME, "join", b"new", depends_on=[second], unique=Unique("u", on_conflict="coalesce"))
+    assert (coalesced.depends_on, coalesced.payload) == ((first.job_id,), b"new")
+    assert queue.dependents(ACME, second.job_id) == []
+
+
+def test_idempotent_enqueue_succeeds_after_dependency_is_purged(queue):
+    done = completed(queue)
+    job = queue.enqueue(ACME, "join", depends_on=[done], idempotency_key="k")
+    queue.purge(ACME, [done.job_id])
+    assert queue.enqueue(ACME, "join", depends_on=[done], idempotency_key="k") == job
+
+
+def test_dependents_are_paginated(queue):
+    first = queue.enqueue(ACME, "a")
+    joins = queue.enqueue_many(ACME, [JobSpec("join", priority=9 - n, depends_on=[first]) for n in range(5)])
+    assert queue.dependents(ACME, first.job_id) == joins
+    assert queue.dependents(ACME, first.job_id, limit=2) == joins[:2]
+    assert queue.dependents(ACME, first.job_id, limit=2, after=joins[1]) == joins[2:4]
+    assert queue.dependents(ACME, first.job_id, limit=2, after=joins[1].key) == joins[2:4]
+    assert queue.dependents(ACME, first.job_id, after=joins[4]) == []
+    assert queue.dependents(ACME, joins[0].job_id) == []
+    for scope, job_id in ((OTHER, first.job_id), (ACME, dead(queue, OTHER).job_id)):
+        with pytest.raises(JobNotFound):
+            queue.dependents(scope, job_id)
+    with pytest.raises(InvalidType):
+        queue.dependents(ACME, first.job_id, after=joins[0].job_id)
+    queue.cancel(ACME, joins[0].job_id)
+    queue.archive(ACME, [joins[0].job_id])
+    assert [job.job_id for job in queue.dependents(ACME, first.job_id)] == [job.job_id for job in joins]
+    queue.purge(ACME, [joins[0].job_id])
+    assert queue.dependents(ACME, first.job_id) == joins[1:]
+    assert queue.fsck().found == {}
+
+
+def test_awaited_dead_job_is_not_purged(make_queue, clock):
+    queue = make_queue(archive_after_secs=5, purge_after_secs=10)
+    failed = dead(queue)
+    join = queue.enqueue(ACME, "join", depends_on=[failed])
+    clock.advance(secs=6)
+    assert run_retention(queue) == (1, 0)
+    clock.advance(secs=6)
+    assert run_retention(queue) == (0, 0)
+    [outcome] = queue.purge(ACME, [failed.job_id])
+    assert (type(outcome), outcome.job_id) == (JobAwaited, failed.job_id)
+    queue.cancel(ACME, join.job_id)
+    assert run_retention(queue) == (0, 1)
+    retried = queue.retry(ACME, join.job_id)
+    assert (retried.is_held, retried.depends_on) == (False, (failed.job_id,))
+    assert queue.fsck().found == {}
+
+
+def test_operate_many_retries_job_that_gained_dependents_since_listing(queue):
+    listed = dead(queue)
+    join = queue.enqueue(ACME, "join", depends_on=[listed])
+    assert [job.job_id for job in queue.operate_many("retry", [listed])] == [listed.job_id]
+    queue.complete(queue.lease_next(ACME, worker_id="w"))
+    assert queue.lease_next(ACME, worker_id="w").job_id == join.job_id
+
+
+def test_dependencies_survive_archive_and_restart(queue, reopen):
+    failed, done = dead(queue), completed(queue)
+    join = queue.enqueue(ACME, "join", depends_on=[failed, done])
+    queue.archive(ACME, [failed.job_id, done.job_id])
+    queue = reopen(queue)
+    assert queue.find(join.job_id) == join
+    assert lease_all(queue) == []
+    queue.retry(ACME, failed.job_id)
+    queue.complete_many(lease_all(queue))
+    assert [job.job_id for job in lease_all(queue)] == [join.job_id]
+    assert queue.fsck().found == {}
+
+
+def test_blocked_job_is_pending_but_never_due(queue, engine, clock):
+    first = queue.enqueue(ACME, "a")
+    queue.enqueue(ACME, "join", depends_on=[first], delay_secs=1)
+    queue.lease_next(ACME, "a", worker_id="w")
+    assert queue.counts(ACME)[JobState.PENDING] == 1
+    assert queue.oldest_ready(ACME) is None
+    assert engine.next_due_us(ACME.key, None, clock()) is None
+
+
+def test_completing_last_dependency_wakes_waiter(queue, together):
+    first = queue.enqueue(ACME, "a")
+    join = queue.enqueue(ACME, "join", depends_on=[first])
+    lease = queue.lease_next(ACME, "a", worker_id="w")
+    leased, _ = together(
+        lambda: queue.lease_next(ACME, "join", worker_id="v", wait_secs=20), lambda: queue.complete(lease)
+    )
+    assert leased.job_id == join.job_id
+
+
+def test_unblocked_job_respects_pause(queue):
+    first = queue.enqueue(ACME, "a")
+    queue.enqueue(ACME, "join", depends_on=[first])
+    queue.pause(ACME, "join")
+    queue.complete_many(lease_all(queue))
+    assert lease_all(queue) == []
+    queue.resume(ACME, "join")
+    assert [job.kind for job in lease_all(queue)] == ["join"]
+
+
+def test_large_fan_out_and_fan_in(queue):
+    split, pages = JobSpec("split"), [JobSpec("page")] * 998
+    queue.enqueue_many(ACME, [split, *pages, JobSpec("join", depends_on=pages)], atomic=True)
+    [first] = queue.lease_many(ACME, 1, "split", worker_id="w")
+    wide = queue.enqueue_many(ACME, [JobSpec("wide", depends_on=[first])] * 1000, atomic=True)
+    queue.enqueue_many(ACME, [JobSpec("wide", depends_on=[first], dependency_policy="cancel")] * 500)
+    assert all(job.is_held for job in wide)
+    queue.complete(first)
+    assert not any(job.is_held for job in queue.list(ACME, kinds="wide", limit=1000))
+    queue.complete_many(queue.lease_many(ACME, 998, "page", worker_id="w"))
+    assert queue.lease_next(ACME, Exact("join"), worker_id="w").kind == "join"
+    with pytest.raises(InvalidArgument):
+        queue.enqueue(ACME, "a", depends_on=[first] * 1001)
+
+
+def test_concurrent_complete_enqueue_and_retry_release_all_dependents(queue, together):
+    for _ in range(15):
+        _race(queue, together)
+    assert queue.fsck().found == {}
+    agree(queue)
+
+
+def _race(queue, together):
+    queue.enqueue_many(ACME, [JobSpec("a")] * 3)
+    leases = lease_all(queue)
+    early = queue.enqueue(ACME, "join", depends_on=leases)
+    queue.cancel(ACME, early.job_id)
+    *_, late, _ = together(
+        *[lambda lease=lease: queue.complete(lease) for lease in leases],
+        lambda: queue.enqueue(ACME, "join", depends_on=leases),
+        lambda: queue.retry(ACME, early.job_id),
+    )
+    unblocked = lease_all(queue)
+    assert {job.job_id for job in unblocked} == {early.job_id, late.job_id}
+    queue.complete_many(unblocked)
+
+
+# Races with retry and purge
+
+
+RACE_ROUNDS = 30
+
+
+def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, together):
+    for _ in range(RACE_ROUNDS):
+        root = dead(queue)
+        join = queue.enqueue(ACME, "join", depends_on=[root])
+        queue.cancel(ACME, join.job_id)
+        [purged], _ = together(partial(queue.purge, ACME, [root.job_id]), partial(queue.retry, ACME, join.job_id))
+        is_retained = isinstance(purged, JobAwaited)
+        assert queue.find(join.job_id).is_held == is_retained
+        if not is_retained:
+            with pytest.raises(JobNotFound):
+                queue.find(root.job_id)
+    assert queue.fsck().found == {}
+
+
+def test_reschedule_racing_purge_keeps_dependency_protected(queue, together):
+    root = dead(queue)
+    join = queue.enqueue(ACME, "join", depends_on=[root])
+    for priority in range(RACE_ROUNDS):
+        [purged], _ = together(
+            partial(queue.purge, ACME, [root.job_id]),
+            partial(queue.reschedule, ACME, join.job_id, priority=priority),
+        )
+        assert isinstance(purged, JobAwaited)
+    assert queue.find(join.job_id).waits_for == (root.job_id,)
+
+
+def test_retry_racing_cancel_cascade_keeps_survivors_blocked(queue, together):
+    def retry(job_id):
+        while True:
+            try:
+                return queue.retry(ACME, job_id)
+            except InvalidTransition:
+                continue
+
+    for _ in range(RACE_ROUNDS):
+        queue.enqueue(ACME, "root")
+        root = queue.lease_next(ACME, "root", worker_id="w")
+        joins = [queue.enqueue(ACME, "join", depends_on=[root], dependency_policy="cancel") for _ in range(5)]
+        together(partial(queue.fail, root, "boom", retryable=False), partial(retry, root.job_id))
+        found = [queue.find(job.job_id) for job in joins]
+        assert all(job.is_held or job.dead_reason == "dependency" for job in found)
+        queue.complete(queue.lease_next(ACME, "root", worker_id="w"))
+        alive = {job.job_id for job in found if job.state == JobState.PENDING}
+        assert {job.job_id for job in queue.lease_many(ACME, 10, "join", worker_id="w")} == alive
+
+
+def test_blocked_job_is_not_leased_at_max_timestamp(queue, clock):
+    root = queue.enqueue(ACME, "root")
+    join = queue.enqueue(ACME, "join", depends_on=[root])
+    clock.set_us(MAX_TIME_US)
+    assert queue.lease_next(ACME, "join", worker_id="w") is None
+    assert queue.lease_next(ACME, worker_id="w").job_id == root.job_id
+    assert queue.lease_next(ACME, worker_id="w") is None
+    assert queue.find(join.job_id).is_held

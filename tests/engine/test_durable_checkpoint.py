@@ -12,7 +12,7 @@ ACME = Scope.named("acme")
 
 @pytest.fixture
 def lease(queue):
-    """A lease under which page 7 was saved for good, and page 8 for as long as it lasts."""
+    """A lease with a durable checkpoint ("page 7") and a lease-scoped checkpoint ("page 8")."""
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     queue.checkpoint(lease, b"page 7", durable=True)
@@ -20,14 +20,14 @@ def lease(queue):
     return lease
 
 
-def test_it_stands_beside_the_one_of_the_lease(queue, lease):
+def test_durable_and_lease_checkpoints_are_independent(queue, lease):
     job = queue.get(ACME, lease.job_id)
     assert (job.continuation, job.durable_continuation) == (b"page 8", b"page 7")
     assert [event[1:3] for event in job.events[-2:]] == [("checkpoint", "durable, 6 bytes"), ("checkpoint", "6 bytes")]
 
 
 @pytest.mark.parametrize("end", ["fail", "release", "reap", "die and retry"])
-def test_it_survives_every_end_but_completion(queue, clock, lease, end):
+def test_durable_checkpoint_outlives_lease(queue, clock, lease, end):
     if end == "fail":
         queue.fail(lease, "error")
     elif end == "release":
@@ -44,12 +44,12 @@ def test_it_survives_every_end_but_completion(queue, clock, lease, end):
     assert successor.durable_continuation == b"page 7"
 
 
-def test_it_goes_with_completion(queue, lease):
+def test_complete_clears_durable_checkpoint(queue, lease):
     job = queue.complete(lease)
     assert (job.continuation, job.durable_continuation) == (None, None)
 
 
-def test_the_newest_counts(queue, lease):
+def test_latest_durable_checkpoint_wins(queue, lease):
     assert queue.checkpoint(lease, b"page 9", durable=True).durable_continuation == b"page 9"
     queue.release(lease)
     successor = queue.lease_next(ACME, worker_id="w2")
@@ -57,12 +57,12 @@ def test_the_newest_counts(queue, lease):
     assert queue.get(ACME, lease.job_id).continuation is None
 
 
-def test_it_is_a_heartbeat(queue, clock, lease):
+def test_durable_checkpoint_extends_lease(queue, clock, lease):
     clock.advance(secs=200)
     assert queue.checkpoint(lease, b"x", durable=True).lease_deadline == clock() + 300_000_000
     extended = queue.checkpoint(lease, b"x", durable=True, lease_ttl_secs=400)
     assert (extended.lease_deadline, extended.state) == (clock() + 400_000_000, JobState.LEASED)
 
 
-def test_it_survives_a_restart(queue, reopen, lease):
+def test_durable_checkpoint_survives_restart(queue, reopen, lease):
     assert reopen(queue).get(ACME, lease.job_id).durable_continuation == b"page 7"

@@ -1,4 +1,4 @@
-"""Jobs that expire: never leased at that time or later, buried by the reaper's pass, and nothing for all others."""
+"""Job expiry: a job is never leased at or after expires_at, and the reaper then marks it dead."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ OTHER = Scope.named("other")
 TEN_YEARS_SECS = 10 * 365 * 24 * 3600
 
 
-def test_a_job_says_when_it_expires(queue, clock):
+def test_enqueue_sets_expires_at(queue, clock):
     assert queue.enqueue(ACME, "embed").expires_at is None
     assert queue.enqueue(ACME, "embed", expires_secs=2.5).expires_at == clock() + 2_500_000
     job = queue.enqueue(ACME, "embed", expires_at=clock() + 1)
@@ -23,12 +23,12 @@ def test_a_job_says_when_it_expires(queue, clock):
 
 
 @pytest.mark.parametrize("warm", [False, True])
-def test_it_is_leased_until_then_and_never_at_that_time_or_later(queue, clock, warm):
+def test_job_is_leased_only_before_expiry(queue, clock, warm):
     jobs = [queue.enqueue(ACME, "embed", expires_secs=10) for _ in range(3)]
     later = queue.enqueue(ACME, "embed")
     clock.advance_us(9_999_999)
     assert queue.lease_next(ACME, worker_id="w").job_id == jobs[0].job_id
-    if warm:  # the others stand in whatever remembers who is next
+    if warm:  # load the remaining jobs into the ready window
         queue.release(queue.lease_next_any(worker_id="w"))
     clock.advance_us(1)
     assert queue.lease_next(ACME, worker_id="w").job_id == later.job_id
@@ -37,7 +37,7 @@ def test_it_is_leased_until_then_and_never_at_that_time_or_later(queue, clock, w
     assert queue.get(ACME, jobs[1].job_id).state == JobState.PENDING
 
 
-def test_an_expired_large_job_does_not_end_a_batch(queue, clock):
+def test_expired_job_does_not_count_toward_max_bytes(queue, clock):
     queue.enqueue(ACME, "embed", b"a")
     queue.enqueue(ACME, "embed", b"b" * 100, expires_secs=1)
     queue.enqueue(ACME, "embed", b"c")
@@ -47,7 +47,7 @@ def test_an_expired_large_job_does_not_end_a_batch(queue, clock):
     assert [lease.payload for lease in leases] == [b"a", b"c"]
 
 
-def test_the_next_of_complete_and_lease_is_none_that_has_expired(queue, clock):
+def test_complete_and_lease_skips_expired_job(queue, clock):
     queue.enqueue(ACME, "embed", b"a")
     queue.enqueue(ACME, "embed", b"b", expires_secs=1)
     queue.enqueue(ACME, "embed", b"c")
@@ -56,9 +56,9 @@ def test_the_next_of_complete_and_lease_is_none_that_has_expired(queue, clock):
     assert queue.complete_and_lease(lease).payload == b"c"
 
 
-def test_a_pass_of_the_reaper_buries_those_that_wait(queue, clock):
+def test_reaper_marks_expired_pending_job_dead(queue, clock):
     job = queue.enqueue(ACME, "embed", b"x", expires_secs=10)
-    kept = queue.enqueue(OTHER, "embed", expires_secs=11)
+    unexpired = queue.enqueue(OTHER, "embed", expires_secs=11)
     clock.advance_us(9_999_999)
     assert queue.reap_expired().expired == 0
     clock.advance_us(1)
@@ -67,11 +67,11 @@ def test_a_pass_of_the_reaper_buries_those_that_wait(queue, clock):
     dead = queue.get(ACME, job.job_id)
     assert (dead.state, dead.dead_reason, dead.attempts) == (JobState.DEAD, "expired", 0)
     assert dead.events[-1] == (clock(), "expired", None, 1, None)
-    assert queue.get(OTHER, kept.job_id).state == JobState.PENDING
+    assert queue.get(OTHER, unexpired.job_id).state == JobState.PENDING
     assert queue.reap_expired().expired == 0
 
 
-def test_one_pass_buries_many(queue, clock):
+def test_reaper_expires_many_jobs_in_one_pass(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("embed", expires_secs=1 + number % 3) for number in range(1000)])
     queue.enqueue_many(OTHER, [JobSpec("embed", expires_secs=100) for _ in range(10)])
     clock.advance(secs=2)
@@ -81,7 +81,7 @@ def test_one_pass_buries_many(queue, clock):
     assert (queue.counts(ACME)[JobState.DEAD], queue.counts(OTHER)[JobState.PENDING]) == (1000, 10)
 
 
-def test_a_lease_that_is_held_outlives_the_time_of_its_job(queue, clock):
+def test_active_lease_outlives_job_expiry(queue, clock):
     queue.enqueue(ACME, "embed", expires_secs=10)
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=60)
     clock.advance(secs=20)
@@ -91,13 +91,13 @@ def test_a_lease_that_is_held_outlives_the_time_of_its_job(queue, clock):
     assert queue.reap_expired().expired == 0
 
 
-@pytest.mark.parametrize("how", ["fail", "release", "reap"])
-def test_a_job_that_would_be_due_again_only_too_late_is_dead_at_once(queue, clock, how):
+@pytest.mark.parametrize("operation", ["fail", "release", "reap"])
+def test_job_delayed_past_expiry_is_dead_immediately(queue, clock, operation):
     queue.enqueue(ACME, "embed", expires_secs=10)
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=5)
-    if how == "fail":
+    if operation == "fail":
         queue.fail(lease, "boom", delay_secs=10)
-    elif how == "release":
+    elif operation == "release":
         queue.release(lease, delay_secs=10)
     else:
         clock.advance(secs=5)
@@ -107,7 +107,7 @@ def test_a_job_that_would_be_due_again_only_too_late_is_dead_at_once(queue, cloc
     assert (dead.state, dead.dead_reason, dead.events[-1].transition) == (JobState.DEAD, "expired", "dead")
 
 
-def test_a_job_that_comes_back_in_time_expires_later(queue, clock):
+def test_released_job_still_expires(queue, clock):
     job = queue.enqueue(ACME, "embed", expires_secs=10)
     queue.release(queue.lease_next(ACME, worker_id="w"), delay_secs=9)
     clock.advance(secs=10)
@@ -115,7 +115,7 @@ def test_a_job_that_comes_back_in_time_expires_later(queue, clock):
     assert queue.find(job.job_id).dead_reason == "expired"
 
 
-def test_a_retry_of_one_that_has_expired_expires_no_more(queue, clock):
+def test_retry_after_expiry_clears_expires_at(queue, clock):
     job = queue.enqueue(ACME, "embed", expires_secs=10)
     clock.advance(secs=10)
     queue.reap_expired()
@@ -125,7 +125,7 @@ def test_a_retry_of_one_that_has_expired_expires_no_more(queue, clock):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_a_retry_in_time_expires_as_before(queue, clock):
+def test_retry_before_expiry_keeps_expires_at(queue, clock):
     job = queue.enqueue(ACME, "embed", expires_secs=10)
     queue.cancel(ACME, job.job_id)
     clock.advance(secs=5)
@@ -135,7 +135,7 @@ def test_a_retry_in_time_expires_as_before(queue, clock):
     assert queue.reap_expired().expired == 1
 
 
-def test_one_that_has_ended_otherwise_is_passed_by(queue, clock):
+def test_finished_job_does_not_expire(queue, clock):
     cancelled = queue.cancel(ACME, queue.enqueue(ACME, "embed", expires_secs=10).job_id)
     queue.enqueue(ACME, "embed", expires_secs=10)
     done = queue.complete(queue.lease_next(ACME, worker_id="w"))
@@ -144,7 +144,7 @@ def test_one_that_has_ended_otherwise_is_passed_by(queue, clock):
     assert (queue.find(cancelled.job_id), queue.find(done.job_id)) == (cancelled, done)
 
 
-def test_a_gate_that_opens_too_late_never_opens(queue, clock):
+def test_job_due_at_its_expiry_is_never_leased(queue, clock):
     queue.enqueue(ACME, "embed", delay_secs=10, expires_secs=10)
     assert queue.lease_next(ACME, worker_id="w") is None
     clock.advance(secs=10)
@@ -152,7 +152,7 @@ def test_a_gate_that_opens_too_late_never_opens(queue, clock):
     assert queue.lease_next_any(worker_id="w", wait_secs=0.01) is None
 
 
-def test_a_rescheduled_job_still_expires(queue, clock):
+def test_rescheduled_job_still_expires(queue, clock):
     job = queue.enqueue(ACME, "embed", expires_secs=10)
     queue.reschedule(ACME, job.job_id, priority=1, delay_secs=20)
     clock.advance(secs=20)
@@ -160,7 +160,7 @@ def test_a_rescheduled_job_still_expires(queue, clock):
     assert queue.reap_expired().expired == 1
 
 
-def test_it_expires_across_a_restart_too(queue, clock, reopen):
+def test_expiry_survives_restart(queue, clock, reopen):
     jobs = [queue.enqueue(ACME, "embed", expires_secs=secs) for secs in (10, 20)]
     queue = reopen(queue)
     clock.advance(secs=10)
@@ -168,7 +168,7 @@ def test_it_expires_across_a_restart_too(queue, clock, reopen):
     assert queue.reap_expired().expired == 1
 
 
-def test_jobs_expire_beside_workers_that_lease_them(queue, clock, together):
+def test_expiry_racing_workers_finishes_each_job_once(queue, clock, together):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed", expires_secs=1 + number % 5) for number in range(500)])
 
     def work():
@@ -190,8 +190,8 @@ def test_jobs_expire_beside_workers_that_lease_them(queue, clock, together):
     assert (counts[JobState.COMPLETED], counts[JobState.DEAD]) == (len(jobs) - expired, expired)
 
 
-def test_a_job_that_has_expired_already_is_not_stored(queue, clock, refused):
-    for how in (
+def test_enqueue_rejects_invalid_expiry(queue, clock, refused):
+    for options in (
         {"expires_at": clock()},
         {"expires_at": clock() - 1},
         {"expires_secs": 0},
@@ -200,11 +200,11 @@ def test_a_job_that_has_expired_already_is_not_stored(queue, clock, refused):
         {"expires_at": clock() + TEN_YEARS_SECS * 10**6 + 1},
         {"expires_secs": TEN_YEARS_SECS + 1},
     ):
-        with refused(queue, InvalidArgument, case=str(how)):
-            queue.enqueue(ACME, "embed", **how)
+        with refused(queue, InvalidArgument, case=str(options)):
+            queue.enqueue(ACME, "embed", **options)
     assert queue.enqueue(ACME, "embed", expires_secs=TEN_YEARS_SECS).state == JobState.PENDING
 
 
-def test_a_repeat_of_its_key_keeps_the_time_of_the_first(queue, clock):
+def test_idempotent_enqueue_keeps_original_expiry(queue, clock):
     first = queue.enqueue(ACME, "embed", idempotency_key="once", expires_secs=10)
     assert queue.enqueue(ACME, "embed", idempotency_key="once", expires_secs=99) == first

@@ -1,4 +1,4 @@
-"""How an attempt failed: with a delay of the job's own, by running out of time, or by taking its process with it."""
+"""Failure options: explicit retry delays, causes (error, timeout, crash) and poison jobs."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ CAUSES = ("error", "timeout", "crash")
 
 @pytest.fixture(params=["fail", "fail_many"])
 def fail(request):
-    """fail(queue, lease, **how): by either verb."""
+    """fail(queue, lease, **options): fail a job through `fail` or `fail_many`."""
     if request.param == "fail":
-        return lambda queue, lease, **how: queue.fail(lease, "boom", **how)
-    return lambda queue, lease, **how: queue.fail_many([Failure(lease, "boom", **how)])[0]
+        return lambda queue, lease, **options: queue.fail(lease, "boom", **options)
+    return lambda queue, lease, **options: queue.fail_many([Failure(lease, "boom", **options)])[0]
 
 
 @pytest.fixture
-def leased(clock):
-    """leased(queue): lease the only job there is, which is enqueued if it has to be, once its gate is open."""
+def lease_job(clock):
+    """lease_job(queue): lease the queue's only job, first enqueueing it or advancing the clock if necessary."""
 
     def lease(queue, **spec):
         if not queue.list():
@@ -36,29 +36,29 @@ def leased(clock):
     return lease
 
 
-def test_a_delay_takes_the_place_of_the_backoff(queue, clock, fail, leased):
+def test_explicit_delay_overrides_backoff(queue, clock, fail, lease_job):
     for delay_secs in (7200, 0.5):
-        failed = fail(queue, leased(queue), delay_secs=delay_secs)
+        failed = fail(queue, lease_job(queue), delay_secs=delay_secs)
         assert (failed.state, failed.not_before) == (JobState.PENDING, clock() + delay_secs * 1_000_000)
         assert failed.events[-1][1:3] == ("failed", "boom")
     assert failed.attempts == 2
-    assert fail(queue, leased(queue)).not_before == clock() + 160_000_000
+    assert fail(queue, lease_job(queue)).not_before == clock() + 160_000_000
 
 
-def test_a_delay_of_zero_is_due_at_once(queue, fail, leased):
-    assert fail(queue, leased(queue), delay_secs=0).not_before is None
+def test_zero_delay_is_due_immediately(queue, fail, lease_job):
+    assert fail(queue, lease_job(queue), delay_secs=0).not_before is None
     assert queue.lease_next(ACME, worker_id="w").attempts == 1
 
 
-def test_whoever_always_asks_for_a_delay_is_dead_at_the_ceiling(make_queue, fail, leased):
+def test_explicit_delay_still_counts_toward_max_attempts(make_queue, fail, lease_job):
     queue = make_queue(max_attempts=3)
-    failed = [fail(queue, leased(queue), delay_secs=0) for _ in range(3)]
+    failed = [fail(queue, lease_job(queue), delay_secs=0) for _ in range(3)]
     assert [job.state for job in failed] == [JobState.PENDING, JobState.PENDING, JobState.DEAD]
     assert (failed[-1].dead_reason, failed[-1].not_before) == ("attempts", None)
 
 
-def test_a_delay_does_not_keep_a_job_alive_that_is_not_to_be_retried(queue, fail, leased):
-    dead = fail(queue, leased(queue), retryable=False, delay_secs=5)
+def test_non_retryable_failure_ignores_delay(queue, fail, lease_job):
+    dead = fail(queue, lease_job(queue), retryable=False, delay_secs=5)
     assert (dead.state, dead.dead_reason, dead.not_before) == (JobState.DEAD, "not_retryable", None)
 
 
@@ -73,8 +73,8 @@ def test_a_delay_does_not_keep_a_job_alive_that_is_not_to_be_retried(queue, fail
         ("crash", False, "not_retryable"),
     ],
 )
-def test_the_cause_of_the_last_failure_is_in_the_reason(queue, fail, leased, cause, last, reason):
-    lease = leased(queue, max_attempts=1 if last else 5)
+def test_dead_reason_reflects_last_failure_cause(queue, fail, lease_job, cause, last, reason):
+    lease = lease_job(queue, max_attempts=1 if last else 5)
     dead = fail(queue, lease, retryable=last, cause=cause)
     assert (dead.state, dead.dead_reason) == (JobState.DEAD, reason)
     assert (dead.attempts, dead.crashes) == (1, int(cause == "crash"))
@@ -82,63 +82,63 @@ def test_the_cause_of_the_last_failure_is_in_the_reason(queue, fail, leased, cau
 
 
 @pytest.mark.parametrize("cause", CAUSES)
-def test_a_failure_that_is_not_the_last_backs_off_whatever_its_cause(queue, clock, fail, leased, cause):
-    failed = fail(queue, leased(queue), cause=cause)
+def test_backoff_applies_to_every_cause(queue, clock, fail, lease_job, cause):
+    failed = fail(queue, lease_job(queue), cause=cause)
     assert (failed.state, failed.dead_reason, failed.not_before) == (JobState.PENDING, None, clock() + 10_000_000)
     assert (failed.attempts, failed.crashes) == (1, int(cause == "crash"))
     assert failed.events[-1][1:3] == ("failed", "boom")
 
 
-def test_crashes_that_were_told_and_crashes_that_were_found_add_up_to_poison(queue, clock, fail, leased):
-    fail(queue, leased(queue, max_attempts=3), cause="crash")
-    clock.set_us(leased(queue).lease_deadline)
+def test_reported_and_reaped_crashes_both_count_toward_poison(queue, clock, fail, lease_job):
+    fail(queue, lease_job(queue, max_attempts=3), cause="crash")
+    clock.set_us(lease_job(queue).lease_deadline)
     assert queue.reap_expired().reclaimed == 1
-    dead = fail(queue, leased(queue), cause="crash")
+    dead = fail(queue, lease_job(queue), cause="crash")
     assert (dead.attempts, dead.crashes, dead.dead_reason) == (3, 3, "poison")
     assert queue.retry(ACME, dead.job_id).crashes == 0
 
 
-def test_one_attempt_that_reported_back_makes_it_no_poison(queue, fail, leased):
-    fail(queue, leased(queue, max_attempts=2))
-    assert fail(queue, leased(queue), cause="crash").dead_reason == "attempts"
+def test_job_with_non_crash_failure_is_not_poison(queue, fail, lease_job):
+    fail(queue, lease_job(queue, max_attempts=2))
+    assert fail(queue, lease_job(queue), cause="crash").dead_reason == "attempts"
 
 
-@pytest.mark.parametrize("told", [True, False], ids=["told", "reaped"])
-@pytest.mark.parametrize("budget", [1, 2, 4])
-def test_a_job_is_poison_at_the_crash_that_reaches_the_budget(make_queue, clock, fail, leased, budget, told):
-    queue = make_queue(max_crashes=budget, max_attempts=9)
-    fail(queue, leased(queue))
-    for crash in range(1, budget + 1):
-        lease = leased(queue)
-        if told:
+@pytest.mark.parametrize("is_reported", [True, False], ids=["reported", "reaped"])
+@pytest.mark.parametrize("max_crashes", [1, 2, 4])
+def test_job_is_poison_at_max_crashes(make_queue, clock, fail, lease_job, max_crashes, is_reported):
+    queue = make_queue(max_crashes=max_crashes, max_attempts=9)
+    fail(queue, lease_job(queue))
+    for crash in range(1, max_crashes + 1):
+        lease = lease_job(queue)
+        if is_reported:
             fail(queue, lease, cause="crash")
         else:
             clock.set_us(lease.lease_deadline)
             queue.reap_expired()
         job = queue.get(ACME, lease.job_id)
-        assert (job.state, job.crashes) == (JobState.DEAD if crash == budget else JobState.PENDING, crash)
-    assert (job.dead_reason, job.attempts) == ("poison", budget + 1)
+        assert (job.state, job.crashes) == (JobState.DEAD if crash == max_crashes else JobState.PENDING, crash)
+    assert (job.dead_reason, job.attempts) == ("poison", max_crashes + 1)
     assert queue.retry(ACME, job.job_id).crashes == 0
-    assert fail(queue, leased(queue), cause="crash").crashes == 1
+    assert fail(queue, lease_job(queue), cause="crash").crashes == 1
 
 
-def test_a_budget_beyond_the_attempts_changes_nothing(make_queue, fail, leased):
+def test_max_crashes_above_max_attempts_has_no_effect(make_queue, fail, lease_job):
     queue = make_queue(max_crashes=9, max_attempts=2)
-    fail(queue, leased(queue))
-    assert fail(queue, leased(queue), cause="crash").dead_reason == "attempts"
+    fail(queue, lease_job(queue))
+    assert fail(queue, lease_job(queue), cause="crash").dead_reason == "attempts"
 
 
 @pytest.mark.parametrize("cause", ["error", "timeout"])
-def test_a_failure_that_is_no_crash_asks_for_no_budget(make_queue, fail, leased, cause):
+def test_only_crashes_count_toward_max_crashes(make_queue, fail, lease_job, cause):
     queue = make_queue(max_crashes=1)
-    assert fail(queue, leased(queue), cause=cause).state == JobState.PENDING
+    assert fail(queue, lease_job(queue), cause=cause).state == JobState.PENDING
 
 
-def test_failures_of_many_say_each_their_own(queue, clock):
+def test_fail_many_applies_per_job_options(queue, clock):
     for _ in range(4):
         queue.enqueue(ACME, "embed")
     leases = queue.lease_many(ACME, 4, worker_id="w")
-    pair, at_once, dead, crashed = queue.fail_many(
+    pair, immediate, dead, crashed = queue.fail_many(
         [
             (leases[0], "a"),
             Failure(leases[1], "b", delay_secs=0),
@@ -146,12 +146,12 @@ def test_failures_of_many_say_each_their_own(queue, clock):
             Failure(leases[3], "d", cause="crash"),
         ]
     )
-    assert [job.last_error for job in (pair, at_once, dead, crashed)] == ["a", "b", "c", "d"]
-    assert [job.not_before for job in (pair, at_once, crashed)] == [clock() + 10_000_000, None, clock() + 10_000_000]
+    assert [job.last_error for job in (pair, immediate, dead, crashed)] == ["a", "b", "c", "d"]
+    assert [job.not_before for job in (pair, immediate, crashed)] == [clock() + 10_000_000, None, clock() + 10_000_000]
     assert (dead.dead_reason, crashed.crashes) == ("timeout", 1)
 
 
-def test_the_default_for_pairs_is_not_for_failures_that_say_it_themselves(queue):
+def test_fail_many_retryable_default_applies_only_to_tuples(queue):
     for _ in range(2):
         queue.enqueue(ACME, "embed")
     leases = queue.lease_many(ACME, 2, worker_id="w")
@@ -160,13 +160,13 @@ def test_the_default_for_pairs_is_not_for_failures_that_say_it_themselves(queue)
 
 
 @pytest.mark.parametrize(
-    "how",
+    "options",
     [{"cause": bad} for bad in ("", "poison", "ERROR", None, 1, True, b"crash", ["crash"])]
     + [{"delay_secs": bad} for bad in (-1, float("nan"), 10**18, True, "5")]
     + [{"retryable": bad} for bad in (None, 1, "no")],
     ids=repr,
 )
-def test_a_bad_argument_is_refused_by_either_verb(queue, leased, fail, refused, how):
-    lease = leased(queue)
+def test_fail_and_fail_many_reject_invalid_options(queue, lease_job, fail, refused, options):
+    lease = lease_job(queue)
     with refused(queue, InvalidArgument):
-        fail(queue, lease, **how)
+        fail(queue, lease, **options)

@@ -12,7 +12,7 @@ ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
 
-def test_a_key_that_is_taken_yields_the_job_that_has_it(queue, rows):
+def test_duplicate_key_returns_existing_job(queue, rows):
     job = queue.enqueue(ACME, "embed", b"first", idempotency_key="file:1")
     before = rows(queue)
     again = queue.enqueue(ACME, "embed", b"first", priority=1, headers={"a": "b"}, idempotency_key="file:1")
@@ -22,7 +22,7 @@ def test_a_key_that_is_taken_yields_the_job_that_has_it(queue, rows):
     assert (job.is_new, again.is_new) == (True, False)
 
 
-LONG = b"p" * 5000
+LARGE = b"p" * 5000
 
 
 @pytest.mark.parametrize(
@@ -31,12 +31,12 @@ LONG = b"p" * 5000
         ("embed", b"first", "embed", b"second"),
         ("embed", b"first", "other", b"first"),
         ("embed", b"", "embed", b"x"),
-        ("embed", LONG, "embed", b"short"),
-        ("embed", b"short", "embed", LONG),
-        ("embed", LONG, "embed", LONG[:-1] + b"q"),
+        ("embed", LARGE, "embed", b"short"),
+        ("embed", b"short", "embed", LARGE),
+        ("embed", LARGE, "embed", LARGE[:-1] + b"q"),
     ],
 )
-def test_another_kind_or_payload_under_a_key_that_is_taken_is_refused(
+def test_duplicate_key_with_different_kind_or_payload_conflicts(
     queue, refused, kind, payload, other_kind, other_payload
 ):
     job = queue.enqueue(ACME, kind, payload, idempotency_key="one")
@@ -50,8 +50,8 @@ def test_another_kind_or_payload_under_a_key_that_is_taken_is_refused(
     assert queue.enqueue(OTHER, other_kind, other_payload, idempotency_key="one").is_new
 
 
-def test_in_a_batch_another_payload_is_refused_for_that_job_alone(queue, refused):
-    taken = queue.enqueue(ACME, "embed", b"1", idempotency_key="taken")
+def test_idempotency_conflict_in_batch_fails_only_that_job(queue, refused):
+    existing = queue.enqueue(ACME, "embed", b"1", idempotency_key="taken")
     specs = [
         JobSpec("embed", b"2", idempotency_key="taken"),
         JobSpec("embed", b"1", idempotency_key="taken"),
@@ -62,24 +62,24 @@ def test_in_a_batch_another_payload_is_refused_for_that_job_alone(queue, refused
     for cut in (1, 4):
         with refused(queue, IdempotencyConflict):
             queue.enqueue_many(ACME, specs[cut - 1 :], atomic=True)
-    refusal, same, new, other, again = queue.enqueue_many(ACME, specs)
-    assert (same, again) == (taken, new)
-    assert [type(refusal), type(other)] == [IdempotencyConflict] * 2
-    assert [refusal.job_id, other.job_id] == [taken.job_id, new.job_id]
+    rejection, same, new, other, again = queue.enqueue_many(ACME, specs)
+    assert (same, again) == (existing, new)
+    assert [type(rejection), type(other)] == [IdempotencyConflict] * 2
+    assert [rejection.job_id, other.job_id] == [existing.job_id, new.job_id]
     assert [job.is_new for job in (same, new, again)] == [False, True, False]
     assert queue.counts(ACME)[JobState.PENDING] == 2
 
 
-def test_a_record_is_new_only_where_the_call_has_stored_the_job(queue):
+def test_is_new_is_set_only_by_call_that_stored_job(queue):
     job = queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    [then] = queue.enqueue_chained(lease, [JobSpec("next")])
+    [successor] = queue.enqueue_chained(lease, [JobSpec("next")])
     records = [queue.get(ACME, job.job_id), lease, *queue.list(), queue.lease_next(ACME, worker_id="w")]
-    assert [record.is_new for record in (job, then)] == [True, True]
+    assert [record.is_new for record in (job, successor)] == [True, True]
     assert not any(record.is_new for record in records)
 
 
-def test_a_key_that_is_older_than_the_settings_say_is_free_again(make_queue, clock):
+def test_key_is_reusable_after_idempotency_secs(make_queue, clock):
     queue = make_queue(idempotency_secs=60)
     job = queue.enqueue(ACME, "embed", b"1", idempotency_key="one")
     clock.advance(secs=59)
@@ -94,7 +94,7 @@ def test_a_key_that_is_older_than_the_settings_say_is_free_again(make_queue, clo
     assert queue.fsck().found == {}
 
 
-def test_a_job_without_a_key_is_always_a_new_one(queue):
+def test_jobs_without_key_are_not_deduplicated(queue):
     assert queue.enqueue(ACME, "embed", b"x").job_id != queue.enqueue(ACME, "embed", b"x").job_id
 
 
@@ -103,13 +103,13 @@ def test_scopes_do_not_share_keys(queue):
     assert len({job.job_id for job in jobs}) == 3
 
 
-def test_keys_that_begin_alike_are_different(queue):
+def test_similar_keys_are_distinct(queue):
     keys = ("a", "aa", "a b", "A", "ä")
     assert len({queue.enqueue(ACME, "embed", idempotency_key=key).job_id for key in keys}) == 5
 
 
 @pytest.mark.parametrize("state", [JobState.LEASED, JobState.COMPLETED, JobState.DEAD])
-def test_the_key_stays_taken_in_every_state(queue, state):
+def test_idempotency_key_applies_in_every_state(queue, state):
     job = queue.enqueue(ACME, "embed", b"p" * 5000, idempotency_key="one")
     lease = queue.lease_next(ACME, worker_id="w")
     if state == JobState.COMPLETED:
@@ -121,38 +121,38 @@ def test_the_key_stays_taken_in_every_state(queue, state):
     assert sum(queue.counts().values()) == 1
 
 
-def test_a_batch_with_a_taken_key_stores_the_others(queue):  # Q14
-    taken = queue.enqueue(ACME, "embed", idempotency_key="17")
+def test_batch_with_duplicate_key_stores_other_jobs(queue):
+    existing = queue.enqueue(ACME, "embed", idempotency_key="17")
     jobs = queue.enqueue_many(ACME, [JobSpec("embed", idempotency_key=str(n)) for n in range(100)])
-    assert jobs[17].job_id == taken.job_id
+    assert jobs[17].job_id == existing.job_id
     assert [job.idempotency_key for job in jobs] == [str(n) for n in range(100)]
     assert queue.counts(ACME)[JobState.PENDING] == 100
-    created = [job.created_at for job in jobs if job.job_id != taken.job_id]
+    created = [job.created_at for job in jobs if job.job_id != existing.job_id]
     assert created == sorted(created)
 
 
-def test_a_key_that_repeats_in_a_batch_yields_the_first_job(queue):
+def test_key_repeated_in_batch_returns_first_job(queue):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed", b"1", priority=n, idempotency_key="one") for n in (1, 2)])
     assert jobs[0] == jobs[1]
     assert [job.is_new for job in jobs] == [True, False]
     assert queue.counts(ACME)[JobState.PENDING] == 1
 
 
-def test_concurrent_callers_with_one_key_get_one_job(queue, together):  # D14
-    for turn in range(20):
-        jobs = together(*[lambda key=f"key {turn}": queue.enqueue(ACME, "embed", idempotency_key=key)] * 8)
+def test_concurrent_enqueues_with_same_key_create_one_job(queue, together):
+    for i in range(20):
+        jobs = together(*[lambda key=f"key {i}": queue.enqueue(ACME, "embed", idempotency_key=key)] * 8)
         assert len({job.job_id for job in jobs}) == 1
     assert queue.counts(ACME)[JobState.PENDING] == 20
 
 
-def test_concurrent_batches_with_the_same_keys_store_each_once(queue, together):
+def test_concurrent_batches_store_each_key_once(queue, together):
     specs = [JobSpec("embed", idempotency_key=str(n)) for n in range(200)]
     batches = together(*[lambda: queue.enqueue_many(ACME, specs)] * 4)
     assert len({tuple(job.job_id for job in batch) for batch in batches}) == 1
     assert queue.counts(ACME)[JobState.PENDING] == 200
 
 
-def test_the_key_survives_a_restart(queue, reopen):
+def test_idempotency_key_survives_restart(queue, reopen):
     job = queue.enqueue(ACME, "embed", idempotency_key="one")
     queue = reopen(queue)
     assert queue.enqueue(ACME, "embed", idempotency_key="one").job_id == job.job_id

@@ -1,4 +1,4 @@
-"""A keeper of leases: what it renews, and when it stops, with a native thread and without one."""
+"""The lease keeper, with and without its native thread: renewal, timeouts, concurrency and shutdown."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from itertools import count
 
 import pytest
 
-from telha_queue.errors import StorageError
+from telha_queue.errors import InvalidArgument, StorageError, StoreClosed
 from telha_queue.job import JobRecord, JobState, Lease
 from telha_queue.scope import Scope
 
@@ -16,27 +16,25 @@ NEVER_SECS = 86_400
 
 
 @pytest.fixture
-def queue(kept_queue):
-    return kept_queue
+def queue(keeper_queue):
+    return keeper_queue
 
 
-def test_a_kept_lease_is_renewed_after_a_third_of_its_ttl_again_and_again(
-    queue, keeper, take, until, passing, renewals
-):
-    [lease] = take(1)
-    [held] = keeper.hold([lease], timeout_secs=NEVER_SECS)
-    until(lambda: renewals(lease) >= 3)
+def test_keeper_renews_every_third_of_ttl(queue, keeper, lease_jobs, wait_until, time_source, renewals):
+    [lease] = lease_jobs(1)
+    [hold] = keeper.hold([lease], timeout_secs=NEVER_SECS)
+    wait_until(lambda: renewals(lease) >= 3)
     job = queue.find(lease.job_id)
     [first] = [event for event in job.events if event.transition == "extended"]
-    third_us = round(passing.ttl_secs * 1_000_000) // 3
+    third_us = round(time_source.ttl_secs * 1_000_000) // 3
     assert first.at - job.created_at >= third_us
     assert first.last_at - first.at >= 2 * third_us
     assert job.lease_deadline == first.last_at + job.lease_ttl_us
-    assert held.over is None
+    assert hold.over is None
     assert queue.complete(lease).state == JobState.COMPLETED
 
 
-def test_a_lease_that_does_not_say_when_it_ends_is_renewed_at_once(queue, keeper, renewals):
+def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, renewals):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=NEVER_SECS)
     keeper.hold([Lease(ACME, lease.job_id, "w", lease.lease_generation)])
@@ -45,18 +43,18 @@ def test_a_lease_that_does_not_say_when_it_ends_is_renewed_at_once(queue, keeper
     assert renewals(lease) == 1
 
 
-def test_many_are_kept_and_more_than_one_call_takes(queue, keeper, take, until, renewals):
-    leases = take(1000) + take(500)
+def test_keeper_renews_more_leases_than_one_batch(queue, keeper, lease_jobs, wait_until, renewals):
+    leases = lease_jobs(1000) + lease_jobs(500)
     keeper.hold(leases[:1000], timeout_secs=NEVER_SECS)
     keeper.hold(iter(leases[1000:]), timeout_secs=NEVER_SECS)
-    until(lambda: all(renewals(lease) for lease in leases[::100]))
+    wait_until(lambda: all(renewals(lease) for lease in leases[::100]))
     assert all(isinstance(outcome, JobRecord) for outcome in queue.complete_many(leases[:1000]))
 
 
 @pytest.mark.parametrize("end", ["release", "fail", "complete elsewhere"])
-def test_a_lease_that_somebody_else_has_ended_is_lost(queue, keeper, take, found, end):
-    [lease, _] = take(2)
-    [held] = keeper.hold([lease])
+def test_externally_ended_lease_is_reported_lost(queue, keeper, lease_jobs, wait_dropped, end):
+    [lease, _] = lease_jobs(2)
+    [hold] = keeper.hold([lease])
     if end == "fail":
         queue.fail(lease, "operator", retryable=False)
     else:
@@ -65,106 +63,216 @@ def test_a_lease_that_somebody_else_has_ended_is_lost(queue, keeper, take, found
         assert again.job_id == lease.job_id
         if end == "complete elsewhere":
             queue.complete(again)
-    assert found(1) == [held]
-    assert held.over == "lost"
+    assert wait_dropped(1) == [hold]
+    assert hold.over == "lost"
     assert keeper.wait(0) == []
 
 
-def test_a_job_that_its_holder_completed_is_not_lost(queue, keeper, take, found, until):
-    completed, released = take(2)
-    mine, other = keeper.hold([completed, released])
+def test_lease_completed_by_holder_is_not_reported_lost(queue, keeper, lease_jobs, wait_dropped, wait_until):
+    completed, released = lease_jobs(2)
+    completed_hold, other = keeper.hold([completed, released])
     queue.complete(completed)
-    until(lambda: mine.over)
+    wait_until(lambda: completed_hold.over)
     queue.release(released)
-    assert found(1) == [other]
-    assert (mine.over, other.over) == ("ended", "lost")
+    assert wait_dropped(1) == [other]
+    assert (completed_hold.over, other.over) == ("ended", "lost")
 
 
-@pytest.mark.parametrize("bound", ["timeout", "stalled"])
-def test_a_hold_at_its_bound_is_renewed_no_more_and_told_once(keeper, take, found, until, bound, passing, renewals):
-    bounded, other = take(2)
-    secs = {"timeout": "timeout_secs", "stalled": "progress_secs"}[bound]
-    [held] = keeper.hold([bounded], **{"timeout_secs": NEVER_SECS, secs: 2 * passing.ttl_secs})
+@pytest.mark.parametrize("reason", ["timeout", "stalled"])
+def test_timed_out_or_stalled_hold_is_dropped_and_reported_once(
+    keeper, lease_jobs, wait_dropped, wait_until, reason, time_source, renewals
+):
+    bounded, other = lease_jobs(2)
+    secs = {"timeout": "timeout_secs", "stalled": "progress_secs"}[reason]
+    [hold] = keeper.hold([bounded], **{"timeout_secs": NEVER_SECS, secs: 2 * time_source.ttl_secs})
     keeper.hold([other], timeout_secs=NEVER_SECS)
-    assert found(1) == [held]
-    assert held.over == bound
-    until(lambda: renewals(other) > 0)
+    assert wait_dropped(1) == [hold]
+    assert hold.over == reason
+    wait_until(lambda: renewals(other) > 0)
     before = renewals(bounded), renewals(other)
-    until(lambda: renewals(other) >= before[1] + 3)
+    wait_until(lambda: renewals(other) >= before[1] + 3)
     assert renewals(bounded) == before[0]
-    held.progress()
-    assert held.over == bound
+    hold.progress()
+    assert hold.over == reason
     assert keeper.wait(0) == []
 
 
-@pytest.mark.parametrize("passing", ["turned"], indirect=True)
-def test_a_hold_that_makes_progress_does_not_stall(keeper, take, found, passing):
-    idle, busy = keeper.hold(take(2), timeout_secs=10 * NEVER_SECS, progress_secs=NEVER_SECS)
-    passing.clock.advance(secs=NEVER_SECS * 0.9)
+@pytest.mark.parametrize("time_source", ["manual_clock"], indirect=True)
+def test_progress_prevents_stall(keeper, lease_jobs, wait_dropped, time_source):
+    idle, busy = keeper.hold(lease_jobs(2), timeout_secs=10 * NEVER_SECS, progress_secs=NEVER_SECS)
+    time_source.clock.advance(secs=NEVER_SECS * 0.9)
     busy.progress()
-    passing.clock.advance(secs=NEVER_SECS * 0.2)
-    assert found(1) == [idle]
+    time_source.clock.advance(secs=NEVER_SECS * 0.2)
+    assert wait_dropped(1) == [idle]
     assert (idle.over, busy.over) == ("stalled", None)
 
 
-def test_what_was_ended_is_renewed_no_more_and_never_told(queue, keeper, take, found, until, renewals):
-    ended, lost, other = take(3)
+def test_ended_hold_is_neither_renewed_nor_reported(queue, keeper, lease_jobs, wait_dropped, wait_until, renewals):
+    ended, lost, other = lease_jobs(3)
     holds = keeper.hold([ended, lost], timeout_secs=NEVER_SECS)
     keeper.hold([other], timeout_secs=NEVER_SECS)
     queue.release(lost)
-    until(lambda: holds[1].over)
+    wait_until(lambda: holds[1].over)
     keeper.end(holds)
-    assert [held.over for held in holds] == ["ended", "lost"]
+    assert [hold.over for hold in holds] == ["ended", "lost"]
     before = renewals(ended)
     count_before = renewals(other)
-    until(lambda: renewals(other) >= count_before + 3)
-    assert renewals(ended) <= before + 1  # one may have been under way
+    wait_until(lambda: renewals(other) >= count_before + 3)
+    assert renewals(ended) <= before + 1  # a renewal may have been in flight
     assert keeper.wait(0) == []
     keeper.end(holds)
     queue.release(other)
-    assert len(found(1)) == 1
+    assert len(wait_dropped(1)) == 1
 
 
-@pytest.mark.parametrize("passing", ["turned"], indirect=True)
-def test_a_renewal_that_the_disk_refuses_is_tried_again_and_costs_no_lease(queue, keeper, take, until, renewals):
+@pytest.mark.parametrize("time_source", ["manual_clock"], indirect=True)
+def test_renewal_is_retried_after_storage_error(queue, keeper, lease_jobs, wait_until, renewals):
     extend_many, tries = queue._engine.extend_many, count()
 
-    class Failing:
+    class FailingEngine:
         def __getattr__(self, name, engine=queue._engine):
             return getattr(engine, name)
 
         def extend_many(self, *arguments):
-            if next(tries) < 40:  # long after the deadline
+            if next(tries) < 40:  # keep failing until well past the lease deadline
                 raise StorageError("the disk is gone")
             return extend_many(*arguments)
 
-    [lease] = take(1)
-    queue._engine = Failing()
-    [held] = keeper.hold([lease], timeout_secs=NEVER_SECS)
-    until(lambda: renewals(lease) >= 2)
-    assert held.over is None
+    [lease] = lease_jobs(1)
+    queue._engine = FailingEngine()
+    [hold] = keeper.hold([lease], timeout_secs=NEVER_SECS)
+    wait_until(lambda: renewals(lease) >= 2)
+    assert hold.over is None
     assert queue.find(lease.job_id).events[-1].at > lease.lease_deadline
 
 
-def test_a_clock_that_is_moved_during_a_renewal_and_then_stands_brings_about_the_next(make_queue, clock, monkeypatch):
+def test_clock_advance_during_renewal_triggers_next_renewal(make_queue, clock, monkeypatch):
     queue = make_queue(lease_ttl_secs=60)
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    extend_many, moved = queue.extend_many, threading.Event()
+    extend_many, advanced = queue.extend_many, threading.Event()
 
     def slow(leases):
         outcomes = extend_many(leases)
-        if not moved.is_set():
+        if not advanced.is_set():
             clock.advance(secs=30)
-            moved.set()
+            advanced.set()
         return outcomes
 
     monkeypatch.setattr(queue, "extend_many", slow)
     queue.keeper().hold([lease])
     clock.advance(secs=30)
-    assert moved.wait(30)
+    assert advanced.wait(30)
     for _ in range(10_000):
         if queue.get(ACME, lease.job_id).lease_deadline == clock() + 60_000_000:
             break
         threading.Event().wait(0.002)
     assert queue.get(ACME, lease.job_id).lease_deadline == clock() + 60_000_000
+
+
+# Concurrency, shutdown and invalid arguments
+
+
+LONG_SECS = 60
+
+
+def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, together, wait_until):
+    leases = lease_jobs(60)
+    holds = keeper.hold(leases)
+    reported = []
+
+    def wait():
+        while len(reported) < len(holds):
+            reported.extend(keeper.wait(0.01))
+
+    def lose():
+        for lease in leases:
+            queue.release(lease)
+        wait_until(lambda: len(reported) >= len(holds))
+
+    together(lose, *[wait] * 4)
+    assert sorted(map(id, reported)) == sorted(map(id, holds))
+
+
+def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, together):
+    leases = lease_jobs(400)
+    sizes = (1, 2, 16)
+
+    def work(n):
+        shard = leases[50 * n : 50 * n + 50]
+        for iteration in range(60):
+            size = sizes[iteration % 3]
+            for start in range(0, 50, size):
+                holds = keeper.hold(shard[start : start + size])
+                if iteration < 59:
+                    keeper.end(holds)
+                    assert {hold.over for hold in holds} == {"ended"}
+                else:
+                    keeper.end(holds)
+                    outcomes = queue.complete_many(shard[start : start + size])
+                    assert all(isinstance(outcome, JobRecord) for outcome in outcomes)
+
+    together(*[lambda n=n: work(n) for n in range(8)])
+    assert keeper.wait(0) == []
+    assert queue.counts()[JobState.COMPLETED] == 400
+
+
+@pytest.mark.parametrize("target", ["keeper", "queue"])
+def test_close_ends_holds_and_wakes_waiters(queue, keeper, lease_jobs, together, target):
+    holds = keeper.hold(lease_jobs(3))
+
+    def wait():
+        with pytest.raises(StoreClosed):
+            keeper.wait(LONG_SECS)
+
+    together(keeper.close if target == "keeper" else queue.close, *[wait] * 3)
+    assert [hold.over for hold in holds] == ["ended"] * 3
+    for call in (lambda: keeper.hold([]), lambda: keeper.wait(0)):
+        with pytest.raises(StoreClosed):
+            call()
+    keeper.end(holds)
+    keeper.close()
+    if target == "keeper":
+        [lease] = lease_jobs(1)
+        assert [hold.over for hold in queue.keeper().hold([lease])] == [None]
+
+
+def test_keeper_close_is_prompt_and_thread_safe(queue, lease_jobs, together):
+    for _ in range(20):
+        keeper = queue.keeper()
+        keeper.hold(lease_jobs(5))
+        together(*[keeper.close] * 4)
+
+
+def test_closed_queue_rejects_keeper(queue):
+    queue.close()
+    with pytest.raises(StoreClosed):
+        queue.keeper()
+
+
+def test_keeper_wait_times_out(keeper):
+    assert keeper.wait(0) == []
+    assert keeper.wait(0.01) == []
+
+
+def test_keeper_rejects_invalid_arguments(queue, keeper, lease_jobs):
+    [lease, other] = lease_jobs(2)
+    done = queue.complete(other)
+    invalid_calls = [
+        *[lambda bad=bad: keeper.hold(bad) for bad in (None, lease, "leases", [lease, None], [done], [lease] * 1001)],
+        *[lambda bad=bad: keeper.hold([lease], timeout_secs=bad) for bad in (-1, float("nan"), "1", None)],
+        *[lambda bad=bad: keeper.hold([lease], progress_secs=bad) for bad in (-1, float("inf"), True)],
+        *[lambda bad=bad: keeper.end(bad) for bad in (None, lease, [lease], [None], 7)],
+        *[lambda bad=bad: keeper.wait(bad) for bad in (-1, None, "1")],
+    ]
+    for call in invalid_calls:
+        with pytest.raises(InvalidArgument):
+            call()
+    assert keeper.hold([]) == []
+    keeper.end([])
+
+
+def test_end_ignores_holds_of_another_keeper(queue, keeper, lease_jobs):
+    holds = keeper.hold(lease_jobs(2))
+    queue.keeper().end(holds)
+    assert [hold.over for hold in holds] == [None, None]

@@ -1,4 +1,4 @@
-"""Late completion (design decision 8): refused unless asked for, and never once somebody has leased the job since."""
+"""Completing a reaped lease is opt-in, and is rejected once the job has been leased again."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ ACME = Scope.named("acme")
 LATE = "accept_if_unclaimed"
 
 
-def reaped(queue, clock, **job):
-    """A lease that the reaper has ended."""
+def reaped_lease(queue, clock, **job):
+    """Return a lease that the reaper has reclaimed."""
     queue.enqueue(ACME, "embed", b"x", **job)
     lease = queue.lease_next(ACME, worker_id="slow", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -21,16 +21,16 @@ def reaped(queue, clock, **job):
     return lease
 
 
-def test_it_is_refused_unless_asked_for(queue, clock, refused):
-    lease = reaped(queue, clock)
+def test_late_completion_is_rejected_by_default(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
     with refused(queue, LeaseConflict):
         queue.complete(lease)
     with refused(queue, LeaseConflict):
         queue.complete(lease, late="refuse")
 
 
-def test_it_is_accepted_while_nobody_has_leased_the_job_since(queue, clock):
-    lease = reaped(queue, clock)
+def test_late_completion_is_accepted_if_unclaimed(queue, clock):
+    lease = reaped_lease(queue, clock)
     done = queue.complete(lease, late=LATE)
     assert (done.state, done.lease_generation, done.attempts) == (JobState.COMPLETED, 1, 1)
     assert (done.not_before, done.worker_id, done.reaped_worker_id) == (None, None, None)
@@ -40,15 +40,15 @@ def test_it_is_accepted_while_nobody_has_leased_the_job_since(queue, clock):
     assert queue.counts()[JobState.COMPLETED] == 1
 
 
-def test_it_is_accepted_from_a_job_that_died_of_the_loss(queue, clock):
-    lease = reaped(queue, clock, max_attempts=1)
+def test_late_completion_is_accepted_if_reaper_marked_job_dead(queue, clock):
+    lease = reaped_lease(queue, clock, max_attempts=1)
     assert queue.get(ACME, lease.job_id).state == JobState.DEAD
     done = queue.complete(lease, late=LATE)
     assert (done.state, done.dead_reason) == (JobState.COMPLETED, None)
 
 
-def test_it_is_never_accepted_after_a_new_lease(queue, clock, refused):
-    lease = reaped(queue, clock)
+def test_late_completion_is_rejected_after_new_lease(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
     clock.advance(secs=10)
     successor = queue.lease_next(ACME, worker_id="quick")
     with refused(queue, LeaseConflict):
@@ -58,8 +58,8 @@ def test_it_is_never_accepted_after_a_new_lease(queue, clock, refused):
         queue.complete(lease, late=LATE)
 
 
-def test_it_is_never_accepted_after_a_new_lease_was_reaped_as_well(queue, clock, refused):
-    lease = reaped(queue, clock)
+def test_late_completion_is_rejected_after_new_lease_is_reaped(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
     clock.advance(secs=10)
     successor = queue.lease_next(ACME, worker_id="slow", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -69,15 +69,15 @@ def test_it_is_never_accepted_after_a_new_lease_was_reaped_as_well(queue, clock,
     assert queue.complete(successor, late=LATE).state == JobState.COMPLETED
 
 
-def test_it_is_accepted_from_the_worker_that_was_reaped_only(queue, clock, refused):
-    lease = reaped(queue, clock)
-    for stranger in (Lease(ACME, lease.job_id, "other", 1), Lease(ACME, lease.job_id, "slow", 2)):
+def test_late_completion_requires_reaped_worker_and_generation(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
+    for mismatched in (Lease(ACME, lease.job_id, "other", 1), Lease(ACME, lease.job_id, "slow", 2)):
         with refused(queue, LeaseConflict):
-            queue.complete(stranger, late=LATE)
+            queue.complete(mismatched, late=LATE)
 
 
 @pytest.mark.parametrize("end", ["complete", "release", "fail", "die"])
-def test_it_is_not_accepted_when_the_holder_ended_the_lease_itself(queue, refused, end):
+def test_late_completion_is_rejected_if_holder_ended_lease(queue, refused, end):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     {
@@ -90,45 +90,50 @@ def test_it_is_not_accepted_when_the_holder_ended_the_lease_itself(queue, refuse
         queue.complete(lease, late=LATE)
 
 
-def test_it_is_not_accepted_after_an_operator_retried_the_job(queue, clock, refused):
-    lease = reaped(queue, clock, max_attempts=1)
+def test_late_completion_is_rejected_after_retry(queue, clock, refused):
+    lease = reaped_lease(queue, clock, max_attempts=1)
     queue.retry(ACME, lease.job_id)
     with refused(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_it_happens_once(queue, clock, refused):
-    lease = reaped(queue, clock)
+def test_late_completion_succeeds_only_once(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
     queue.complete(lease, late=LATE)
     with refused(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_other_verbs_stay_refused(queue, clock, refused):
-    lease = reaped(queue, clock)
-    for verb in (queue.extend, queue.release, lambda job: queue.fail(job, "error"), lambda job: queue.stats(job, "x")):
+def test_reaped_lease_is_rejected_by_other_operations(queue, clock, refused):
+    lease = reaped_lease(queue, clock)
+    for operation in (
+        queue.extend,
+        queue.release,
+        lambda job: queue.fail(job, "error"),
+        lambda job: queue.stats(job, "x"),
+    ):
         with refused(queue, LeaseConflict):
-            verb(lease)
+            operation(lease)
 
 
-def test_many_can_be_late_together(queue, clock):
-    late, lost = reaped(queue, clock), reaped(queue, clock, priority=0)
+def test_complete_many_supports_late_completion(queue, clock):
+    late, lost = reaped_lease(queue, clock), reaped_lease(queue, clock, priority=0)
     clock.advance(secs=10)
     assert queue.lease_next(ACME, worker_id="quick").job_id == lost.job_id
-    assert all(isinstance(refusal, LeaseConflict) for refusal in queue.complete_many([late, lost]))
-    done, refusal = queue.complete_many([late, lost], late=LATE)
+    assert all(isinstance(rejection, LeaseConflict) for rejection in queue.complete_many([late, lost]))
+    done, rejection = queue.complete_many([late, lost], late=LATE)
     assert (done.state, done.events[-1].detail) == (JobState.COMPLETED, "late")
-    assert isinstance(refusal, LeaseConflict)
+    assert isinstance(rejection, LeaseConflict)
 
 
-def test_a_lease_in_force_is_completed_as_ever(queue):
+def test_late_option_does_not_affect_active_lease(queue):
     queue.enqueue(ACME, "embed")
     done = queue.complete(queue.lease_next(ACME, worker_id="w"), late=LATE)
     assert done.events[-1][1:3] == ("completed", None)
 
 
 @pytest.mark.parametrize("late", [True, None, "", "accept", b"refuse", 1])
-def test_only_the_two_ways_are_known(queue, refused, late):
+def test_invalid_late_option_is_rejected(queue, refused, late):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     with refused(queue, InvalidArgument):

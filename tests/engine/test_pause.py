@@ -1,4 +1,4 @@
-"""Paused scopes and kinds: no lease is given of their jobs, what is leased runs on, and the others do not notice."""
+"""Pausing a scope or kind stops new leases of its jobs. Active leases and other jobs are unaffected."""
 
 from __future__ import annotations
 
@@ -6,22 +6,23 @@ import threading
 
 import pytest
 
+from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobSpec, JobState
-from telha_queue.reports import Pause
+from telha_queue.reports import MAX_PAUSES, Pause
 from telha_queue.scope import Scope
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
-EACH = ({"scope": ACME}, {"kind": "embed"}, {"scope": ACME, "kind": "embed"})
+TARGETS = ({"scope": ACME}, {"kind": "embed"}, {"scope": ACME, "kind": "embed"})
 
 
-@pytest.fixture(params=EACH, ids=["a scope", "a kind", "a kind of a scope"])
-def what(request):
-    """What is paused; a job of kind embed in acme is so by each of them."""
+@pytest.fixture(params=TARGETS, ids=["scope", "kind", "scope and kind"])
+def target(request):
+    """Arguments for pause(). Each variant covers jobs of kind "embed" in scope ACME."""
     return request.param
 
 
-def ways(queue):
-    """Every verb that leases what stands first in acme, or in all scopes."""
+def lease_calls(queue):
+    """Return every kind of call that can lease a job from scope ACME."""
     return (
         lambda: queue.lease_next(ACME, worker_id="w"),
         lambda: queue.lease_next(ACME, "embed", worker_id="w"),
@@ -33,28 +34,28 @@ def ways(queue):
     )
 
 
-def test_what_is_paused_is_leased_by_no_verb_and_by_each_of_them_once_it_is_resumed(queue, what):
+def test_pause_blocks_every_lease_call_until_resume(queue, target):
     job = queue.enqueue(ACME, "embed")
-    assert not queue.pause(**what)
-    for lease in ways(queue):
+    assert not queue.pause(**target)
+    for lease in lease_calls(queue):
         assert not lease()
     assert queue.get(ACME, job.job_id) == job
-    assert queue.resume(**what)
+    assert queue.resume(**target)
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_what_was_leased_before_in_the_same_window_is_not_leased_after_the_pause(queue, what):
+def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 5)
     assert queue.lease_next(ACME, worker_id="w")
     assert queue.lease_next_any(worker_id="w")
-    queue.pause(**what)
-    for lease in ways(queue):
+    queue.pause(**target)
+    for lease in lease_calls(queue):
         assert not lease()
 
 
-def test_a_lease_of_many_has_each_job_once_whatever_is_paused_meanwhile(make_queue, together):
-    queue = make_queue(window_jobs=16, durability="os")  # so that it looks for jobs again and again
-    over = threading.Event()
+def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, together):
+    queue = make_queue(window_jobs=16, durability="os")  # a small window forces frequent refills
+    stop = threading.Event()
 
     def lease():
         try:
@@ -64,10 +65,10 @@ def test_a_lease_of_many_has_each_job_once_whatever_is_paused_meanwhile(make_que
                 assert [lease.job_id for lease in leases] == [job.job_id for job in jobs]
                 queue.complete_many(leases, atomic=True)
         finally:
-            over.set()
+            stop.set()
 
     def pause():
-        while not over.is_set():
+        while not stop.is_set():
             queue.pause(ACME, "index")
             queue.resume(ACME, "index")
 
@@ -75,22 +76,22 @@ def test_a_lease_of_many_has_each_job_once_whatever_is_paused_meanwhile(make_que
     assert queue.counts()[JobState.COMPLETED] == 12_000
 
 
-def test_jobs_that_come_while_it_is_paused_wait_for_the_end_of_the_pause(queue, clock, what):
+def test_jobs_ready_during_pause_wait_for_resume(queue, clock, target):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    queue.pause(**what)
+    queue.pause(**target)
     assert queue.lease_next(ACME, worker_id="w") is None
     queue.release(lease)
     queue.enqueue(ACME, "embed", delay_secs=1)
     queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     clock.advance(secs=2)
-    for lease_of in ways(queue):
-        assert not lease_of()
-    queue.resume(**what)
+    for call in lease_calls(queue):
+        assert not call()
+    queue.resume(**target)
     assert len(queue.lease_many(ACME, 9, worker_id="w")) == 4
 
 
-def test_other_scopes_and_kinds_go_on(queue):
+def test_pause_does_not_affect_other_scopes_and_kinds(queue):
     for scope in (ACME, GLOBEX):
         queue.enqueue_many(scope, [JobSpec("embed"), JobSpec("embed:large"), JobSpec("index")] * 2)
     queue.pause(ACME, "embed")
@@ -102,7 +103,7 @@ def test_other_scopes_and_kinds_go_on(queue):
     )
 
 
-def test_the_order_of_what_is_left_and_of_what_comes_back_is_as_it_was(queue):
+def test_pause_and_resume_preserve_order(queue):
     jobs = [queue.enqueue(ACME, kind, priority=priority) for kind in ("a", "b") for priority in (1, 0)]
     queue.pause(kind="a")
     assert [job.job_id for job in queue.lease_many(ACME, 1, worker_id="w")] == [jobs[3].job_id]
@@ -111,10 +112,10 @@ def test_the_order_of_what_is_left_and_of_what_comes_back_is_as_it_was(queue):
     assert [job.job_id for job in queue.lease_many(ACME, 9, worker_id="w")] == [job.job_id for job in order]
 
 
-def test_a_lease_that_is_held_is_not_touched(queue, clock, what):
+def test_pause_does_not_affect_active_leases(queue, clock, target):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     leases = queue.lease_many(ACME, 4, worker_id="w", lease_ttl_secs=10)
-    queue.pause(**what)
+    queue.pause(**target)
     assert [queue.get(ACME, lease.job_id) for lease in leases] == leases
     assert queue.extend(leases[0]).state == JobState.LEASED
     assert queue.checkpoint(leases[0], b"here").continuation == b"here"
@@ -126,71 +127,75 @@ def test_a_lease_that_is_held_is_not_touched(queue, clock, what):
     assert queue.reap_expired().reclaimed == 1
     clock.advance(secs=100)
     assert queue.lease_next(ACME, worker_id="w") is None
-    queue.resume(**what)
+    queue.resume(**target)
     assert len(queue.lease_many(ACME, 9, worker_id="w")) == 2
 
 
-def test_jobs_are_told_and_changed_while_they_are_paused(queue, what):
+def test_paused_jobs_can_be_counted_and_modified(queue, target):
     job = queue.enqueue(ACME, "embed")
-    queue.pause(**what)
+    queue.pause(**target)
     assert queue.counts(ACME)[JobState.PENDING] == 1
     assert queue.reschedule(ACME, job.job_id, priority=1).priority == 1
     assert queue.cancel(ACME, job.job_id).state == JobState.DEAD
     queue.retry(ACME, job.job_id)
     assert queue.lease_next(ACME, worker_id="w") is None
-    queue.resume(**what)
+    queue.resume(**target)
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_it_tells_what_is_paused_since_when_and_by_whom(queue, clock):
+def test_paused_lists_target_time_and_actor(queue, clock):
     assert queue.paused() == []
     queue.pause(ACME, actor="alice")
     clock.advance(secs=1)
     queue.pause(GLOBEX, "embed")
     queue.pause(kind="embed", actor="bøb")
     now = clock()
-    told = [
+    expected = [
         Pause(None, "embed", now, "bøb"),
-        *sorted([Pause(ACME, None, now - 1_000_000, "alice"), Pause(GLOBEX, "embed", now)], key=lambda one: one[0].key),
+        *sorted(
+            [Pause(ACME, None, now - 1_000_000, "alice"), Pause(GLOBEX, "embed", now)], key=lambda pause: pause[0].key
+        ),
     ]
-    assert queue.paused() == told
-    assert [one.scope and one.scope.name for one in queue.paused()] == [one.scope and one.scope.name for one in told]
+    assert queue.paused() == expected
+    assert [pause.scope and pause.scope.name for pause in queue.paused()] == [
+        pause.scope and pause.scope.name for pause in expected
+    ]
 
 
-def test_a_second_pause_changes_nothing_and_one_resume_ends_it(queue, clock, what):
+def test_pause_is_idempotent(queue, clock, target):
     queue.enqueue(ACME, "embed")
-    queue.pause(**what, actor="alice")
-    told = queue.paused()
+    queue.pause(**target, actor="alice")
+    expected = queue.paused()
     clock.advance(secs=1)
-    queue.pause(**what, actor="bob")
-    assert queue.paused() == told
-    assert queue.resume(**what)
-    assert not queue.resume(**what)
+    queue.pause(**target, actor="bob")
+    assert queue.paused() == expected
+    assert queue.resume(**target)
+    assert not queue.resume(**target)
     assert queue.paused() == []
     assert queue.lease_next(ACME, worker_id="w")
 
 
-def test_a_job_that_is_paused_twice_over_waits_for_both(queue):
+def test_overlapping_pauses_must_all_be_resumed(queue):
     queue.enqueue(ACME, "embed")
-    for what in EACH:
-        queue.pause(**what)
-    for what in EACH:
+    for target in TARGETS:
+        queue.pause(**target)
+    for target in TARGETS:
         assert queue.lease_next(ACME, worker_id="w") is None
-        queue.resume(**what)
+        queue.resume(**target)
     assert queue.lease_next(ACME, worker_id="w")
 
 
-def test_a_kind_is_paused_whole_and_not_as_a_prefix(queue):
+def test_pause_matches_exact_kind(queue):
     queue.enqueue(ACME, "embed:large")
     queue.pause(kind="embed")
     queue.pause(kind="embed:")
     assert queue.lease_next(ACME, "embed", worker_id="w").kind == "embed:large"
 
 
-def test_who_waits_sleeps_while_it_is_paused_and_is_woken_by_the_resume(queue, clock, what, together):
+def test_resume_wakes_waiter(queue, clock, target, together):
     queue.enqueue(ACME, "embed", delay_secs=1)
     queue.enqueue(ACME, "embed")
-    queue.pause(**what)
+    queue.pause(**target)
     clock.advance(secs=2)
     assert queue._engine.next_due_us(ACME.key, None, clock()) is None
     ticket = queue.ready_ticket(ACME)
@@ -199,12 +204,12 @@ def test_who_waits_sleeps_while_it_is_paused_and_is_woken_by_the_resume(queue, c
         queue.wait_ready(ACME, None, ticket, 30)
         return queue.lease_next(ACME, worker_id="w", wait_secs=30)
 
-    leased, was_paused = together(wait, lambda: queue.resume(**what))
+    leased, was_paused = together(wait, lambda: queue.resume(**target))
     assert was_paused
     assert leased.kind == "embed"
 
 
-def test_a_job_of_another_kind_wakes_who_waits_beside_a_pause(queue, together):
+def test_job_of_unpaused_kind_wakes_waiter(queue, together):
     queue.pause(kind="embed")
     queue.enqueue(ACME, "embed")
     leased, job = together(
@@ -213,7 +218,7 @@ def test_a_job_of_another_kind_wakes_who_waits_beside_a_pause(queue, together):
     assert leased.job_id == job.job_id
 
 
-def test_nothing_that_is_paused_comes_out_while_others_pause_and_lease(queue, together):
+def test_paused_jobs_are_not_leased_under_concurrency(queue, together):
     queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("index")] * 200)
 
     def work():
@@ -230,3 +235,55 @@ def test_nothing_that_is_paused_comes_out_while_others_pause_and_lease(queue, to
     together(work, work, pause)
     work()
     assert queue.counts() == {state: 400 * (state == JobState.COMPLETED) for state in JobState}
+
+
+# Persistence and limits
+
+
+def test_pause_and_resume_survive_restart(queue, reopen, clock):
+    queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("index")])
+    queue.pause(ACME, "embed", actor="alice")
+    queue.pause(kind="index")
+    pauses = queue.paused()
+    queue = reopen(queue)
+    assert queue.paused() == pauses
+    assert queue.paused()[1].scope.name == "acme"
+    assert queue.lease_next_any(worker_id="w") is None
+    assert queue.resume(kind="index")
+    queue = reopen(queue)
+    assert queue.paused() == pauses[1:]
+    assert queue.lease_next_any(worker_id="w").kind == "index"
+    assert queue.lease_next_any(worker_id="w") is None
+
+
+def test_resume_works_as_first_call_after_restart(queue, reopen):
+    queue.enqueue(ACME, "embed")
+    queue.pause(ACME)
+    queue = reopen(queue)
+    assert queue.resume(ACME)
+    assert queue.lease_next(ACME, worker_id="w")
+
+
+def test_pause_survives_engine_reopen(queue):
+    queue.enqueue(ACME, "embed")
+    queue.pause(ACME)
+    queue._engine.reopen()
+    assert queue.lease_next(ACME, worker_id="w") is None
+    queue.pause(GLOBEX)
+    assert len(queue.paused()) == 2
+    queue.resume(ACME)
+    assert queue.lease_next(ACME, worker_id="w")
+
+
+def test_number_of_pauses_is_limited(queue):
+    queue.enqueue(ACME, "k7")
+    for n in range(MAX_PAUSES):
+        queue.pause(kind=f"k{n}")
+    with pytest.raises(InvalidArgument, match="4096"):
+        queue.pause(ACME)
+    assert len(queue.paused()) == MAX_PAUSES
+    queue.pause(kind="k0")  # already paused, so the limit does not apply
+    assert queue.lease_next(ACME, worker_id="w") is None
+    queue.resume(kind="k7")
+    queue.pause(GLOBEX)
+    assert queue.lease_next(ACME, worker_id="w")

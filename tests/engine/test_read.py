@@ -1,4 +1,4 @@
-"""Reading: one job by its id, pages of many, counts; and nothing of one scope through another."""
+"""Reads: lookup by id, paginated listing, counts and scope isolation."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ EMPTY = dict.fromkeys(JobState, 0)
 
 @pytest.fixture
 def mixed(queue):
-    """A queue with jobs of three scopes in every state; their records as they are now, in no order."""
+    """Fill three scopes with jobs in every state and return their current records, unsorted."""
     jobs = []
     for scope in (OTHER, Scope.SYSTEM, ACME):
         for priority in (7, 0):
@@ -30,7 +30,7 @@ def mixed(queue):
     return jobs
 
 
-def pages(queue, limit, scope=None, **filters):
+def list_all(queue, limit, scope=None, **filters):
     after, found = None, []
     while page := queue.list(scope, limit=limit, after=after, **filters):
         assert len(page) <= limit
@@ -39,13 +39,13 @@ def pages(queue, limit, scope=None, **filters):
     return found
 
 
-def test_one_job_is_found_by_its_id(queue, mixed):
+def test_get_and_find_by_id(queue, mixed):
     for job in mixed:
         for record in (queue.get(job.scope, job.job_id), queue.find(job.job_id)):
             assert (record.key, record.value, record.payload) == (job.key, job.value, job.payload)
 
 
-def test_a_foreign_job_looks_exactly_like_an_unknown_one(queue, mixed):
+def test_job_in_other_scope_is_indistinguishable_from_unknown(queue, mixed):
     job = next(job for job in mixed if job.scope == ACME)
     for scope in (OTHER, Scope.SYSTEM, Scope.tenant(ACME.tenant_id, UUID(int=1))):
         with pytest.raises(JobNotFound) as foreign:
@@ -56,28 +56,28 @@ def test_a_foreign_job_looks_exactly_like_an_unknown_one(queue, mixed):
         assert vars(foreign.value).keys() == vars(unknown.value).keys()
 
 
-def test_an_unknown_id_is_not_found_in_any_scope(queue, mixed):
+def test_find_unknown_id_raises_not_found(queue, mixed):
     for read in (queue.find, queue.find_leased_any):
         with pytest.raises(JobNotFound):
             read(UUID(int=1))
 
 
-def test_a_leased_job_is_found_by_its_holder(queue, mixed):
+def test_find_leased_any_returns_only_leased_jobs(queue, mixed):
     for job in mixed:
         found = queue.find_leased_any(job.job_id)
         assert (found and found.key) == (job.key if job.state == JobState.LEASED else None)
 
 
 @pytest.mark.parametrize("limit", [1, 7, 72, 1000])
-def test_pages_of_any_size_hold_every_job_once_in_key_order(queue, mixed, limit):
-    found = pages(queue, limit)
+def test_pagination_returns_each_job_once_in_key_order(queue, mixed, limit):
+    found = list_all(queue, limit)
     assert [job.key for job in found] == sorted(job.key for job in mixed)
     assert {job.value for job in found} == {job.value for job in mixed}
 
 
 @pytest.mark.parametrize("scope", [None, ACME, Scope.SYSTEM, Scope.named("nobody")], ids=str)
-def test_filters_leave_out_all_else(queue, mixed, scope):
-    def wanted(job, state, filters):
+def test_list_filters_by_scope_state_and_kind(queue, mixed, scope):
+    def matches(job, state, filters):
         return (
             (scope is None or job.scope == scope)
             and (state is None or job.state == state)
@@ -87,13 +87,13 @@ def test_filters_leave_out_all_else(queue, mixed, scope):
     for state in (None, *JobState):
         for kinds in ("a", Exact("a"), ["b", Exact("ab")], None):
             filters = [""] if kinds is None else [kinds] if isinstance(kinds, str) else kinds
-            expected = sorted(job.key for job in mixed if wanted(job, state, filters))
+            expected = sorted(job.key for job in mixed if matches(job, state, filters))
             for limit in (1, 5, 1000):
-                found = pages(queue, limit, scope, state=state, kinds=kinds)
+                found = list_all(queue, limit, scope, state=state, kinds=kinds)
                 assert [job.key for job in found] == expected
 
 
-def test_a_page_goes_on_behind_a_job_that_has_moved_on(queue):
+def test_cursor_stays_valid_after_its_job_changes_state(queue):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     first = queue.list(ACME, state=JobState.PENDING, limit=2)
     queue.complete_many(queue.lease_many(ACME, 2, worker_id="w"))
@@ -101,7 +101,7 @@ def test_a_page_goes_on_behind_a_job_that_has_moved_on(queue):
     assert [job.job_id for job in first + rest] == [job.job_id for job in jobs]
 
 
-def test_a_page_behind_a_job_of_another_scope_stays_in_its_own(queue):
+def test_cursor_from_other_scope_does_not_leak_jobs(queue):
     ours, theirs = queue.enqueue(ACME, "embed"), queue.enqueue(OTHER, "embed")
     low, high = sorted((ours, theirs), key=lambda job: job.key)
     for after_low, after_high in ((low, high), (low.key, high.key)):
@@ -109,7 +109,7 @@ def test_a_page_behind_a_job_of_another_scope_stays_in_its_own(queue):
         assert queue.list(low.scope, after=after_high) == []
 
 
-def test_the_default_page_has_a_hundred_jobs(queue):
+def test_default_page_size_is_100(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 150)
     assert len(queue.list()) == 100
 
@@ -122,24 +122,24 @@ def test_counts_are_exact_in_every_state(queue, mixed):
     assert all(isinstance(state, JobState) for state in queue.counts())
 
 
-def test_an_empty_queue_counts_zero_of_each(queue):
+def test_empty_queue_has_zero_counts(queue):
     assert queue.counts() == queue.counts(ACME) == EMPTY
     assert (queue.list(), queue.scopes()) == ([], [])
 
 
-def test_scopes_are_listed_in_key_order_the_system_first(queue, mixed):
+def test_scopes_are_listed_in_key_order(queue, mixed):
     queue.enqueue(Scope(b"\xff" * 32), "embed")
     assert queue.scopes() == [Scope.SYSTEM, *sorted((ACME, OTHER), key=lambda scope: scope.key), Scope(b"\xff" * 32)]
 
 
-def test_a_restart_changes_nothing(queue, mixed, reopen, rows):  # Q9, D12
+def test_restart_preserves_jobs_counts_and_scopes(queue, mixed, reopen, rows):
     before = (rows(queue), queue.counts(), queue.scopes())
     for _ in range(10):
         queue = reopen(queue)
         assert (rows(queue), queue.counts(), queue.scopes()) == before
 
 
-def test_a_closed_queue_refuses_every_verb(queue):
+def test_closed_queue_rejects_every_operation(queue):
     job = queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     queue.close()

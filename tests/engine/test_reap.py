@@ -1,4 +1,4 @@
-"""The reaper: takes back what dead workers held, and nothing else."""
+"""The reaper reclaims expired leases and leaves all other jobs alone."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ OTHER = Scope.named("other")
 
 @pytest.fixture
 def leased(queue):
-    """A job of scope ACME, leased by w1 for 60 s."""
+    """A job in scope ACME, leased to worker "w1" for 60 s."""
     queue.enqueue(ACME, "embed", b"x")
     return queue.lease_next(ACME, worker_id="w1", lease_ttl_secs=60)
 
 
-def test_an_expired_lease_is_taken_back_at_its_deadline_and_not_before(queue, clock, leased, rows):
+def test_lease_is_reclaimed_exactly_at_deadline(queue, clock, leased, rows):
     queue.checkpoint(leased, b"half", lease_ttl_secs=60)
     before = rows(queue)
     clock.set_us(leased.lease_deadline - 1)
@@ -39,7 +39,7 @@ def test_an_expired_lease_is_taken_back_at_its_deadline_and_not_before(queue, cl
     assert queue.lease_next(ACME, worker_id="w2").reaped_worker_id is None
 
 
-def test_the_grace_comes_on_top_of_the_deadline(make_queue, clock):
+def test_grace_period_delays_reclaim(make_queue, clock):
     queue = make_queue(lease_grace_secs=60)
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -49,7 +49,7 @@ def test_the_grace_comes_on_top_of_the_deadline(make_queue, clock):
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_a_second_pass_finds_nothing(queue, clock, leased, rows):
+def test_reap_is_idempotent(queue, clock, leased, rows):
     clock.set_us(leased.lease_deadline)
     queue.reap_expired()
     before = rows(queue)
@@ -57,7 +57,7 @@ def test_a_second_pass_finds_nothing(queue, clock, leased, rows):
     assert rows(queue) == before
 
 
-def test_a_heartbeat_keeps_the_lease(queue, clock, leased):  # D8
+def test_heartbeat_prevents_reclaim(queue, clock, leased):
     clock.advance(secs=59)
     extended = queue.extend(leased, lease_ttl_secs=60)
     clock.set_us(leased.lease_deadline)
@@ -66,7 +66,7 @@ def test_a_heartbeat_keeps_the_lease(queue, clock, leased):  # D8
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_the_backoff_of_the_kind_holds_for_reaped_jobs_too(make_queue, clock):
+def test_reaped_job_uses_per_kind_backoff(make_queue, clock):
     queue = make_queue(backoff_base_secs_by_kind={"clarify": 7200})
     job = queue.enqueue(ACME, "clarify")
     clock.set_us(queue.lease_next(ACME, worker_id="w").lease_deadline)
@@ -74,7 +74,7 @@ def test_the_backoff_of_the_kind_holds_for_reaped_jobs_too(make_queue, clock):
     assert queue.get(ACME, job.job_id).not_before == clock() + 7_200_000_000
 
 
-def test_every_scope_is_swept_in_one_pass(queue, clock):
+def test_reap_covers_every_scope(queue, clock):
     scopes = [Scope.SYSTEM, ACME, OTHER, Scope(b"\xff" * 32)]
     for scope in scopes:
         queue.enqueue(scope, "embed")
@@ -84,8 +84,8 @@ def test_every_scope_is_swept_in_one_pass(queue, clock):
     assert [queue.counts(scope)[JobState.PENDING] for scope in scopes] == [1, 1, 1, 1]
 
 
-def test_only_leased_jobs_are_touched(queue, clock, rows):
-    queue.enqueue_many(ACME, [JobSpec("pending"), JobSpec("gated", delay_secs=1)])
+def test_reap_changes_only_leased_jobs(queue, clock, rows):
+    queue.enqueue_many(ACME, [JobSpec("pending"), JobSpec("delayed", delay_secs=1)])
     for kind in ("done", "dead"):
         queue.enqueue(ACME, kind)
     queue.complete(queue.lease_next(ACME, "done", worker_id="w"))
@@ -96,7 +96,7 @@ def test_only_leased_jobs_are_touched(queue, clock, rows):
     assert rows(queue) == before
 
 
-def test_a_worker_lost_in_the_last_allowed_attempt_leaves_a_dead_job(queue, clock):  # Q3
+def test_reap_on_last_attempt_marks_job_dead(queue, clock):
     queue.enqueue(ACME, "embed", max_attempts=2)
     queue.fail(queue.lease_next(ACME, worker_id="w"), "error")
     clock.advance(secs=10)
@@ -111,7 +111,7 @@ def test_a_worker_lost_in_the_last_allowed_attempt_leaves_a_dead_job(queue, cloc
     assert (dead.worker_id, dead.lease_deadline, dead.not_before) == (None, None, None)
 
 
-def test_live_leases_in_front_do_not_starve_the_expired_ones(queue, clock):  # Q4
+def test_active_leases_do_not_starve_expired_ones(queue, clock):
     queue.enqueue_many(ACME, [JobSpec("long", priority=0)] * 1000)
     queue.enqueue_many(ACME, [JobSpec("short", priority=9)] * 7)
     assert len(queue.lease_many(ACME, 1000, "long", worker_id="w", lease_ttl_secs=1000)) == 1000
@@ -121,7 +121,7 @@ def test_live_leases_in_front_do_not_starve_the_expired_ones(queue, clock):  # Q
     assert queue.counts(ACME)[JobState.LEASED] == 1000
 
 
-def test_more_expired_leases_than_a_batch_are_taken_in_one_pass(queue, clock):
+def test_reap_spans_multiple_batches(queue, clock):
     for _ in range(3):
         queue.enqueue_many(ACME, [JobSpec("embed")] * 1000)
         queue.lease_many(ACME, 1000, worker_id="w", lease_ttl_secs=1)
@@ -129,7 +129,7 @@ def test_more_expired_leases_than_a_batch_are_taken_in_one_pass(queue, clock):
     assert queue.reap_expired().reclaimed == 3000
 
 
-def test_a_job_that_kills_every_worker_is_dead_as_poison(queue, clock):  # Q6, D9
+def test_job_reaped_on_every_attempt_is_poison(queue, clock):
     job = queue.enqueue(ACME, "embed")
     for attempt in range(1, 6):
         lease = queue.lease_next(ACME, worker_id=f"w{attempt}")
@@ -142,7 +142,7 @@ def test_a_job_that_kills_every_worker_is_dead_as_poison(queue, clock):  # Q6, D
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-def test_a_kind_that_nobody_knows_any_more_is_taken_back_too(queue, clock):  # D7
+def test_reap_reclaims_job_of_retired_kind(queue, clock):
     queue.enqueue(ACME, "retired:2019")
     queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -151,7 +151,7 @@ def test_a_kind_that_nobody_knows_any_more_is_taken_back_too(queue, clock):  # D
     assert queue.lease_next(ACME, "retired:", worker_id="w") is not None
 
 
-def test_a_job_just_leased_is_never_swept(queue, together):  # Q21
+def test_fresh_lease_is_never_reaped(queue, together):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 400)
 
     def lease_and_complete():
@@ -165,7 +165,7 @@ def test_a_job_just_leased_is_never_swept(queue, together):  # Q21
     assert queue.counts(ACME)[JobState.COMPLETED] == 400
 
 
-def test_completion_and_reaper_never_both_win(queue, clock, together):  # Q1, D6
+def test_complete_racing_reaper_has_one_winner(queue, clock, together):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 300)
     leases = queue.lease_many(ACME, 300, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -181,11 +181,11 @@ def test_completion_and_reaper_never_both_win(queue, clock, together):  # Q1, D6
     assert len(done) + report.reclaimed == 300
     for lease in leases:
         job = queue.get(ACME, lease.job_id)
-        won = (JobState.COMPLETED, 0) if job.job_id in done else (JobState.PENDING, 1)
-        assert (job.state, job.attempts) == won
+        expected = (JobState.COMPLETED, 0) if job.job_id in done else (JobState.PENDING, 1)
+        assert (job.state, job.attempts) == expected
 
 
-def test_after_a_restart_every_lease_is_due_at_its_stored_deadline(queue, clock, reopen, leased):  # D10, D16
+def test_lease_deadline_survives_restart(queue, clock, reopen, leased):
     queue = reopen(queue)
     clock.set_us(leased.lease_deadline - 1)
     assert queue.reap_expired().reclaimed == 0
@@ -193,14 +193,14 @@ def test_after_a_restart_every_lease_is_due_at_its_stored_deadline(queue, clock,
     assert queue.reap_expired().reclaimed == 1
 
 
-def test_the_reaper_may_be_told_a_later_time_but_no_earlier_one(queue, clock, leased):
+def test_reap_time_can_advance_but_not_rewind(queue, clock, leased):
     assert queue.reap_expired(leased.lease_deadline).reclaimed == 1
     lease = queue.enqueue(ACME, "other") and queue.lease_next(ACME, "other", worker_id="w", lease_ttl_secs=1)
     clock.set_us(lease.lease_deadline)
     assert queue.reap_expired(0).reclaimed == 1
 
 
-def test_time_goes_on_from_what_the_reaper_was_told(queue, leased):
+def test_explicit_reap_time_advances_queue_time(queue, leased):
     queue.reap_expired(leased.lease_deadline)
     job = queue.complete(leased, late="accept_if_unclaimed")
     assert job.events[-1].at >= job.events[-2].at == leased.lease_deadline

@@ -1,4 +1,4 @@
-"""Results: what a job is completed with is kept with it, in its record or beside it."""
+"""Job results, stored inline in the record or in a separate row."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def lease(queue):
 
 
 @pytest.mark.parametrize("size", SIZES)
-def test_a_result_of_any_size_is_kept_with_the_job(queue, lease, size):
+def test_result_round_trips(queue, lease, size):
     result = bytes(i % 251 for i in range(size))
     done = queue.complete(lease, result=result)
     for job in (done, queue.get(ACME, lease.job_id)):
@@ -28,7 +28,7 @@ def test_a_result_of_any_size_is_kept_with_the_job(queue, lease, size):
         assert job.payload == b"payload"
 
 
-def test_a_job_without_a_result_has_none_and_is_stored_as_before(queue, lease):
+def test_absent_result_is_none_and_takes_no_space(queue, lease):
     job = queue.complete(lease)
     assert (job.result, job.result_bytes) == (None, None)
     queue.enqueue(ACME, "embed", b"payload")
@@ -36,17 +36,17 @@ def test_a_job_without_a_result_has_none_and_is_stored_as_before(queue, lease):
     assert len(other.value) > len(job.value)
 
 
-def test_a_long_result_stands_beside_the_record(queue, lease):
+def test_large_result_is_stored_out_of_line(queue, lease):
     assert len(queue.complete(lease, result=bytes(5000)).value) < 1000
 
 
-def test_only_a_completed_job_has_a_result(queue, lease):
+def test_leased_job_has_no_result(queue, lease):
     assert (lease.result, lease.result_bytes) == (None, None)
     assert queue.list(ACME, state=JobState.LEASED)[0].result is None
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_a_refused_completion_keeps_no_result(queue, lease, refused, result):
+def test_rejected_completion_stores_no_result(queue, lease, refused, result):
     queue.release(lease)
     with refused(queue, LeaseConflict):
         queue.complete(lease, result=result)
@@ -56,7 +56,7 @@ def test_a_refused_completion_keeps_no_result(queue, lease, refused, result):
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
 @pytest.mark.parametrize("state", [JobState.PENDING, JobState.DEAD])
-def test_a_late_completion_keeps_its_result_too(queue, clock, result, state):
+def test_late_completion_stores_result(queue, clock, result, state):
     queue.enqueue(ACME, "embed", max_attempts=1 if state == JobState.DEAD else None)
     lease = queue.lease_next(ACME, worker_id="w")
     clock.set_us(lease.lease_deadline)
@@ -66,7 +66,7 @@ def test_a_late_completion_keeps_its_result_too(queue, clock, result, state):
     assert queue.get(ACME, lease.job_id).result == result
 
 
-def test_what_can_change_is_copied(queue, lease):
+def test_mutable_result_is_copied(queue, lease):
     result = bytearray(b"before")
     done = queue.complete(lease, result=result)
     result[:] = b"behind"
@@ -74,22 +74,22 @@ def test_what_can_change_is_copied(queue, lease):
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_a_result_survives_a_restart(queue, reopen, lease, result):
+def test_result_survives_restart(queue, reopen, lease, result):
     queue.complete(lease, result=result)
     assert reopen(queue).get(ACME, lease.job_id).result == result
 
 
-def test_a_long_result_is_read_when_it_is_asked_for(queue, lease):
+def test_large_result_is_loaded_lazily(queue, lease):
     queue.complete(lease, result=b"r" * 5000)
-    asked, unasked = queue.get(ACME, lease.job_id), queue.get(ACME, lease.job_id)
-    assert asked.result == b"r" * 5000
+    loaded, unloaded = queue.get(ACME, lease.job_id), queue.get(ACME, lease.job_id)
+    assert loaded.result == b"r" * 5000
     queue.close()
-    assert (asked.result, unasked.result_bytes) == (b"r" * 5000, 5000)
+    assert (loaded.result, unloaded.result_bytes) == (b"r" * 5000, 5000)
     with pytest.raises(StoreClosed):
-        _ = unasked.result
+        _ = unloaded.result
 
 
-def test_a_result_is_at_most_as_long_as_a_payload(make_queue, refused):
+def test_result_is_limited_by_max_payload_bytes(make_queue, refused):
     queue = make_queue(max_payload_bytes=10)
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
@@ -99,7 +99,7 @@ def test_a_result_is_at_most_as_long_as_a_payload(make_queue, refused):
     assert queue.complete(lease, result=b"r" * 10).result == b"r" * 10
 
 
-def test_the_others_of_a_batch_have_no_result(queue):
+def test_result_does_not_leak_to_other_jobs(queue):
     for _ in range(3):
         queue.enqueue(ACME, "embed")
     first, *rest = queue.lease_many(ACME, 3, worker_id="w")
@@ -108,7 +108,7 @@ def test_the_others_of_a_batch_have_no_result(queue):
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_a_transaction_and_a_chain_keep_it_in_their_one_write(queue, lease, result):
+def test_transaction_and_chain_store_result(queue, lease, result):
     with queue.transaction() as tx:
         tx.complete(lease, result=result)
         tx.enqueue(ACME, "next")
@@ -119,7 +119,7 @@ def test_a_transaction_and_a_chain_keep_it_in_their_one_write(queue, lease, resu
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_a_transaction_that_is_refused_keeps_none_and_takes_none_away(queue, lease, refused, result):
+def test_rejected_transaction_leaves_results_unchanged(queue, lease, refused, result):
     queue.enqueue(ACME, "embed")
     other = queue.lease_next(ACME, worker_id="w")
     queue.complete(lease, result=result)
@@ -130,7 +130,7 @@ def test_a_transaction_that_is_refused_keeps_none_and_takes_none_away(queue, lea
     assert queue.complete(other).result is None
 
 
-def test_a_result_counts_in_the_size_of_a_transaction(queue, lease):
+def test_result_counts_toward_transaction_size(queue, lease):
     with queue.transaction() as tx:
         tx.enqueue_many(ACME, [JobSpec("embed", bytes(1024 * 1024))] * 15)
         tx.complete(lease, result=bytes(1024 * 1024))

@@ -1,4 +1,4 @@
-"""Operator retry: a dead job gets a fresh start and keeps its past."""
+"""Operator retry: a dead job becomes pending with its counters reset and its event trail intact."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ OTHER = Scope.named("other")
 
 @pytest.fixture
 def dead(queue):
-    """A job of scope ACME that failed for good."""
+    """A permanently failed job in scope ACME."""
     queue.enqueue(ACME, "embed", b"x", priority=3, idempotency_key="once", max_attempts=2)
     return queue.fail(queue.lease_next(ACME, worker_id="w"), "error", retryable=False)
 
 
-def test_a_dead_job_starts_afresh(queue, clock, dead):
+def test_retry_resets_dead_job(queue, clock, dead):
     clock.advance(secs=5)
     job = queue.retry(ACME, dead.job_id)
     assert (job.state, job.attempts, job.crashes) == (JobState.PENDING, 0, 0)
@@ -32,7 +32,7 @@ def test_a_dead_job_starts_afresh(queue, clock, dead):
     assert queue.lease_next(ACME, worker_id="w").job_id == dead.job_id
 
 
-def test_a_retried_job_has_all_its_attempts_again(queue, clock, dead):
+def test_retry_restores_all_attempts(queue, clock, dead):
     queue.retry(ACME, dead.job_id)
     failed = queue.fail(queue.lease_next(ACME, worker_id="w"), "error")
     assert (failed.state, failed.attempts) == (JobState.PENDING, 1)
@@ -41,14 +41,14 @@ def test_a_retried_job_has_all_its_attempts_again(queue, clock, dead):
     assert queue.fail(queue.lease_next(ACME, worker_id="w"), "error").state == JobState.DEAD
 
 
-def test_a_retried_job_is_back_in_its_place(queue, dead):
+def test_retried_job_regains_its_position(queue, dead):
     later = queue.enqueue(ACME, "embed", priority=3)
     queue.retry(ACME, dead.job_id)
     assert queue.lease_next(ACME, worker_id="w").job_id == dead.job_id
     assert queue.lease_next(ACME, worker_id="w").job_id == later.job_id
 
 
-def test_crashes_before_the_retry_do_not_make_it_poison(queue, clock):
+def test_retry_resets_crash_count(queue, clock):
     job = queue.enqueue(ACME, "embed", max_attempts=2)
 
     def crash():
@@ -70,7 +70,7 @@ def pending(queue, clock):
     return queue.enqueue(ACME, "embed")
 
 
-def gated(queue, clock):
+def delayed(queue, clock):
     pending(queue, clock)
     return queue.fail(queue.lease_next(ACME, worker_id="w"), "error")
 
@@ -88,21 +88,21 @@ def retried(queue, clock):
     return queue.retry(ACME, queue.fail(leased(queue, clock), "error", retryable=False).job_id)
 
 
-@pytest.mark.parametrize("make", [pending, gated, leased, completed, retried])
-def test_a_job_that_is_not_dead_cannot_be_retried(queue, clock, refused, make):
+@pytest.mark.parametrize("make", [pending, delayed, leased, completed, retried])
+def test_retry_requires_dead_job(queue, clock, refused, make):
     job = make(queue, clock)
     with refused(queue, InvalidTransition) as caught:
         queue.retry(ACME, job.job_id)
     assert (caught.value.job_id, caught.value.verb, caught.value.state) == (job.job_id, "retry", job.state)
 
 
-def test_a_job_of_another_scope_cannot_be_retried(queue, refused, dead):
+def test_retry_rejects_wrong_scope(queue, refused, dead):
     for scope in (OTHER, Scope.SYSTEM):
         with refused(queue, JobNotFound):
             queue.retry(scope, dead.job_id)
 
 
-def test_an_unknown_job_cannot_be_retried(queue, refused, dead):
+def test_retry_rejects_unknown_job(queue, refused, dead):
     with refused(queue, JobNotFound) as caught:
         queue.retry(ACME, UUID(int=1))
     assert caught.value.job_id == UUID(int=1)

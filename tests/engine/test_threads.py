@@ -1,4 +1,4 @@
-"""Many threads on one queue: every job once, and the exact numbers afterwards."""
+"""Concurrent use of one queue: each job is processed once and counts stay exact."""
 
 from __future__ import annotations
 
@@ -19,8 +19,8 @@ THREADS = 8
 
 
 @pytest.fixture(autouse=True)
-def restless():
-    """Let threads change places as often as possible."""
+def frequent_thread_switches():
+    """Make the interpreter switch threads as often as possible."""
     interval_secs = sys.getswitchinterval()
     sys.setswitchinterval(1e-5)
     yield
@@ -32,7 +32,7 @@ def fill(queue, count, scope=ACME, kind="embed"):
         queue.enqueue_many(scope, [JobSpec(kind)] * min(1000, count - start))
 
 
-def test_eight_threads_lease_each_of_4000_jobs_exactly_once(queue, together):
+def test_concurrent_workers_lease_each_job_exactly_once(queue, together):
     fill(queue, 4000)
 
     def work(name):
@@ -50,7 +50,7 @@ def test_eight_threads_lease_each_of_4000_jobs_exactly_once(queue, together):
     assert sum(queue.counts().values()) == 4000
 
 
-def test_each_thread_sees_the_jobs_in_order(queue, together):
+def test_each_thread_leases_in_order(queue, together):
     fill(queue, 2000)
 
     def work(name):
@@ -65,7 +65,7 @@ def test_each_thread_sees_the_jobs_in_order(queue, together):
     assert len({at for created in parts for at in created}) == 2000
 
 
-def test_producers_and_consumers_of_three_scopes_lose_nothing(queue, together):
+def test_concurrent_producers_and_consumers_lose_no_job(queue, together):
     scopes = (ACME, OTHER, Scope.SYSTEM)
 
     def produce(scope):
@@ -80,12 +80,12 @@ def test_producers_and_consumers_of_three_scopes_lose_nothing(queue, together):
 
     calls = [lambda scope=scope, call=call: call(scope) for call in (produce, consume) for scope in scopes]
     results = together(*calls)
-    for made, done in zip(results[:3], results[3:], strict=True):
-        assert made == sorted(made)
-        assert sorted(done) == made
+    for enqueued, done in zip(results[:3], results[3:], strict=True):
+        assert enqueued == sorted(enqueued)
+        assert sorted(done) == enqueued
 
 
-def test_enqueueing_from_many_threads_gives_every_job_its_own_time(queue, together):
+def test_concurrent_enqueues_get_unique_timestamps(queue, together):
     def produce():
         return [queue.enqueue(ACME, "embed").created_at for _ in range(250)]
 
@@ -97,7 +97,7 @@ def test_enqueueing_from_many_threads_gives_every_job_its_own_time(queue, togeth
     assert [job.job_id for job in listed] == sorted(job.job_id for job in listed)
 
 
-def test_only_one_of_many_completions_of_one_lease_wins(queue, together):
+def test_concurrent_completions_have_one_winner(queue, together):
     for _ in range(30):
         queue.enqueue(ACME, "embed")
         lease = queue.lease_next(ACME, worker_id="w")
@@ -111,7 +111,7 @@ def test_only_one_of_many_completions_of_one_lease_wins(queue, together):
         assert sum(done is not None for done in together(*[complete] * 4)) == 1
 
 
-def test_a_worker_presumed_dead_cannot_submit_while_others_go_on(queue, clock, together, refused):
+def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, together, refused):
     fill(queue, 400)
     abandoned = queue.lease_many(ACME, 400, worker_id="dead", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -119,8 +119,8 @@ def test_a_worker_presumed_dead_cannot_submit_while_others_go_on(queue, clock, t
     clock.advance(secs=10)
 
     def submit_stale():
-        refusals = queue.complete_many(abandoned)
-        return sum(isinstance(refusal, LeaseConflict) for refusal in refusals)
+        rejections = queue.complete_many(abandoned)
+        return sum(isinstance(rejection, LeaseConflict) for rejection in rejections)
 
     def work():
         done = 0
@@ -137,7 +137,7 @@ def test_a_worker_presumed_dead_cannot_submit_while_others_go_on(queue, clock, t
         queue.complete(abandoned[0])
 
 
-def test_no_waiter_misses_a_job_that_comes_as_it_falls_asleep(queue, together):
+def test_no_lost_wakeup_on_enqueue(queue, together):
     def produce():
         return [queue.enqueue(ACME, f"kind:{n % 3}").job_id for n in range(600)]
 
@@ -150,15 +150,15 @@ def test_no_waiter_misses_a_job_that_comes_as_it_falls_asleep(queue, together):
 
 
 @pytest.mark.parametrize("wait_secs", [0, 60])
-def test_a_submit_that_is_refused_hides_no_job_from_others(queue, together, wait_secs):
+def test_rejected_completion_does_not_hide_job_from_other_workers(queue, together, wait_secs):
     first, _ = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     stale = queue.lease_next(ACME, worker_id="dead")
     queue.release(stale)
-    is_over = threading.Event()
+    stop = threading.Event()
 
     def submit_stale():
-        while not is_over.is_set():
-            assert all(isinstance(refusal, LeaseConflict) for refusal in queue.complete_many([stale] * 20))
+        while not stop.is_set():
+            assert all(isinstance(rejection, LeaseConflict) for rejection in queue.complete_many([stale] * 20))
 
     def work():
         started = time.monotonic()
@@ -168,21 +168,21 @@ def test_a_submit_that_is_refused_hides_no_job_from_others(queue, together, wait
                 assert lease.job_id == first.job_id
                 queue.release(lease)
         finally:
-            is_over.set()
+            stop.set()
         return time.monotonic() - started
 
     assert together(work, submit_stale)[0] < 60
 
 
-def test_everything_at_once_leaves_exact_numbers(queue, clock, together):
+def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, together):
     fill(queue, 900)
 
-    def work(turn):
+    def work(index):
         conflicts = 0
-        while lease := queue.lease_next(ACME, worker_id=f"w{turn}", lease_ttl_secs=1):
+        while lease := queue.lease_next(ACME, worker_id=f"w{index}", lease_ttl_secs=1):
             try:
                 queue.extend(lease, lease_ttl_secs=1)
-                if lease.job_id.int % 3 == turn % 3:
+                if lease.job_id.int % 3 == index % 3:
                     queue.fail(lease, "error", retryable=False)
                 else:
                     queue.complete(lease)
@@ -197,7 +197,7 @@ def test_everything_at_once_leaves_exact_numbers(queue, clock, together):
             reclaimed += queue.reap_expired().reclaimed
         return reclaimed
 
-    *conflicts, reclaimed = together(*[lambda turn=turn: work(turn) for turn in range(6)], reap)
+    *conflicts, reclaimed = together(*[lambda index=index: work(index) for index in range(6)], reap)
     assert sum(conflicts) <= reclaimed
     counts = queue.counts()
     assert sum(counts.values()) == 900

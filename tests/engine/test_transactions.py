@@ -1,4 +1,4 @@
-"""Verbs on jobs and rows of the program's own in one write: all or nothing, with the leases checked at the end."""
+"""Transactions: job operations and application data in one atomic write, with leases validated at commit."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ ACME = Scope.named("acme")
 OTHER = Scope.named("other")
 
 
-def leased(queue, n=1, **options):
+def lease_new_jobs(queue, n=1, **options):
     queue.enqueue_many(ACME, [JobSpec("embed")] * n)
     return queue.lease_many(ACME, n, worker_id="w", **options)
 
 
-def test_the_result_the_end_of_the_job_and_what_follows_are_one_write(queue, clock):
-    [lease] = leased(queue)
+def test_transaction_commits_data_completion_and_successors(queue, clock):
+    [lease] = lease_new_jobs(queue)
     clock.advance(secs=1)
     with queue.transaction() as tx:
         tx.put("vectors", b"doc-7", b"\1\2\3")
@@ -38,36 +38,36 @@ def test_the_result_the_end_of_the_job_and_what_follows_are_one_write(queue, clo
     assert queue.lease_next(ACME, worker_id="w").job_id == index.job_id
 
 
-def test_one_lost_lease_and_nothing_is_done(queue, refused):
-    held, lost = leased(queue, 2)
+def test_stale_lease_aborts_transaction(queue, refused):
+    active, lost = lease_new_jobs(queue, 2)
     queue.release(lost, delay_secs=60)
     with refused(queue, LeaseConflict) as conflict, queue.transaction() as tx:
-        tx.complete(held)
+        tx.complete(active)
         tx.put("vectors", b"k", b"v")
         tx.fail(lost, "too late")
         tx.enqueue(ACME, "next", idempotency_key="k")
     assert conflict.value.job_id == lost.job_id
     assert queue.data("vectors").get(b"k") is None
     assert queue.enqueue(ACME, "free", idempotency_key="k").kind == "free"
-    assert queue.complete(held).state == JobState.COMPLETED
+    assert queue.complete(active).state == JobState.COMPLETED
     with pytest.raises(InvalidArgument, match="not committed"):
         _ = tx.jobs
 
 
-def test_every_refusal_is_that_of_the_verb_itself(queue, refused):
-    [lease] = leased(queue)
+def test_transaction_raises_same_errors_as_direct_calls(queue, refused):
+    [lease] = lease_new_jobs(queue)
     pending = queue.enqueue(ACME, "pending")
     for scope, job_id in ((ACME, pending.job_id), (OTHER, pending.job_id), (ACME, UUID(int=1))):
-        with refused(queue, InvalidTransition, JobNotFound) as alone:
+        with refused(queue, InvalidTransition, JobNotFound) as direct:
             queue.retry(scope, job_id)
-        with refused(queue, InvalidTransition, JobNotFound) as together, queue.transaction() as tx:
+        with refused(queue, InvalidTransition, JobNotFound) as in_tx, queue.transaction() as tx:
             tx.complete(lease)
             tx.retry(scope, job_id)
-        assert (type(together.value), str(together.value)) == (type(alone.value), str(alone.value))
+        assert (type(in_tx.value), str(in_tx.value)) == (type(direct.value), str(direct.value))
 
 
-def test_verbs_on_one_job_follow_each_other(queue):
-    [lease] = leased(queue)
+def test_operations_on_one_job_apply_in_order(queue):
+    [lease] = lease_new_jobs(queue)
     with queue.transaction() as tx:
         tx.checkpoint(lease, b"page 7")
         tx.fail(lease, "hopeless", retryable=False)
@@ -78,16 +78,16 @@ def test_verbs_on_one_job_follow_each_other(queue):
     assert queue.lease_next(ACME, worker_id="v").lease_generation == 2
 
 
-def test_a_job_that_ends_in_it_is_ended_for_what_follows_in_it(queue, refused):
-    [lease] = leased(queue)
+def test_lease_released_in_transaction_is_stale_for_later_operations(queue, refused):
+    [lease] = lease_new_jobs(queue)
     with refused(queue, LeaseConflict), queue.transaction() as tx:
         tx.release(lease)
         tx.complete(lease)
     assert queue.get(ACME, lease.job_id) == lease
 
 
-def test_an_exception_inside_drops_it(queue, refused):
-    [lease] = leased(queue)
+def test_exception_rolls_back_transaction(queue, refused):
+    [lease] = lease_new_jobs(queue)
     with refused(queue, ZeroDivisionError), queue.transaction() as tx:
         tx.complete(lease)
         tx.put("vectors", b"k", b"v")
@@ -95,7 +95,7 @@ def test_an_exception_inside_drops_it(queue, refused):
     assert queue.data("vectors").scan() == []
 
 
-def test_a_key_that_is_taken_yields_the_job_that_has_it_as_it_is_afterwards(queue):
+def test_duplicate_key_in_transaction_returns_final_job_state(queue):
     first = queue.enqueue(ACME, "embed", idempotency_key="k")
     lease = queue.lease_next(ACME, worker_id="w")
     with queue.transaction() as tx:
@@ -111,14 +111,14 @@ def test_a_key_that_is_taken_yields_the_job_that_has_it_as_it_is_afterwards(queu
     assert sum(queue.counts().values()) == 3
 
 
-def test_nothing_gathered_is_nothing_done(queue):
+def test_empty_transaction_is_noop(queue):
     with queue.transaction() as tx:
         pass
     assert tx.jobs == []
     assert sum(queue.counts().values()) == 0
 
 
-def test_it_is_used_once_and_inside_of_its_block(queue):
+def test_transaction_is_single_use_and_requires_with_block(queue):
     tx = queue.transaction()
     with pytest.raises(InvalidArgument, match="inside"):
         tx.enqueue(ACME, "x")
@@ -134,7 +134,7 @@ def test_it_is_used_once_and_inside_of_its_block(queue):
     assert sum(queue.counts().values()) == 1
 
 
-def test_it_has_bounds(make_queue):
+def test_transaction_limits(make_queue):
     queue = make_queue(max_payload_bytes=10 << 20)
     with queue.transaction() as tx:
         tx.enqueue_many(ACME, [JobSpec("x")] * 999)
@@ -154,7 +154,7 @@ def test_it_has_bounds(make_queue):
 
 
 @pytest.mark.parametrize(
-    "wrong",
+    "invalid_call",
     [
         lambda tx, lease: tx.complete("lease"),
         lambda tx, lease: tx.complete(lease, late="maybe"),
@@ -173,16 +173,16 @@ def test_it_has_bounds(make_queue):
         lambda tx, lease: tx.retry(ACME, "id"),
     ],
 )
-def test_a_bad_argument_is_refused_where_it_is_given_and_the_rest_stands(queue, wrong):
-    [lease] = leased(queue)
+def test_invalid_argument_raises_immediately_without_aborting_transaction(queue, invalid_call):
+    [lease] = lease_new_jobs(queue)
     with queue.transaction() as tx:
         with pytest.raises(InvalidArgument):
-            wrong(tx, lease)
+            invalid_call(tx, lease)
         tx.complete(lease)
     assert [job.state for job in tx.jobs] == [JobState.COMPLETED]
 
 
-def test_of_two_that_finish_one_job_one_wins_and_the_other_leaves_nothing(queue, together):
+def test_conflicting_transactions_have_one_winner(queue, together):
     def finish(lease, n, name):
         try:
             with queue.transaction() as tx:
@@ -194,14 +194,14 @@ def test_of_two_that_finish_one_job_one_wins_and_the_other_leaves_nothing(queue,
         return name
 
     for n in range(30):
-        [lease] = leased(queue)
+        [lease] = lease_new_jobs(queue)
         winners = list(filter(None, together(partial(finish, lease, n, b"a"), partial(finish, lease, n, b"b"))))
         assert queue.data("winner").get(n.to_bytes(2)) == winners[0]
         assert len(winners) == 1
     assert queue.counts()[JobState.PENDING] == queue.counts()[JobState.COMPLETED] == 30
 
 
-def test_two_that_want_the_same_jobs_in_other_ways_do_not_wait_for_each_other(queue, together):
+def test_transactions_with_opposite_lock_order_do_not_deadlock(queue, together):
     first, second = (queue.enqueue(ACME, "x", idempotency_key=key) for key in "ab")
     leases = {lease.job_id: lease for lease in queue.lease_many(ACME, 2, worker_id="w")}
 
@@ -217,8 +217,8 @@ def test_two_that_want_the_same_jobs_in_other_ways_do_not_wait_for_each_other(qu
 
 
 @pytest.mark.parametrize("size", [0, 1, 4096, 4097])
-def test_a_result_is_kept_with_the_completion_or_not_at_all(queue, refused, size):
-    lease, lost = leased(queue, 2)
+def test_result_is_atomic_with_completion(queue, refused, size):
+    lease, lost = lease_new_jobs(queue, 2)
     queue.cancel(ACME, lost.job_id)
     with refused(queue, LeaseConflict), queue.transaction() as tx:
         tx.complete(lease, result=bytes(size))
@@ -229,8 +229,8 @@ def test_a_result_is_kept_with_the_completion_or_not_at_all(queue, refused, size
     assert queue.fsck().is_clean
 
 
-def test_a_cancelled_job_and_what_takes_its_place_are_one_write(queue):
-    [lease] = leased(queue)
+def test_cancel_and_replacement_commit_together(queue):
+    [lease] = lease_new_jobs(queue)
     with queue.transaction() as tx:
         tx.cancel(ACME, lease.job_id, "a typo")
         tx.enqueue(ACME, "embed", b"right")
@@ -240,8 +240,8 @@ def test_a_cancelled_job_and_what_takes_its_place_are_one_write(queue):
         queue.complete(lease)
 
 
-def test_what_is_refused_where_it_is_given_takes_no_room(queue):
-    [lease] = leased(queue)
+def test_rejected_call_does_not_count_toward_transaction_size(queue):
+    [lease] = lease_new_jobs(queue)
     with queue.transaction() as tx:
         for _ in range(20):
             with pytest.raises(InvalidArgument):

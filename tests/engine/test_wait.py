@@ -1,4 +1,4 @@
-"""Waiting for the end of a job: the finished job, or an error that says why not; and nobody sleeps beside an end."""
+"""Queue.wait: blocks until a job finishes or the timeout expires, and never misses a wakeup."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from uuid import UUID
 
 import pytest
-from watched import LONG_SECS, SOON_SECS, Watched, interrupted
+from wait_spy import LONG_SECS, SOON_SECS, WaitSpy, assert_interruptible
 
 from telha_queue.errors import JobNotFound, NotEnded, StoreClosed
 from telha_queue.job import JobSpec, JobState
@@ -20,30 +20,30 @@ OTHER = Scope.named("other")
 
 
 @pytest.fixture
-def watched(engine):
-    return Watched(engine)
+def spy(engine):
+    return WaitSpy(engine)
 
 
 @pytest.fixture
-def queue(watched, clock):
-    return Queue(watched, None, clock)
+def queue(spy, clock):
+    return Queue(spy, None, clock)
 
 
 @pytest.fixture
 def lease(queue):
-    """The lease of a job that is dead at its first loss."""
+    """A leased job with max_attempts=1."""
     queue.enqueue(ACME, "embed", max_attempts=1)
     return queue.lease_next(ACME, worker_id="w")
 
 
 @pytest.fixture
-def waiting(queue, watched):
-    """waiting(job): wait for its end in a thread; returns the Future once that sleeps."""
+def start_waiter(queue, spy):
+    """start_waiter(job): call Queue.wait in a thread, wait until it blocks, and return its Future."""
     pool = ThreadPoolExecutor(32)
 
     def start(job) -> Future:
         future = pool.submit(queue.wait, ACME, job.job_id, LONG_SECS)
-        assert watched.asleep.acquire(timeout=SOON_SECS)
+        assert spy.blocked.acquire(timeout=SOON_SECS)
         return future
 
     yield start
@@ -56,7 +56,7 @@ def reap(queue, clock, lease):
     assert queue.reap_expired().dead == 1
 
 
-ENDS = {
+TERMINAL_OPERATIONS = {
     "complete": (lambda queue, clock, lease: queue.complete(lease, result=b"r" * 5000), JobState.COMPLETED),
     "complete_many": (lambda queue, clock, lease: queue.complete_many([lease]), JobState.COMPLETED),
     "complete_and_lease": (lambda queue, clock, lease: queue.complete_and_lease(lease), JobState.COMPLETED),
@@ -67,60 +67,60 @@ ENDS = {
 }
 
 
-@pytest.mark.parametrize(("end", "state"), ENDS.values(), ids=ENDS)
-def test_every_end_wakes_the_waiter_and_is_what_it_returns(queue, clock, lease, waiting, end, state):
-    future = waiting(lease)
+@pytest.mark.parametrize(("end", "state"), TERMINAL_OPERATIONS.values(), ids=TERMINAL_OPERATIONS)
+def test_every_terminal_transition_wakes_waiter(queue, clock, lease, start_waiter, end, state):
+    future = start_waiter(lease)
     end(queue, clock, lease)
     job = future.result(SOON_SECS)
     assert (job.job_id, job.state) == (lease.job_id, state)
     assert job == queue.get(ACME, lease.job_id)
 
 
-@pytest.mark.parametrize(("end", "state"), ENDS.values(), ids=ENDS)
-def test_a_job_that_has_ended_is_not_waited_for(queue, clock, lease, watched, end, state):
+@pytest.mark.parametrize(("end", "state"), TERMINAL_OPERATIONS.values(), ids=TERMINAL_OPERATIONS)
+def test_wait_returns_finished_job_immediately(queue, clock, lease, spy, end, state):
     end(queue, clock, lease)
     assert queue.wait(ACME, lease.job_id, LONG_SECS).state == state
-    assert watched.slept_us == []
+    assert spy.timeouts_us == []
 
 
-def test_a_dead_job_is_returned_and_says_why(queue, lease):
+def test_wait_returns_dead_job_with_reason(queue, lease):
     queue.fail(lease, "boom")
     job = queue.wait(ACME, lease.job_id, 0)
     assert (job.state, job.dead_reason, job.last_error) == (JobState.DEAD, "attempts", "boom")
 
 
-def test_a_late_completion_wakes_who_waits_for_a_job_that_went_back(queue, clock, waiting):
+def test_late_completion_wakes_waiter(queue, clock, start_waiter):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     clock.set_us(lease.lease_deadline)
     assert queue.reap_expired().reclaimed == 1
-    future = waiting(lease)
+    future = start_waiter(lease)
     queue.complete(lease, late="accept_if_unclaimed")
     assert future.result(SOON_SECS).state == JobState.COMPLETED
 
 
-def test_all_who_wait_for_one_job_are_woken(queue, lease, waiting):
-    futures = [waiting(lease) for _ in range(8)]
+def test_completion_wakes_all_waiters(queue, lease, start_waiter):
+    futures = [start_waiter(lease) for _ in range(8)]
     queue.complete(lease)
     assert {future.result(SOON_SECS).state for future in futures} == {JobState.COMPLETED}
 
 
-def test_a_waiter_sleeps_on_through_all_that_is_not_the_end_of_its_job(queue, watched, waiting):
+def test_wait_ignores_other_jobs_and_non_terminal_transitions(queue, spy, start_waiter):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 300)
-    mine, *others = queue.lease_many(ACME, 300, worker_id="w")
-    future = waiting(mine)
-    queue.complete_many(others)  # some of them are of its group of ids
-    queue.extend(mine)
-    queue.progress(mine, 0.5)
-    queue.release(mine)
-    mine = queue.lease_next(ACME, worker_id="w")
+    awaited, *others = queue.lease_many(ACME, 300, worker_id="w")
+    future = start_waiter(awaited)
+    queue.complete_many(others)  # some share a wakeup bucket with the awaited job
+    queue.extend(awaited)
+    queue.progress(awaited, 0.5)
+    queue.release(awaited)
+    awaited = queue.lease_next(ACME, worker_id="w")
     assert not future.done()
-    queue.complete(mine)
-    assert future.result(SOON_SECS).job_id == mine.job_id
+    queue.complete(awaited)
+    assert future.result(SOON_SECS).job_id == awaited.job_id
 
 
 @pytest.mark.parametrize("state", [JobState.PENDING, JobState.LEASED])
-def test_a_wait_in_vain_ends_in_time_and_says_what_was_last_seen(queue, state):
+def test_wait_timeout_reports_last_state(queue, state):
     job = queue.enqueue(ACME, "embed")
     if state == JobState.LEASED:
         queue.lease_next(ACME, worker_id="w")
@@ -132,45 +132,45 @@ def test_a_wait_in_vain_ends_in_time_and_says_what_was_last_seen(queue, state):
     assert 0.05 <= time.monotonic() - started < SOON_SECS
 
 
-def test_the_time_of_a_wait_is_real_whatever_the_clock_says(queue, clock, lease, watched, waiting):
-    future = waiting(lease)
-    clock.advance(secs=10 * LONG_SECS)  # which makes it look again
-    assert watched.asleep.acquire(timeout=SOON_SECS)
+def test_wait_timeout_uses_real_time(queue, clock, lease, spy, start_waiter):
+    future = start_waiter(lease)
+    clock.advance(secs=10 * LONG_SECS)  # causes a spurious wakeup
+    assert spy.blocked.acquire(timeout=SOON_SECS)
     assert not future.done()
     queue.complete(lease)
     assert future.result(SOON_SECS).state == JobState.COMPLETED
 
 
-def test_an_unknown_job_and_one_of_another_scope_are_not_found(queue, lease):
+def test_wait_rejects_unknown_job_and_wrong_scope(queue, lease):
     for scope, job_id in ((ACME, UUID(int=7)), (OTHER, lease.job_id)):
         with pytest.raises(JobNotFound):
             queue.wait(scope, job_id, LONG_SECS)
 
 
-def test_closing_ends_every_wait(queue, lease, waiting):
-    futures = [waiting(lease) for _ in range(3)]
+def test_close_interrupts_wait(queue, lease, start_waiter):
+    futures = [start_waiter(lease) for _ in range(3)]
     queue.close()
     for future in futures:
         with pytest.raises(StoreClosed):
             future.result(SOON_SECS)
 
 
-def test_a_wait_goes_on_when_the_store_is_opened_again_beneath(queue, lease, watched, waiting):
-    future = waiting(lease)
+def test_wait_survives_reopen(queue, lease, spy, start_waiter):
+    future = start_waiter(lease)
     queue.reopen()
     queue.complete(lease)
     assert future.result(SOON_SECS).state == JobState.COMPLETED
 
 
-def test_an_end_between_the_look_and_the_sleep_is_not_slept_beside(engine, clock):
-    class Late(Watched):
-        """Its jobs end when somebody has looked and is about to sleep."""
+def test_completion_between_poll_and_sleep_is_not_missed(engine, clock):
+    class CompletingSpy(WaitSpy):
+        """Completes the job after the waiter has polled and before it blocks."""
 
         def wait_ended(self, *arguments):
             plain.complete(lease)
             super().wait_ended(*arguments)
 
-    plain, queue = Queue(engine, None, clock), Queue(Late(engine), None, clock)
+    plain, queue = Queue(engine, None, clock), Queue(CompletingSpy(engine), None, clock)
     plain.enqueue(ACME, "embed")
     lease = plain.lease_next(ACME, worker_id="w")
     started = time.monotonic()
@@ -178,25 +178,25 @@ def test_an_end_between_the_look_and_the_sleep_is_not_slept_beside(engine, clock
     assert time.monotonic() - started < SOON_SECS
 
 
-def test_a_job_that_was_retried_before_its_death_was_seen_is_waited_for_again(engine, clock):
-    class Slow(Watched):
-        """Whoever has slept here finds that more has happened since it was woken."""
+def test_wait_continues_if_dead_job_is_retried_before_next_poll(engine, clock):
+    class RetryingSpy(WaitSpy):
+        """Fails the job to wake the waiter, then retries it before the waiter polls again."""
 
         def wait_ended(self, *arguments):
             dead = queue.fail(queue.lease_next(ACME, worker_id="w"), "error", retryable=False)
             super().wait_ended(*arguments)
             queue.retry(ACME, dead.job_id)
 
-    slow = Slow(engine)
+    spy = RetryingSpy(engine)
     queue = Queue(engine, None, clock)
     job = queue.enqueue(ACME, "embed")
     with pytest.raises(NotEnded) as caught:
-        Queue(slow, None, clock).wait(ACME, job.job_id, 0.2)
+        Queue(spy, None, clock).wait(ACME, job.job_id, 0.2)
     assert caught.value.state == JobState.PENDING
-    assert len(slow.slept_us) > 1
+    assert len(spy.timeouts_us) > 1
 
 
-def test_no_waiter_misses_an_end_that_comes_as_it_falls_asleep(engine, clock):
+def test_no_lost_wakeup_on_completion(engine, clock):
     queue = Queue(engine, None, clock)
     jobs = queue.enqueue_many(ACME, [JobSpec("embed")] * 400)
     barrier = threading.Barrier(8)
@@ -206,20 +206,20 @@ def test_no_waiter_misses_an_end_that_comes_as_it_falls_asleep(engine, clock):
         while (lease := queue.lease_next(ACME, worker_id="w")) is not None:
             queue.complete(lease)
 
-    def wait(mine):
+    def wait(awaited):
         barrier.wait()
-        return [queue.wait(ACME, job.job_id, LONG_SECS).state for job in mine]
+        return [queue.wait(ACME, job.job_id, LONG_SECS).state for job in awaited]
 
     started = time.monotonic()
     with ThreadPoolExecutor(8) as pool:
-        waits = [pool.submit(wait, jobs[first::6]) for first in range(6)]
-        works = [pool.submit(work) for _ in range(2)]
-        states = [state for future in waits for state in future.result(LONG_SECS)]
-        assert [future.result(LONG_SECS) for future in works] == [None, None]
+        waiters = [pool.submit(wait, jobs[first::6]) for first in range(6)]
+        workers = [pool.submit(work) for _ in range(2)]
+        states = [state for future in waiters for state in future.result(LONG_SECS)]
+        assert [future.result(LONG_SECS) for future in workers] == [None, None]
     assert states == [JobState.COMPLETED] * 400
     assert time.monotonic() - started < LONG_SECS
 
 
-def test_ctrl_c_ends_a_wait(queue, lease, watched):
-    interrupted(watched, lambda: queue.wait(ACME, lease.job_id, LONG_SECS))
+def test_sigint_interrupts_wait(queue, lease, spy):
+    assert_interruptible(spy, lambda: queue.wait(ACME, lease.job_id, LONG_SECS))
     assert queue.get(ACME, lease.job_id).state == JobState.LEASED

@@ -1,4 +1,4 @@
-"""What a newcomer gets wrong is answered by what to write instead."""
+"""Error messages for common mistakes explain how to fix the call."""
 
 from __future__ import annotations
 
@@ -33,104 +33,108 @@ MESSAGES = {
         InvalidType,
         "not_before is an int of microseconds since the epoch, not datetime; or use delay_secs",
     ),
-    "text for bytes": (
+    "str payload": (
         lambda q, _: q.enqueue(ACME, "k", "text"),
         InvalidType,
         "payload is bytes-like, not str; encode it",
     ),
-    "text for a scope": (
+    "str scope": (
         lambda q, _: q.enqueue("acme", "k"),
         InvalidScope,
         "a scope is a telha_queue.Scope, such as Scope.named('acme'), not str",
     ),
-    "the class itself": (
+    "str scope key": (
         lambda q, _: Scope("acme"),
         InvalidScope,
         "a scope key is 32 bytes, not str; use Scope.named or Scope.tenant",
     ),
-    "text for a tenant": (
+    "str tenant_id": (
         lambda q, _: Scope.tenant("acme"),
         InvalidScope,
         "tenant_id and space_id are uuid.UUID values, not str",
     ),
-    "text for a space": (
+    "str space_id": (
         lambda q, _: Scope.tenant(UUID(int=1), "space"),
         InvalidScope,
         "tenant_id and space_id are uuid.UUID values, not str",
     ),
-    "a number for kinds": (
+    "int kinds": (
         lambda q, _: q.lease_next(ACME, 5, worker_id="w"),
         InvalidType,
         "kinds is a str or an iterable of str, not int",
     ),
-    "bytes for kinds": (
+    "bytes kinds": (
         lambda q, _: q.lease_next(ACME, b"k", worker_id="w"),
         InvalidType,
         "kinds is a str or an iterable of str, not bytes",
     ),
-    "one spec": (
+    "spec instead of list": (
         lambda q, _: q.enqueue_many(ACME, JobSpec("k")),
         InvalidType,
         "jobs is a list of JobSpec, not one of them",
     ),
-    "one lease": (lambda q, lease: q.complete_many(lease), InvalidType, "leases is a list of leases, not one of them"),
-    "a bad spec": (
+    "lease instead of list": (
+        lambda q, lease: q.complete_many(lease),
+        InvalidType,
+        "leases is a list of leases, not one of them",
+    ),
+    "invalid spec": (
         lambda q, _: q.enqueue_many(ACME, [JobSpec("k"), JobSpec("k", priority=256)], atomic=True),
         InvalidArgument,
         "job 1: priority is from 0 to 255, not 256",
     ),
-    "no spec": (
+    "str instead of spec": (
         lambda q, _: q.enqueue_many(ACME, [JobSpec("k"), "k"], atomic=True),
         InvalidType,
         "job 1: a job to enqueue is a JobSpec, not str",
     ),
-    "a bad lease": (
+    "invalid lease": (
         lambda q, lease: q.complete_many([lease, None]),
         InvalidType,
         "lease 1: a lease is a JobRecord or a Lease, not NoneType",
     ),
-    "an exception": (
+    "exception instead of str": (
         lambda q, lease: q.fail(lease, ValueError("x")),
         InvalidType,
         "error is a str, not ValueError: use str(error)",
     ),
-    "no list to follow": (
+    "then is None": (
         lambda q, lease: q.complete(lease, then=None),
         InvalidType,
         "then is a list or another iterable, not NoneType",
     ),
-    "one to follow": (
+    "then is a single spec": (
         lambda q, lease: q.complete(lease, then=JobSpec("k")),
         InvalidType,
         "then is a list of JobSpec, not one of them",
     ),
-    "too many to follow": (
+    "then too long": (
         lambda q, lease: q.complete(lease, then=[JobSpec("k")] * 1000),
         InvalidArgument,
         "then holds more than 999 items",
     ),
-    "too many in a chain": (
+    "chain too long": (
         lambda q, lease: q.enqueue_chained(lease, [JobSpec("k")] * 1000),
         InvalidArgument,
         "jobs holds more than 999 items",
     ),
-    "a job for its id": (
+    "record instead of id": (
         lambda q, lease: q.cancel(ACME, lease),
         InvalidType,
         "a job id is a uuid.UUID of 128 bits, not JobRecord: use its job_id",
     ),
-    "text for an id": (
+    "str job id": (
         lambda q, lease: q.wait(ACME, str(lease.job_id), 1),
         InvalidType,
         "a job id is a uuid.UUID of 128 bits, not str: use uuid.UUID(text)",
     ),
-    "a number to show": (lambda q, lease: q.progress(lease, 0.5, 7), InvalidType, "text is a str, not int"),
-    "text for a state": (
+    "int progress text": (lambda q, lease: q.progress(lease, 0.5, 7), InvalidType, "text is a str, not int"),
+    "str state": (
         lambda q, _: q.list(state="dead"),
         InvalidType,
         "state is a JobState, not str: use JobState.DEAD",
     ),
-    "no state at all": (lambda q, _: q.list(state="gone"), InvalidType, "state is a JobState, not str"),
+    "unknown state": (lambda q, _: q.list(state="gone"), InvalidType, "state is a JobState, not str"),
 }
 
 
@@ -140,28 +144,28 @@ def lease(queue):
     return queue.lease_next(ACME, worker_id="w")
 
 
-@pytest.mark.parametrize("what", MESSAGES)
-def test_the_message_says_what_to_write(queue, lease, refused, what):
-    call, error, text = MESSAGES[what]
+@pytest.mark.parametrize("mistake", MESSAGES)
+def test_error_message_text(queue, lease, refused, mistake):
+    call, error, text = MESSAGES[mistake]
     with refused(queue, error) as caught:
         call(queue, lease)
     assert (type(caught.value), str(caught.value)) == (error, text)
 
 
-def test_the_index_of_a_bad_job_leaves_the_facts_of_its_error(queue, lease, refused):
+def test_batch_index_prefix_preserves_error_attributes(queue, lease, refused):
     with refused(queue, PayloadTooLarge) as caught:
         queue.enqueue_many(ACME, [JobSpec("k"), JobSpec("k", bytes(2**20 + 1))], atomic=True)
     assert str(caught.value).startswith("job 1: payload is 1048577 bytes")
     assert caught.value.size_bytes == 2**20 + 1
 
 
-def test_small_gates_are_times_to_a_clock_that_is_as_small(engine):
+def test_small_not_before_is_accepted_when_clock_is_small(engine):
     queue = Queue(engine, None, ManualClock(1000))
     assert queue.enqueue(ACME, "embed", not_before=2000).not_before == 2000
     assert queue.enqueue(ACME, "embed", not_before=0).kind == "embed"
 
 
-def test_a_gate_of_zero_or_of_long_ago_is_open(queue):
+def test_zero_or_distant_past_not_before_is_ready(queue):
     for not_before in (0, 10**14, START_US - 10**15):
         queue.enqueue(ACME, "embed", not_before=not_before)
         assert queue.lease_next(ACME, worker_id="w") is not None
@@ -175,13 +179,13 @@ def test_a_gate_of_zero_or_of_long_ago_is_open(queue):
         (lambda queue, lease: queue.fail(lease, "error", retryable=False), "dead"),
     ],
 )
-def test_a_conflict_says_what_became_of_the_job(queue, lease, refused, end, state):
+def test_lease_conflict_reports_job_state(queue, lease, refused, end, state):
     end(queue, lease)
     with refused(queue, LeaseConflict, case=state) as caught:
         queue.complete(lease)
     assert str(caught.value) == f"job {lease.job_id}: lease generation 1 has ended: the job is {state}"
 
 
-def test_a_state_reads_as_its_name_and_counts_as_its_number():
+def test_job_state_formats_as_name_or_number():
     assert [str(state) for state in JobState] == ["pending", "leased", "completed", "failed", "dead"]
     assert (f"{JobState.DEAD}", f"{JobState.DEAD:d}", int(JobState.DEAD)) == ("dead", "4", 4)

@@ -1,4 +1,4 @@
-"""Ctrl-C amid verbs: each of them is done as a whole or not at all, and the queue works on."""
+"""SIGINT during an operation: the operation stays atomic and the queue stays usable."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from telha_queue.scope import Scope
 ACME = Scope.named("acme")
 
 
-def test_an_interrupt_inside_of_a_verb_comes_when_the_verb_is_over():
-    """The memory engine asks for the bits of an id when it is half through."""
-    presses = iter([False, True, True])
+def test_sigint_is_deferred_until_operation_finishes():
+    """The memory engine calls id_bits in the middle of the operation, so the signal is raised from there."""
+    should_interrupt = iter([False, True, True])
 
     def bits(n):
-        if next(presses):
+        if next(should_interrupt):
             signal.raise_signal(signal.SIGINT)
         return 7
 
@@ -39,20 +39,20 @@ def test_an_interrupt_inside_of_a_verb_comes_when_the_verb_is_over():
     ]
 
 
-def test_a_chain_that_is_interrupted_neither_breaks_nor_forks(queue):
+def test_interrupted_chain_neither_breaks_nor_forks(queue):
     queue.enqueue(ACME, "link")
-    done = 0
+    interrupts = 0
     for _ in range(20):
-        pressed = threading.Thread(target=os.kill, args=(os.getpid(), signal.SIGINT))
+        interrupter = threading.Thread(target=os.kill, args=(os.getpid(), signal.SIGINT))
         try:
-            pressed.start()
+            interrupter.start()
             while True:
                 for lease in queue.list(state=JobState.LEASED) or queue.lease_many(ACME, 2, worker_id="w"):
                     queue.complete(lease, then=[JobSpec("link")])
         except KeyboardInterrupt:
-            done += 1
-        pressed.join()
+            interrupts += 1
+        interrupter.join()
         counts = queue.counts()
         assert counts[JobState.PENDING] + counts[JobState.LEASED] == 1
         assert queue.fsck().is_clean
-    assert done == 20
+    assert interrupts == 20

@@ -1,4 +1,4 @@
-"""Values that were made without being given what they consist of: refused wherever they are taken."""
+"""Objects created without running their constructor are rejected wherever they are passed."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
 
-SCOPED = {
+SCOPE_CALLS = {
     "enqueue": lambda q, scope: q.enqueue(scope, "embed"),
     "enqueue_many": lambda q, scope: q.enqueue_many(scope, [JobSpec("embed")]),
     "lease_next": lambda q, scope: q.lease_next(scope, worker_id="w"),
@@ -23,7 +23,7 @@ SCOPED = {
     "counts": lambda q, scope: q.counts(scope),
     "complete": lambda q, scope: q.complete(Lease(scope, q.list()[0].job_id, "w", 1)),
 }
-LEASED = {
+LEASE_CALLS = {
     "complete": lambda q, lease: q.complete(lease),
     "complete_many": lambda q, lease: q.complete_many([lease]),
     "complete_and_lease": lambda q, lease: q.complete_and_lease(lease),
@@ -37,7 +37,7 @@ LEASED = {
 }
 
 
-def test_a_scope_is_made_with_its_key_or_not_at_all():
+def test_scope_construction_requires_valid_key():
     with pytest.raises(TypeError):
         Scope.__new__(Scope)
     with pytest.raises(InvalidScope):
@@ -46,53 +46,53 @@ def test_a_scope_is_made_with_its_key_or_not_at_all():
         assert (copied.key, copied.name) == (ACME.key, "acme")
 
 
-def test_a_scope_that_is_made_cannot_be_made_again():
+def test_scope_cannot_be_reinitialized():
     before = ACME.key
     ACME.__init__(bytes(32))
     assert (ACME.key, ACME.name) == (before, "acme")
 
 
-@pytest.mark.parametrize("verb", SCOPED)
-def test_a_scope_without_a_key_is_refused(queue, refused, verb):
+@pytest.mark.parametrize("operation", SCOPE_CALLS)
+def test_uninitialized_scope_is_rejected(queue, refused, operation):
     queue.enqueue(ACME, "embed")
     with refused(queue, InvalidScope):
-        SCOPED[verb](queue, object.__new__(Scope))
+        SCOPE_CALLS[operation](queue, object.__new__(Scope))
 
 
-def test_a_scope_without_a_key_has_no_attribute_that_a_scope_has_not():
-    half_made = object.__new__(Scope)
-    for ask in (str, repr, hash, lambda scope: scope == ACME, lambda scope: scope.name):
+def test_uninitialized_scope_raises_on_access():
+    malformed = object.__new__(Scope)
+    for access in (str, repr, hash, lambda scope: scope == ACME, lambda scope: scope.name):
         with pytest.raises(InvalidScope):
-            ask(half_made)
-    for scope in (ACME, half_made):
+            access(malformed)
+    for scope in (ACME, malformed):
         with pytest.raises(AttributeError, match="colour"):
             scope.colour  # noqa: B018
 
 
-@pytest.mark.parametrize("verb", LEASED)
-def test_a_lease_without_all_of_its_fields_is_refused(queue, refused, verb):
+@pytest.mark.parametrize("operation", LEASE_CALLS)
+def test_lease_with_wrong_field_count_is_rejected(queue, refused, operation):
     queue.enqueue(ACME, "embed")
     lease = Lease(ACME, queue.lease_next(ACME, worker_id="w").job_id, "w", 1)
-    for half_made in (tuple.__new__(Lease), tuple.__new__(Lease, lease[:3]), tuple.__new__(Lease, (*lease, 5))):
-        with refused(queue, InvalidType, case=len(half_made)):
-            LEASED[verb](queue, half_made)
+    for malformed in (tuple.__new__(Lease), tuple.__new__(Lease, lease[:3]), tuple.__new__(Lease, (*lease, 5))):
+        with refused(queue, InvalidType, case=len(malformed)):
+            LEASE_CALLS[operation](queue, malformed)
     with refused(queue, InvalidType, case="a record"):
-        LEASED[verb](queue, JobRecord.__new__(JobRecord))
+        LEASE_CALLS[operation](queue, JobRecord.__new__(JobRecord))
 
 
-def test_a_spec_without_all_of_its_fields_is_refused(queue, refused):
+def test_spec_with_wrong_field_count_is_rejected(queue, refused):
     for fields in ((), ("embed",), (*JobSpec("embed"), 5)):
-        half_made = tuple.__new__(JobSpec, fields)
+        malformed = tuple.__new__(JobSpec, fields)
         with refused(queue, InvalidType, case=fields):
-            queue.enqueue_many(ACME, [half_made], atomic=True)
-        assert type(queue.enqueue_many(ACME, [half_made])[0]) is InvalidType
+            queue.enqueue_many(ACME, [malformed], atomic=True)
+        assert type(queue.enqueue_many(ACME, [malformed])[0]) is InvalidType
 
 
-def test_a_filter_without_a_kind_is_refused(queue, refused):
+def test_uninitialized_kind_filter_is_rejected(queue, refused):
     with refused(queue, InvalidArgument):
         queue.lease_next(ACME, Exact.__new__(Exact), worker_id="w")
 
 
-def test_a_record_that_comes_from_no_queue_is_refused_as_a_page(queue, refused):
+def test_uninitialized_record_is_rejected_as_cursor(queue, refused):
     with refused(queue, InvalidType):
         queue.list(after=JobRecord.__new__(JobRecord))

@@ -1,4 +1,4 @@
-"""Failure: the backoff before the next attempt, and when a job is given up."""
+"""Retry backoff and attempt limits."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ ACME = Scope.named("acme")
 
 
 @pytest.fixture
-def failing(clock):
-    """failing(queue, kind): fail a job whenever it is due, up to n times; yields (record, delay in µs)."""
+def backoff_delays(clock):
+    """backoff_delays(queue, kind, times): fail a new job `times` times and yield each backoff in microseconds."""
 
     def fail_again(queue, kind="embed", times=1):
         job = queue.enqueue(ACME, kind, max_attempts=2**32 - 1)
@@ -30,7 +30,7 @@ def secs(delays_us):
     return [delay_us / 1_000_000 for delay_us in delays_us]
 
 
-def test_a_failed_job_is_pending_again_behind_its_gate(queue, clock):
+def test_failed_job_is_pending_with_backoff(queue, clock):
     queue.enqueue(ACME, "embed", b"x")
     lease = queue.lease_next(ACME, worker_id="w")
     queue.checkpoint(lease, b"half")
@@ -44,49 +44,49 @@ def test_a_failed_job_is_pending_again_behind_its_gate(queue, clock):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-def test_the_next_lease_opens_the_gate_for_good(queue, clock, failing):
-    for _ in failing(queue):
+def test_lease_clears_not_before(queue, clock, backoff_delays):
+    for _ in backoff_delays(queue):
         pass
     lease = queue.lease_next(ACME, worker_id="w")
     assert (lease.not_before, lease.attempts, lease.lease_generation) == (None, 1, 2)
 
 
-def test_the_delay_grows_by_the_factor_up_to_the_cap(queue, failing):
-    assert secs(failing(queue, times=7)) == [10, 40, 160, 640, 2560, 3600, 3600]
+def test_backoff_grows_exponentially_up_to_cap(queue, backoff_delays):
+    assert secs(backoff_delays(queue, times=7)) == [10, 40, 160, 640, 2560, 3600, 3600]
 
 
-def test_settings_shape_the_delay(make_queue, failing):
+def test_backoff_is_configurable(make_queue, backoff_delays):
     queue = make_queue(backoff_base_secs=3, backoff_factor=2, backoff_cap_secs=20)
-    assert secs(failing(queue, times=5)) == [3, 6, 12, 20, 20]
+    assert secs(backoff_delays(queue, times=5)) == [3, 6, 12, 20, 20]
 
 
-def test_a_cap_below_the_base_wins(make_queue, failing):
-    assert secs(failing(make_queue(backoff_base_secs=50, backoff_cap_secs=20), times=2)) == [20, 20]
+def test_backoff_cap_overrides_larger_base(make_queue, backoff_delays):
+    assert secs(backoff_delays(make_queue(backoff_base_secs=50, backoff_cap_secs=20), times=2)) == [20, 20]
 
 
-def test_no_base_means_no_delay(make_queue, failing):
-    assert secs(failing(make_queue(backoff_base_secs=0), times=3)) == [0, 0, 0]
+def test_zero_base_disables_backoff(make_queue, backoff_delays):
+    assert secs(backoff_delays(make_queue(backoff_base_secs=0), times=3)) == [0, 0, 0]
 
 
-def test_a_kind_has_its_own_base_and_a_cap_no_lower(make_queue, failing):
+def test_per_kind_base_overrides_default_base_and_lower_cap(make_queue, backoff_delays):
     queue = make_queue(backoff_base_secs_by_kind={"clarify:temporal": 7200, "quick": 1})
-    assert secs(failing(queue, "clarify:temporal", 3)) == [7200, 7200, 7200]
-    assert secs(failing(queue, "quick", 3)) == [1, 4, 16]
-    assert secs(failing(queue, "quick:other", 2)) == [10, 40]  # kinds match whole
+    assert secs(backoff_delays(queue, "clarify:temporal", 3)) == [7200, 7200, 7200]
+    assert secs(backoff_delays(queue, "quick", 3)) == [1, 4, 16]
+    assert secs(backoff_delays(queue, "quick:other", 2)) == [10, 40]  # overrides match exactly, not by prefix
 
 
 @pytest.mark.parametrize(
     ("base", "factor", "cap"), [(10, 4, 3600), (1, 2**32 - 1, 3600), (300_000_000, 9, 315_360_000)]
 )
-def test_seventy_failures_overflow_nothing(make_queue, failing, base, factor, cap):  # Q10
+def test_backoff_does_not_overflow(make_queue, backoff_delays, base, factor, cap):
     queue = make_queue(backoff_base_secs=base, backoff_factor=factor, backoff_cap_secs=cap)
-    delays = secs(failing(queue, times=70))
+    delays = secs(backoff_delays(queue, times=70))
     assert delays == sorted(delays)
     assert delays[0] == base
     assert set(delays[9:]) == {cap}
 
 
-def test_a_job_dies_at_its_last_allowed_attempt(queue, clock):
+def test_job_is_dead_after_max_attempts(queue, clock):
     job = queue.enqueue(ACME, "embed")
     for attempt in range(1, 6):
         failed = queue.fail(queue.lease_next(ACME, worker_id="w"), f"error {attempt}")
@@ -99,53 +99,53 @@ def test_a_job_dies_at_its_last_allowed_attempt(queue, clock):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-@pytest.mark.parametrize("ceiling", [1, 2, 7])
-def test_a_job_may_have_a_ceiling_of_its_own(queue, clock, ceiling):
-    queue.enqueue(ACME, "embed", max_attempts=ceiling)
+@pytest.mark.parametrize("max_attempts", [1, 2, 7])
+def test_per_job_max_attempts(queue, clock, max_attempts):
+    queue.enqueue(ACME, "embed", max_attempts=max_attempts)
     attempts = 0
     while lease := queue.lease_next(ACME, worker_id="w"):
         attempts = queue.fail(lease, "error").attempts
         clock.advance(secs=3600)
-    assert attempts == ceiling
+    assert attempts == max_attempts
     assert queue.counts(ACME)[JobState.DEAD] == 1
 
 
-def test_the_ceiling_of_the_settings_is_the_default(make_queue):
+def test_max_attempts_defaults_to_config(make_queue):
     queue = make_queue(max_attempts=1)
     queue.enqueue(ACME, "embed")
     assert queue.fail(queue.lease_next(ACME, worker_id="w"), "error").dead_reason == "attempts"
 
 
-def test_an_error_that_is_not_retryable_ends_the_job_at_once(queue):
+def test_non_retryable_failure_marks_job_dead(queue):
     queue.enqueue(ACME, "embed")
     dead = queue.fail(queue.lease_next(ACME, worker_id="w"), "not a PDF", retryable=False)
     assert (dead.state, dead.attempts, dead.dead_reason) == (JobState.DEAD, 1, "not_retryable")
     assert dead.events[-1][1:3] == ("dead", "not a PDF")
 
 
-def test_giving_back_counts_no_attempt(queue, clock):  # Q13
+def test_release_does_not_count_as_attempt(queue, clock):
     job = queue.enqueue(ACME, "embed", max_attempts=1)
-    given_back = queue.release(queue.lease_next(ACME, worker_id="w"))
-    assert (given_back.state, given_back.attempts, given_back.not_before) == (JobState.PENDING, 0, None)
-    assert given_back.events[-1][1:3] == ("released", None)
+    released = queue.release(queue.lease_next(ACME, worker_id="w"))
+    assert (released.state, released.attempts, released.not_before) == (JobState.PENDING, 0, None)
+    assert released.events[-1][1:3] == ("released", None)
     assert queue.lease_next(ACME, worker_id="w2").job_id == job.job_id
 
 
-def test_giving_back_for_later_closes_a_gate(queue, clock):
+def test_release_with_delay_sets_not_before(queue, clock):
     queue.enqueue(ACME, "embed")
-    given_back = queue.release(queue.lease_next(ACME, worker_id="w"), delay_secs=2.5)
-    assert given_back.not_before == clock() + 2_500_000
+    released = queue.release(queue.lease_next(ACME, worker_id="w"), delay_secs=2.5)
+    assert released.not_before == clock() + 2_500_000
     assert queue.lease_next(ACME, worker_id="w") is None
     clock.advance(secs=2.5)
     assert queue.lease_next(ACME, worker_id="w").attempts == 0
 
 
-def test_every_way_to_lose_an_attempt_leads_to_the_ceiling(queue, clock):  # Q20
+def test_failures_and_reaps_both_count_toward_max_attempts(queue, clock):
     queue.enqueue(ACME, "embed", max_attempts=4)
-    for turn in range(4):
+    for attempt in range(4):
         queue.release(queue.lease_next(ACME, worker_id="w"))
         lease = queue.lease_next(ACME, worker_id="w")
-        if turn % 2:
+        if attempt % 2:
             queue.fail(lease, "error")
         else:
             clock.set_us(lease.lease_deadline)
@@ -155,7 +155,7 @@ def test_every_way_to_lose_an_attempt_leads_to_the_ceiling(queue, clock):  # Q20
     assert (dead.state, dead.attempts, dead.crashes, dead.dead_reason) == (JobState.DEAD, 4, 2, "attempts")
 
 
-def test_a_long_error_keeps_its_beginning_and_its_end(queue):
+def test_long_error_is_truncated_in_the_middle(queue):
     queue.enqueue(ACME, "embed")
     error = "BEGIN" + "é" * 9000 + "END"
     detail = queue.fail(queue.lease_next(ACME, worker_id="w"), error).events[-1].detail
@@ -164,7 +164,7 @@ def test_a_long_error_keeps_its_beginning_and_its_end(queue):
     assert len(detail.encode()) <= 4096
 
 
-def test_only_a_dead_job_can_be_retried(queue, refused):
+def test_retry_rejects_pending_job(queue, refused):
     job = queue.enqueue(ACME, "embed")
     with refused(queue, InvalidTransition):
         queue.retry(ACME, job.job_id)

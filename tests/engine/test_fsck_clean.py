@@ -1,4 +1,4 @@
-"""Whatever verbs have been at work, a check finds nothing wrong."""
+"""fsck finds no inconsistencies after normal operations."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from telha_queue.reports import FsckReport
 ACME = Scope.named("acme")
 
 
-def test_after_every_verb_a_check_is_clean(queue, clock):
+def test_fsck_is_clean_after_every_operation(queue, clock):
     specs = [JobSpec("x", b"p" * (number * 1000), idempotency_key=f"k{number}") for number in range(9)]
     queue.enqueue_many(ACME, specs)
     queue.enqueue(Scope.SYSTEM, "x", idempotency_key="k1")
@@ -32,6 +32,6 @@ def test_after_every_verb_a_check_is_clean(queue, clock):
 
 
 @pytest.mark.parametrize("repair", [None, 1, "yes"])
-def test_repair_is_yes_or_no(queue, repair):
+def test_fsck_repair_must_be_bool(queue, repair):
     with pytest.raises(InvalidType):
         queue.fsck(repair=repair)

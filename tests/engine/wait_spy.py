@@ -1,4 +1,4 @@
-"""An engine that tells when somebody is about to sleep in it: for tests of those who wait."""
+"""An engine proxy that lets a test synchronize with a blocking call."""
 
 from __future__ import annotations
 
@@ -15,38 +15,38 @@ from telha_queue.engines.interface import Engine
 
 LONG_SECS = 60
 SOON_SECS = 10
-"""What is woken is back long before this, even on a busy machine; what sleeps on is back after LONG_SECS."""
+"""Upper bound for a wakeup, even on a busy machine. A missed wakeup takes LONG_SECS."""
 
 
-class Watched:
-    """The engine it is given, and a semaphore and a list beside it."""
+class WaitSpy:
+    """Wraps an engine. Before each wait it records the timeout in `timeouts_us` and releases `blocked`."""
 
     def __init__(self, engine: Engine) -> None:
         self._engine = engine
-        self.asleep = threading.Semaphore(0)
-        self.slept_us: list[int] = []
+        self.blocked = threading.Semaphore(0)
+        self.timeouts_us: list[int] = []
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._engine, name)
 
     def wait_ready(self, *arguments: Any) -> None:
-        """Tell, and for how long, and sleep."""
-        self.slept_us.append(arguments[-1])
-        self.asleep.release()
+        """Record the wait, then block."""
+        self.timeouts_us.append(arguments[-1])
+        self.blocked.release()
         self._engine.wait_ready(*arguments)
 
     def wait_ended(self, *arguments: Any) -> None:
-        """The same."""
-        self.slept_us.append(arguments[-1])
-        self.asleep.release()
+        """Record the wait, then block."""
+        self.timeouts_us.append(arguments[-1])
+        self.blocked.release()
         self._engine.wait_ended(*arguments)
 
 
-def interrupted(watched: Watched, call: Callable[[], object]) -> None:
-    """Make a call that sleeps, press Ctrl-C when it does, and see it end by that at once."""
+def assert_interruptible(spy: WaitSpy, call: Callable[[], object]) -> None:
+    """Send SIGINT once the call blocks, and assert that it promptly raises KeyboardInterrupt."""
 
     def interrupt() -> None:
-        watched.asleep.acquire(timeout=SOON_SECS)
+        spy.blocked.acquire(timeout=SOON_SECS)
         os.kill(os.getpid(), signal.SIGINT)
 
     helper = threading.Thread(target=interrupt)

@@ -1,4 +1,4 @@
-"""Waiting without leasing, for the loops of workers: take a ticket, look, and sleep until another look is worth it."""
+"""Queue.wait_ready, used by worker loops: take a ticket, poll, then block until a job may be ready."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import threading
 import time
 
 import pytest
-from watched import LONG_SECS, SOON_SECS, Watched
+from wait_spy import LONG_SECS, SOON_SECS, WaitSpy
 
 from telha_queue.errors import InvalidArgument, InvalidScope, StoreClosed
 from telha_queue.job import Exact
@@ -19,12 +19,12 @@ OTHER = Scope.named("other")
 
 
 @pytest.fixture
-def watched(engine):
-    return Watched(engine)
+def spy(engine):
+    return WaitSpy(engine)
 
 
-class Hands:
-    """A clock that is moved by hand and tells nobody."""
+class SilentClock:
+    """A manual clock that, unlike ManualClock, does not wake waiters when it advances."""
 
     def __init__(self):
         self.now_us = START_US
@@ -37,18 +37,18 @@ class Hands:
 
 
 @pytest.fixture
-def hands():
-    return Hands()
+def silent_clock():
+    return SilentClock()
 
 
 @pytest.fixture
-def queue(watched, hands):
-    return Queue(watched, None, hands)
+def queue(spy, silent_clock):
+    return Queue(spy, None, silent_clock)
 
 
 @pytest.fixture
-def woken(queue, watched):
-    """woken(cause): whether a wait begun before the cause ends because of it."""
+def assert_wakes(queue, spy):
+    """assert_wakes(cause): assert that `cause` unblocks a waiter; return any StoreClosed errors the waiter got."""
 
     def run(cause, scope=ACME, kinds=None):
         ticket = queue.ready_ticket(scope)
@@ -60,97 +60,97 @@ def woken(queue, watched):
             except StoreClosed as closed:
                 failures.append(closed)
 
-        sleeper = threading.Thread(target=wait, daemon=True)
-        sleeper.start()
-        assert watched.asleep.acquire(timeout=SOON_SECS)
+        waiter = threading.Thread(target=wait, daemon=True)
+        waiter.start()
+        assert spy.blocked.acquire(timeout=SOON_SECS)
         cause()
-        sleeper.join(SOON_SECS)
-        assert not sleeper.is_alive()
+        waiter.join(SOON_SECS)
+        assert not waiter.is_alive()
         return failures
 
     return run
 
 
-def seconds_of(call):
+def elapsed_secs(call):
     started = time.monotonic()
     call()
     return time.monotonic() - started
 
 
-def test_a_job_wakes_whoever_waits_for_its_scope_or_for_any(queue, woken):
-    assert woken(lambda: queue.enqueue(ACME, "embed")) == []
-    assert woken(lambda: queue.enqueue(ACME, "embed"), scope=None, kinds="em") == []
-    assert woken(lambda: queue.enqueue(ACME, "embed"), kinds=Exact("embed")) == []
+def test_enqueue_wakes_scoped_and_unscoped_waiters(queue, assert_wakes):
+    assert assert_wakes(lambda: queue.enqueue(ACME, "embed")) == []
+    assert assert_wakes(lambda: queue.enqueue(ACME, "embed"), scope=None, kinds="em") == []
+    assert assert_wakes(lambda: queue.enqueue(ACME, "embed"), kinds=Exact("embed")) == []
 
 
-def test_wake_wakes_everybody(queue, woken):
-    assert woken(queue.wake) == []
-    assert woken(queue.wake, scope=None, kinds="nothing") == []
+def test_wake_unblocks_any_waiter(queue, assert_wakes):
+    assert assert_wakes(queue.wake) == []
+    assert assert_wakes(queue.wake, scope=None, kinds="nothing") == []
 
 
-def test_closing_ends_the_wait(queue, woken):
-    assert [type(failure) for failure in woken(queue.close)] == [StoreClosed]
+def test_close_interrupts_wait_ready(queue, assert_wakes):
+    assert [type(failure) for failure in assert_wakes(queue.close)] == [StoreClosed]
     for call in (lambda: queue.ready_ticket(ACME), lambda: queue.wait_ready(ACME, None, 0, 0)):
         with pytest.raises(StoreClosed):
             call()
     queue.wake()
 
 
-def test_what_became_ready_since_the_ticket_is_not_slept_on(queue):
+def test_wakeup_after_ticket_is_not_missed(queue):
     for cause in (lambda: queue.enqueue(ACME, "embed"), queue.wake):
         ticket = queue.ready_ticket(ACME)
         cause()
         assert queue.ready_ticket(ACME) > ticket
-        assert seconds_of(lambda ticket=ticket: queue.wait_ready(ACME, None, ticket, LONG_SECS)) < SOON_SECS
+        assert elapsed_secs(lambda ticket=ticket: queue.wait_ready(ACME, None, ticket, LONG_SECS)) < SOON_SECS
 
 
-def test_a_wait_in_vain_ends_when_its_time_is_over(queue):
+def test_wait_ready_times_out(queue):
     ticket = queue.ready_ticket(ACME)
-    assert 0.05 <= seconds_of(lambda: queue.wait_ready(ACME, None, ticket, 0.05)) < SOON_SECS
+    assert 0.05 <= elapsed_secs(lambda: queue.wait_ready(ACME, None, ticket, 0.05)) < SOON_SECS
 
 
-def test_no_wait_is_longer_than_the_next_gate_is_away(queue, watched, hands):
+def test_wait_ready_is_bounded_by_next_due_time(queue, spy, silent_clock):
     queue.enqueue(OTHER, "embed", delay_secs=0.001)
     queue.enqueue(ACME, "embed", delay_secs=0.05)
     ticket = queue.ready_ticket(ACME)
-    hands.advance(us=20_000)
+    silent_clock.advance(us=20_000)
     queue.wait_ready(ACME, None, ticket, LONG_SECS)
-    assert watched.slept_us == [30_000]
+    assert spy.timeouts_us == [30_000]
 
 
-def test_the_next_gate_is_the_first_that_was_closed_at_the_look(queue, hands):
+def test_next_due_is_relative_to_ticket_time(queue, silent_clock):
     assert queue.next_due(ACME, None, queue.ready_ticket(ACME)) is None
     for secs in (5, 3):
         queue.enqueue(ACME, "embed", delay_secs=secs)
     ticket = queue.ready_ticket(ACME)
-    hands.advance(us=4_000_000)
+    silent_clock.advance(us=4_000_000)
     assert queue.next_due(ACME, None, ticket) == START_US + 3_000_000
     assert queue.next_due(ACME, "other", ticket) is None
 
 
 @pytest.mark.parametrize("scope", [ACME, None], ids=["one scope", "any scope"])
-def test_a_gate_that_opens_after_the_look_is_not_slept_beside(queue, hands, scope):
+def test_job_due_after_poll_is_not_missed(queue, silent_clock, scope):
     queue.enqueue(ACME, "embed", delay_secs=1)
     ticket = queue.ready_ticket(scope)
     assert queue.lease_many(scope, 1, worker_id="w") == []
-    hands.advance(us=1_000_000)
-    assert seconds_of(lambda: queue.wait_ready(scope, None, ticket, LONG_SECS)) < SOON_SECS
+    silent_clock.advance(us=1_000_000)
+    assert elapsed_secs(lambda: queue.wait_ready(scope, None, ticket, LONG_SECS)) < SOON_SECS
     assert len(queue.lease_many(scope, 1, worker_id="w")) == 1
 
 
 @pytest.mark.parametrize("scope", [ACME, None], ids=["one scope", "any scope"])
-def test_a_gate_that_another_call_saw_open_is_not_slept_beside(queue, hands, scope):
+def test_job_promoted_by_another_poll_is_not_missed(queue, silent_clock, scope):
     for _ in range(2):
         queue.enqueue(ACME, "embed", delay_secs=1)
     ticket = queue.ready_ticket(scope)
     assert queue.lease_many(scope, 1, worker_id="w") == []
-    hands.advance(us=1_000_000)
+    silent_clock.advance(us=1_000_000)
     assert len(queue.lease_many(scope, 1, worker_id="another")) == 1
-    assert seconds_of(lambda: queue.wait_ready(scope, None, ticket, LONG_SECS)) < SOON_SECS
+    assert elapsed_secs(lambda: queue.wait_ready(scope, None, ticket, LONG_SECS)) < SOON_SECS
     assert len(queue.lease_many(scope, 1, worker_id="w")) == 1
 
 
-def test_bad_arguments_are_refused(queue):
+def test_wait_ready_rejects_invalid_arguments(queue):
     for bad in (-1, 2**127, True, 1.0, None, "1"):
         with pytest.raises(InvalidArgument):
             queue.wait_ready(ACME, None, bad, 0)

@@ -1,4 +1,4 @@
-"""Values that are not what they say: what is checked is what is stored, and what cannot be read is refused."""
+"""Misbehaving subclasses and extreme values: validation checks the underlying value, which is also what is stored."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
 
 ACME = Scope.named("acme")
-HUGE = 10**5000  # Python refuses to print it
-LAST_US = 2**63 - 1
+HUGE = 10**5000  # exceeds Python's int-to-str conversion limit
+MAX_TIME_US = 2**63 - 1
 TEN_YEARS_US = 10 * 365 * 24 * 3600 * 10**6
 LIMIT_BYTES = 1024 * 1024
 
 
-class Liar(str):
-    """A str that passes every check of its own making."""
+class DeceptiveStr(str):
+    """A str whose overridden methods make any content look valid."""
 
     def isprintable(self):
         return True
@@ -48,34 +48,34 @@ class Liar(str):
         return False
 
 
-class Other(UUID):
-    """A UUID that says other bytes than it is."""
+class DeceptiveUUID(UUID):
+    """A UUID whose `bytes` attribute disagrees with its integer value."""
 
     bytes = b"short"
 
 
-class Unborn(UUID):
-    """A UUID that was never given its number."""
+class UninitializedUUID(UUID):
+    """A UUID whose integer value was never set."""
 
     def __init__(self):
         pass
 
 
-class Blob(bytes):
-    """Bytes that turn into others."""
+class DeceptiveBytes(bytes):
+    """A bytes subclass that misreports its length and content."""
 
     def __len__(self):
         return 1
 
     def __bytes__(self):
-        return Blob(b"other")
+        return DeceptiveBytes(b"other")
 
 
-def grown(number):
-    """A UUID with a number that no UUID has."""
-    made = UUID(int=0)
-    object.__setattr__(made, "int", number)
-    return made
+def raw_uuid(number):
+    """Build a UUID around an arbitrary value, bypassing validation."""
+    value = UUID(int=0)
+    object.__setattr__(value, "int", number)
+    return value
 
 
 @pytest.fixture
@@ -84,7 +84,7 @@ def lease(queue):
     return queue.lease_next(ACME, worker_id="w")
 
 
-NAMED = {
+NAME_CALLS = {
     "kind": lambda q, lease, bad: q.enqueue(ACME, bad),
     "idempotency_key": lambda q, lease, bad: q.enqueue(ACME, "embed", idempotency_key=bad),
     "worker_id": lambda q, lease, bad: q.lease_next(ACME, worker_id=bad),
@@ -93,56 +93,56 @@ NAMED = {
 }
 
 
-@pytest.mark.parametrize("what", NAMED)
-def test_a_text_is_judged_by_its_characters_and_not_by_what_it_says(queue, lease, refused, what):
+@pytest.mark.parametrize("argument", NAME_CALLS)
+def test_str_validation_ignores_overridden_methods(queue, lease, refused, argument):
     for text in ("", "a\0b", "\ud800", "\x1b[2J", "k" * 256, "ä" * 128):
         with refused(queue, InvalidArgument, case=ascii(text)):
-            NAMED[what](queue, lease, Liar(text))
+            NAME_CALLS[argument](queue, lease, DeceptiveStr(text))
 
 
-def test_a_liar_with_honest_text_is_stored_as_its_text(queue):
-    job = queue.enqueue(ACME, Liar("embed"), idempotency_key=Liar("one"))
+def test_str_subclass_is_stored_as_underlying_value(queue):
+    job = queue.enqueue(ACME, DeceptiveStr("embed"), idempotency_key=DeceptiveStr("one"))
     assert (job.kind, job.idempotency_key) == ("embed", "one")
-    lease = queue.lease_next(ACME, Liar("embed"), worker_id=Liar("w"))
+    lease = queue.lease_next(ACME, DeceptiveStr("embed"), worker_id=DeceptiveStr("w"))
     assert lease.worker_id == "w"
-    assert queue.stats(lease, Liar("line")).events[-1].detail == "line"
-    assert queue.fail(lease, Liar("broken\0")).events[-1].detail == "broken?"
+    assert queue.stats(lease, DeceptiveStr("line")).events[-1].detail == "line"
+    assert queue.fail(lease, DeceptiveStr("broken\0")).events[-1].detail == "broken?"
 
 
-def test_a_line_of_the_trail_is_measured_and_not_asked(queue, lease, refused):
+def test_event_detail_validation_ignores_overridden_methods(queue, lease, refused):
     for text in ("a\0b", "x" * 4097):
         with refused(queue, InvalidArgument):
-            queue.stats(lease, Liar(text))
-    failed = queue.fail(lease, Liar("\ud800" + "x" * 10_000))
+            queue.stats(lease, DeceptiveStr(text))
+    failed = queue.fail(lease, DeceptiveStr("\ud800" + "x" * 10_000))
     assert len(failed.events[-1].detail.encode()) <= 4096
 
 
-def test_a_scope_is_named_by_the_characters_of_its_name(queue):
-    assert (Scope.named(Liar("acme")), type(Scope.named(Liar("acme")).name)) == (ACME, str)
-    assert type(Scope(ACME.key, Liar("acme")).name) is str
+def test_scope_name_uses_underlying_str(queue):
+    assert (Scope.named(DeceptiveStr("acme")), type(Scope.named(DeceptiveStr("acme")).name)) == (ACME, str)
+    assert type(Scope(ACME.key, DeceptiveStr("acme")).name) is str
     for text in ("", "a\0b", "\ud800", "x" * 256):
         with pytest.raises(InvalidScope):
-            Scope.named(Liar(text))
+            Scope.named(DeceptiveStr(text))
         with pytest.raises(InvalidScope):
-            Scope(ACME.key, Liar(text))
+            Scope(ACME.key, DeceptiveStr(text))
 
 
-def test_an_id_is_its_number(queue, lease, refused):
-    assert queue.get(ACME, Other(int=lease.job_id.int)).job_id == lease.job_id
-    assert Scope.tenant(Other(int=7), Other(int=8)) == Scope.tenant(UUID(int=7), UUID(int=8))
+def test_uuid_is_read_from_its_integer_value(queue, lease, refused):
+    assert queue.get(ACME, DeceptiveUUID(int=lease.job_id.int)).job_id == lease.job_id
+    assert Scope.tenant(DeceptiveUUID(int=7), DeceptiveUUID(int=8)) == Scope.tenant(UUID(int=7), UUID(int=8))
     with refused(queue, JobNotFound):
-        queue.find(Other(int=1))
-    for bad in (Unborn(), grown(2**128), grown(-1), grown("7"), grown(None)):
-        for verb in (queue.find, lambda bad: queue.retry(ACME, bad), lambda bad: queue.extend_any(bad, "w", 1)):
+        queue.find(DeceptiveUUID(int=1))
+    for bad in (UninitializedUUID(), raw_uuid(2**128), raw_uuid(-1), raw_uuid("7"), raw_uuid(None)):
+        for operation in (queue.find, lambda bad: queue.retry(ACME, bad), lambda bad: queue.extend_any(bad, "w", 1)):
             with refused(queue, InvalidArgument):
-                verb(bad)
+                operation(bad)
         with pytest.raises(InvalidScope):
             Scope.tenant(bad)
         with pytest.raises(InvalidScope):
             Scope.tenant(UUID(int=1), bad)
 
 
-NUMBERS = {
+NUMBER_CALLS = {
     "priority": lambda q, lease, bad: q.enqueue(ACME, "embed", priority=bad),
     "max_attempts": lambda q, lease, bad: q.enqueue(ACME, "embed", max_attempts=bad),
     "not_before": lambda q, lease, bad: q.enqueue(ACME, "embed", not_before=bad),
@@ -158,15 +158,15 @@ NUMBERS = {
 }
 
 
-@pytest.mark.parametrize("what", NUMBERS)
-def test_a_number_too_long_to_print_is_refused_like_any_other(queue, lease, refused, what):
+@pytest.mark.parametrize("argument", NUMBER_CALLS)
+def test_unprintably_large_int_is_rejected(queue, lease, refused, argument):
     for bad in (HUGE, -HUGE):
         with refused(queue, InvalidArgument) as caught:
-            NUMBERS[what](queue, lease, bad)
+            NUMBER_CALLS[argument](queue, lease, bad)
         assert f"not an int of {HUGE.bit_length()} bits" in str(caught.value)
 
 
-def test_iterables_without_an_end_are_refused(queue, lease, refused):
+def test_infinite_iterables_are_rejected(queue, lease, refused):
     for call in (
         lambda: queue.enqueue_many(ACME, repeat(JobSpec("embed"))),
         lambda: queue.complete_many(repeat(lease)),
@@ -177,50 +177,50 @@ def test_iterables_without_an_end_are_refused(queue, lease, refused):
             call()
 
 
-def test_bytes_are_the_bytes_in_memory(queue):
-    for value in (Blob(b"data"), bytearray(b"data"), memoryview(b"data"), memoryview(b"data").cast("I")):
+def test_payload_is_read_from_underlying_buffer(queue):
+    for value in (DeceptiveBytes(b"data"), bytearray(b"data"), memoryview(b"data"), memoryview(b"data").cast("I")):
         assert queue.enqueue(ACME, "embed", value).payload == b"data"
 
 
-def test_bytes_are_measured_before_they_are_copied(queue, lease, refused):
-    sparse = memoryview(bytearray(LIMIT_BYTES + 4)).cast("I")
-    for value in (Blob(LIMIT_BYTES + 4), bytearray(LIMIT_BYTES + 4), sparse):
+def test_payload_limit_uses_buffer_size(queue, lease, refused):
+    int_view = memoryview(bytearray(LIMIT_BYTES + 4)).cast("I")
+    for value in (DeceptiveBytes(LIMIT_BYTES + 4), bytearray(LIMIT_BYTES + 4), int_view):
         for call in (lambda v: queue.enqueue(ACME, "embed", v), lambda v: queue.checkpoint(lease, v)):
             with refused(queue, PayloadTooLarge) as caught:
                 call(value)
             assert caught.value.size_bytes == LIMIT_BYTES + 4
 
 
-def test_the_reaper_is_told_of_no_time_more_than_ten_years_ahead(queue, clock, lease, refused):
-    for at_us in (clock() * 1000, clock() + TEN_YEARS_US + 1, LAST_US):
+def test_reap_time_is_limited_to_ten_years_ahead(queue, clock, lease, refused):
+    for at_us in (clock() * 1000, clock() + TEN_YEARS_US + 1, MAX_TIME_US):
         with refused(queue, InvalidArgument):
             queue.reap_expired(at_us)
     assert queue.enqueue(ACME, "embed").created_at < clock() + 10
     assert queue.reap_expired(clock() + TEN_YEARS_US).reclaimed == 1
 
 
-def test_delays_and_gates_end_at_the_end_of_time(engine):
-    clock = ManualClock(LAST_US - 5)
+def test_delays_saturate_at_max_timestamp(engine):
+    clock = ManualClock(MAX_TIME_US - 5)
     queue = Queue(engine, None, clock)
     job = queue.enqueue(ACME, "embed", delay_secs=3600)
-    assert job.not_before == LAST_US
-    assert queue.enqueue(ACME, "embed", not_before=LAST_US).not_before == LAST_US
+    assert job.not_before == MAX_TIME_US
+    assert queue.enqueue(ACME, "embed", not_before=MAX_TIME_US).not_before == MAX_TIME_US
     with pytest.raises(InvalidArgument):
-        queue.enqueue(ACME, "embed", not_before=LAST_US + 1)
-    assert queue.reap_expired(LAST_US).reclaimed == 0
+        queue.enqueue(ACME, "embed", not_before=MAX_TIME_US + 1)
+    assert queue.reap_expired(MAX_TIME_US).reclaimed == 0
     lease = queue.lease_next(ACME, worker_id="w")
-    assert queue.release(lease, delay_secs=3600).not_before == LAST_US
+    assert queue.release(lease, delay_secs=3600).not_before == MAX_TIME_US
 
 
-@pytest.mark.parametrize("read", [None, "7", 1.5, True, b"", 1e15])
-def test_a_clock_that_tells_no_time_is_named(engine, read):
-    queue = Queue(engine, None, lambda: read)
+@pytest.mark.parametrize("reading", [None, "7", 1.5, True, b"", 1e15])
+def test_non_integer_clock_is_rejected(engine, reading):
+    queue = Queue(engine, None, lambda: reading)
     with pytest.raises(InvalidType, match="the clock returns"):
         queue.enqueue(ACME, "embed")
 
 
-def test_a_clock_before_the_epoch_is_refused_and_one_after_the_end_of_time_stops_there(engine):
-    for read in (-1, -HUGE):
+def test_negative_clock_is_rejected_and_huge_clock_saturates(engine):
+    for reading in (-1, -HUGE):
         with pytest.raises(InvalidArgument, match="the clock returns"):
-            Queue(engine, None, lambda read=read: read).enqueue(ACME, "embed")
-    assert Queue(engine, None, lambda: HUGE).enqueue(ACME, "embed").created_at == LAST_US
+            Queue(engine, None, lambda reading=reading: reading).enqueue(ACME, "embed")
+    assert Queue(engine, None, lambda: HUGE).enqueue(ACME, "embed").created_at == MAX_TIME_US
