@@ -87,7 +87,7 @@ def test_a_second_server_is_told_who_has_the_queue(start: Start) -> None:
     _, told = second.communicate(timeout=20)
     assert second.returncode == 3
     assert f"process {first.pid} is already serving " in told
-    assert "already, at unix:/" in told
+    assert "/jobs at unix:/" in told
 
 
 def test_another_address_leaves_the_one_in_the_directory(start: Start, quick_path: Path) -> None:
