@@ -53,11 +53,12 @@ def record_violations(job: JobRecord, config: QueueConfig) -> list[str]:
 def change_violations(old: JobRecord, new: JobRecord, *, single_transition: bool) -> list[str]:
     """Return the invariants that the change from `old` to `new` violates."""
     rescheduled = any(event.transition == "rescheduled" for event in new.events)
+    archived = new.is_archived and not old.is_archived and new.events[-1].transition == "archived"
     checks = {
         "fields set by enqueue are immutable": _immutable_fields(old) == _immutable_fields(new),
         "expires_at is kept, or cleared by a retry": new.expires_at in (old.expires_at, None),
         "only reschedule changes the priority": old.priority == new.priority or rescheduled,
-        "a completed job never changes": old.state != COMPLETED or old.value == new.value,
+        "only archiving changes a completed job": old.state != COMPLETED or old.value == new.value or archived,
     }
     if single_transition:
         newly_leased = old.state != LEASED and new.state == LEASED

@@ -15,9 +15,9 @@ from telha_queue.errors import InvalidArgument
 from tests.torture.harness import Harness, Request, Result
 
 ROOT = Path(__file__).resolve().parents[3]
-NATIVE, FUZZER = ROOT / "tests" / "native", ROOT / "ext" / "fuzz_record.cc"
+NATIVE = ROOT / "tests" / "native"
 CHECKS, RACES, KEEPER = NATIVE / "checks.cc", NATIVE / "races.cc", NATIVE / "keeper.cc"
-COUNTS = NATIVE / "counts.cc"
+COUNTS, FUZZER = NATIVE / "counts.cc", NATIVE / "fuzz_record.cc"
 GOLDEN = ROOT / "tests/unit/golden/record_v1.json"
 FLAGS = ("-std=c++20", "-Og", "-g1", "-pthread", "-Wall", "-Wextra", f"-I{ROOT / 'ext'}", "-I/usr/include")
 COMPILE_SECS = 300

@@ -19,6 +19,12 @@ def test_fuzzed_records_are_rejected_or_round_trip():
     assert result.cycles > 0
 
 
+def test_fuzzer_inputs_exist():
+    """A missing source file would otherwise look like a missing libFuzzer, and skip the harness."""
+    assert sanitizers.FUZZER.exists()
+    assert sanitizers.GOLDEN.exists()
+
+
 def test_detects_broken_key_codec(monkeypatch):
     assert sanitizers.fuzz_keys(Random(1), 2000) == []
     monkeypatch.setattr(sanitizers, "encode_key", lambda *parts: bytes(58))

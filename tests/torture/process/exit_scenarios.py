@@ -71,7 +71,7 @@ def atexit_opens_a_queue(folder: Path) -> None:
 def records_outlive_the_module(folder: Path) -> None:
     """Records with unloaded payloads stay referenced until the very end of shutdown."""
     queue = open_with_jobs(folder)
-    sys.modules["kept"] = queue.list(limit=20)  # type: ignore[assignment]
+    sys.modules["records"] = queue.list(limit=20)  # type: ignore[assignment]
     sys.records = queue.list(limit=1)  # type: ignore[attr-defined]
 
 
