@@ -1,6 +1,6 @@
-"""The Python face of keys, records and transitions, and the job itself. Links nothing.
+"""JobRecord, and Python bindings for keys, records and transitions. Does not link RocksDB.
 
-Importing it imports nothing: `telha_queue.job` is built on it, so names of ours are looked up when first needed.
+`telha_queue.job` imports this module, so this module imports the rest of the package lazily.
 """
 
 cimport cython
@@ -24,26 +24,29 @@ from record.record cimport (
 cdef enum:
     EVENT_FIELDS = 5
 
-cdef tuple _POLICIES = ("hold", "cancel", "proceed")  # as telha_queue/job.py numbers them
+cdef tuple _POLICIES = ("hold", "cancel", "proceed")  # indexed by the stored value; must match telha_queue/job.py
 
 
 @cython.final
 @cython.freelist(256)
-@cython.no_gc  # nothing that it refers to refers to a record, and a fetch of a thousand must not start a collection
+@cython.no_gc  # records cannot form reference cycles, and fetching 1,000 of them must not trigger a collection
 cdef class JobRecord:
-    """A job as it was when a verb returned it. Immutable; equal when key and stored bytes are equal.
+    """An immutable snapshot of a job, as returned by a queue operation.
 
-    It keeps the stored row and makes a value of a field when the field is read. A leased record is the token of
-    its lease: pass it to `extend`, `complete` and the other fenced verbs.
+    A record does not reflect later changes to the job; call `Queue.get` for its current state. The record of a leased
+    job also identifies the lease: pass it to `extend`, `checkpoint`, `complete` or `fail`.
+
+    Timestamps are in microseconds since the Unix epoch. Fields are decoded on access. Two records are equal if their
+    keys and stored bytes are equal. Records cannot be pickled; to pass a lease to another process, use `Lease`.
     """
 
-    # Filled once, by __init__ or by `_rocks`, which has checked the row: no later call can exchange what _view points
-    # into. Until then it is null, and every field raises.
+    # _row must be set only once, because _view points into it. It is set here, or directly by `_rocks` (which has
+    # validated the row) or `_wire`. While it is null, reading a stored field raises.
     def __init__(
         self, bytes key not None, bytes value not None, source=None, bint is_archived=False, bint is_new=False
     ):
         if not self._row.is_null():
-            raise TypeError("a JobRecord is made once")
+            raise TypeError("JobRecord is already initialized")
         if PyBytes_GET_SIZE(key) != keys.KEY_BYTES:
             raise make_error("CorruptRecord", f"key: {len(key)} bytes instead of {keys.KEY_BYTES}")
         if is_archived:
@@ -65,12 +68,12 @@ cdef class JobRecord:
         cdef RecordView* view
         if self._view == NULL:
             if self._row.is_null():
-                raise make_error("InvalidType", "a JobRecord comes from a queue")
+                raise make_error("InvalidType", "JobRecord is not initialized; use a record returned by a queue")
             view = new RecordView()
             try:
                 _decode(self._row.value(), view)
                 if not matches_key(view[0], self._row.key()):
-                    raise make_error("CorruptRecord", "record: stands under the key of another job or state")
+                    raise make_error("CorruptRecord", "record: stored under the key of another job or state")
             except BaseException:
                 del view
                 raise
@@ -79,226 +82,229 @@ cdef class JobRecord:
 
     @property
     def is_new(self):
-        """Whether the call that returned it has stored it: False if a key found it, and for any other verb's."""
+        """True if the call that returned this record created the job; False if the job already existed."""
         return self._is_new
 
     @property
     def key(self):
-        """The 58 bytes the row is stored under. Internal: docs/internals/format.md may change them."""
+        """The 58-byte storage key. Its format (docs/internals/format.md) is internal and may change."""
         self.view()
         return PyBytes_FromStringAndSize(self._row.key(), keys.KEY_BYTES)
 
     @property
     def value(self):
-        """The row as it is stored. Internal, like `key`."""
+        """The encoded record. Its format is internal and may change."""
         self.view()
         return bytes_or_none(self._row.value())
 
     @property
     def is_archived(self):
-        """Whether it stood in the archive. Records are equal whether they did or not."""
+        """Whether the job is in the archive. Ignored when records are compared."""
         self.view()
         return self._row.is_archived()
 
     @property
     def scope(self):
-        """Whose job it is, with its name when the store has it."""
+        """The scope that the job belongs to, including its name if the queue has stored one."""
         cdef bytes scope = self.key[:keys.SCOPE_BYTES]
         return _types().Scope(scope) if self._source is None else self._source.scope_of(scope)
 
     @property
     def job_id(self):
-        """The id, a UUIDv7: ids sort in the order in which jobs were enqueued."""
+        """The job's id, a UUIDv7. Ids sort in enqueue order."""
         return _types().UUID(bytes=bytes_or_none(self.view().job_id))
 
     @property
     def kind(self):
-        """What sort of work it is."""
+        """The type of work, which workers use to select jobs and handlers."""
         return text_or_none(self.view().kind)
 
     @property
     def payload(self):
-        """What the job is about. A long one is read from the store now: StoreClosed after close."""
+        """The job's input. A large payload is loaded on first access, which raises StoreClosed after `close`."""
         if self._payload is None:
             if not is_nil(self.view().payload):
                 self._payload = bytes_or_none(self.view().payload)
             elif self._source is not None:
                 self._payload = self._source.load_payload(bytes_or_none(self.view().job_id))
             else:
-                raise make_error("StorageError", "the payload stands in its own row, which this record cannot reach")
+                raise make_error("StorageError", "the payload is stored separately; read the job with Queue.get")
         return self._payload
 
     @property
     def payload_bytes(self):
-        """Length of the payload; known without reading it."""
+        """The payload's length in bytes. Does not load the payload."""
         return self.view().payload_bytes
 
     @property
     def priority(self):
-        """0 to 255; lower is leased sooner."""
+        """The priority, from 0 to 255. Lower numbers are leased first."""
         return self.view().priority
 
     @property
     def created_at(self):
-        """When it was enqueued, in microseconds; no two jobs of a store have the same."""
+        """When the job was enqueued, in microseconds since the epoch. Unique within a queue."""
         return self.view().created_at
 
     @property
     def state(self):
-        """Where the job stood."""
+        """The job's state when this record was returned."""
         return _types().states[self.view().state]
 
     @property
     def attempts(self):
-        """Failed and reaped leases since it was enqueued or retried."""
+        """The number of leases that failed or expired since the job was enqueued or last passed to `retry`."""
         return self.view().attempts
 
     @property
     def lease_generation(self):
-        """The fencing token: it grows with every lease and never falls."""
+        """The fencing token. It increases with every lease and never decreases."""
         return self.view().lease_generation
 
     @property
     def worker_id(self):
-        """Who holds the job, or None."""
+        """The worker that holds the lease, or None if the job is not leased."""
         return text_or_none(self.view().worker_id)
 
     @property
     def lease_deadline(self):
-        """When the lease expires, in microseconds, or None."""
+        """When the lease expires, in microseconds since the epoch, or None if the job is not leased."""
         return int_or_none(self.view().lease_deadline)
 
     @property
     def not_before(self):
-        """When it may be leased at the earliest, in microseconds, or None. One that is held may have to wait longer."""
+        """The earliest lease time, in microseconds since the epoch, or None. Dependencies may delay the job further."""
         return int_or_none(self.view().held_not_before if self.is_held else self.view().not_before)
 
     @property
     def idempotency_key(self):
-        """The key under which enqueueing again returns this job, or None."""
+        """The idempotency key, or None. Enqueueing with the same key returns this job instead of a new one."""
         return text_or_none(self.view().idempotency_key)
 
     @property
     def max_attempts(self):
-        """This job's own ceiling, or None when the configuration's holds."""
+        """The job's attempt limit, or None if `QueueConfig.max_attempts` applies."""
         return int_or_none(self.view().max_attempts)
 
     @property
     def continuation(self):
-        """What the holder of the lease last saved with `checkpoint`, or None."""
+        """The data last saved with `checkpoint` under the current lease, or None."""
         return bytes_or_none(self.view().continuation)
 
     @property
     def events(self):
-        """The trail, oldest first: the first event and the newest 256."""
+        """The event trail, oldest first. Only the first event and the latest 256 are retained."""
         return _events(self.view())
 
     @property
     def events_dropped(self):
-        """How many events fell out of the trail."""
+        """The number of events that were dropped from `events`."""
         return self.view().events_dropped
 
     @property
     def dead_reason(self):
-        """Why the job is Dead, in a word, or None."""
+        """A short code for why the job is dead, or None if it is not dead."""
         return text_or_none(self.view().dead_reason)
 
     @property
     def reaped_worker_id(self):
-        """Who held the lease that the reaper ended, until the next lease; or None."""
+        """The worker whose expired lease the reaper reclaimed, or None. Kept until the next lease at most."""
         return text_or_none(self.view().reaped_worker_id)
 
     @property
     def crashes(self):
-        """The part of `attempts` that took its process with it: the lease ran out, or `fail` said so."""
+        """How many of `attempts` were crashes: the lease expired, or `fail` reported a crash."""
         return self.view().crashes
 
     @property
     def lease_ttl_us(self):
-        """What the lease in force was taken for; a heartbeat without a ttl of its own extends by it."""
+        """The current lease's duration in microseconds, or None. Heartbeats use it as their default TTL."""
         return int_or_none(self.view().lease_ttl_us)
 
     @property
     def headers(self):
-        """What travels with the job, such as a trace context: read-only, str to str; empty when there is nothing."""
+        """Metadata such as a trace context, as a read-only mapping from str to str. May be empty."""
         return headers_of(self.view().headers)
 
     @property
     def expires_at(self):
-        """From when on it is not leased any more, in microseconds, or None."""
+        """When the job expires and can no longer be leased, in microseconds since the epoch, or None."""
         return int_or_none(self.view().expires_at)
 
     @property
     def progress(self):
-        """How much of the work is done, from 0 to 1, as the holder of the newest lease said; or None."""
+        """The fraction of the work done, from 0 to 1, as reported under the latest lease, or None."""
         return None if self.view().progress < 0 else self.view().progress / <double>kProgressScale
 
     @property
     def progress_text(self):
-        """What the holder of the newest lease said of its progress, or None."""
+        """The progress message reported under the latest lease, or None."""
         return text_or_none(self.view().progress_text)
 
     @property
     def durable_continuation(self):
-        """What was last saved with `checkpoint(durable=True)`, under whichever lease; None once it is completed."""
+        """The data last saved with `checkpoint(durable=True)` under any lease, or None. Cleared on completion."""
         return bytes_or_none(self.view().durable_continuation)
 
     @property
     def result(self):
-        """What `complete` was given, or None. A long one is read from the store now: StoreClosed after close."""
+        """The result passed to `complete`, or None.
+
+        A large result is loaded on first access, which raises StoreClosed after `close`.
+        """
         if self._result is None and self.view().result_bytes >= 0:
             if not is_nil(self.view().result):
                 self._result = bytes_or_none(self.view().result)
             elif self._source is not None:
                 self._result = self._source.load_result(bytes_or_none(self.view().job_id))
             else:
-                raise make_error("StorageError", "the result stands in its own row, which this record cannot reach")
+                raise make_error("StorageError", "the result is stored separately; read the job with Queue.get")
         return self._result
 
     @property
     def result_bytes(self):
-        """Length of the result, known without reading it; None when there is none."""
+        """The result's length in bytes, or None if there is no result. Does not load the result."""
         return int_or_none(self.view().result_bytes)
 
     @property
     def unique_key(self):
-        """What no other job of its scope may have at the same time, or None."""
+        """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
         return text_or_none(self.view().unique_key)
 
     @property
     def unique_until(self):
-        """For how long: 1 until it is leased, 2 until it is done, else a time in microseconds; or None."""
+        """When the unique key is released: 1 when leased, 2 when finished, else a timestamp. None without a key."""
         return int_or_none(self.view().unique_until)
 
     @property
     def depends_on(self):
-        """Ids of the jobs that it was told to wait for."""
+        """The ids of all the job's dependencies."""
         return ids_of(self.view().depends_on)
 
     @property
     def dependency_policy(self):
-        """What becomes of it when one of those is dead: "hold", "cancel" or "proceed"; None when it depends on none."""
+        """What happens if a dependency dies: "hold", "cancel" or "proceed". None if there are no dependencies."""
         cdef int64_t policy = self.view().dependency_policy
         return None if policy < 0 else _POLICIES[policy] if policy < len(_POLICIES) else str(policy)
 
     @property
     def waits_for(self):
-        """Ids of those jobs that it still waits for."""
+        """The ids of the dependencies that the job is still waiting for."""
         return ids_of(self.view().waits_for)
 
     @property
     def is_held(self):
-        """Whether it is pending and not leased because it waits for other jobs."""
+        """Whether the job is pending but blocked by its dependencies."""
         return self.view().state == keys.PENDING and not is_nil(self.view().waits_for)
 
     @property
     def has_dependents(self):
-        """Whether other jobs wait for it, or did."""
+        """Whether any other job waits, or has waited, for this one."""
         return self.view().has_dependents >= 0
 
     @property
     def last_error(self):
-        """What the newest failure said, or None when nothing has failed."""
+        """The message of the latest failure or lease expiry in `events`, or None."""
         for event in reversed(self.events):
             if event.transition in ("failed", "dead"):
                 return event.detail
@@ -315,11 +321,11 @@ cdef class JobRecord:
         return hash((self.key, self.value))
 
     def __repr__(self):
-        kind = self.kind if self.kind.isprintable() else ascii(self.kind)  # it may end up on a terminal
+        kind = self.kind if self.kind.isprintable() else ascii(self.kind)  # escape terminal control characters
         return f"<JobRecord {self.job_id} {kind} {self.state.name.lower()} attempts={self.attempts}>"
 
     def __reduce__(self):
-        raise TypeError("a JobRecord is not pickled; send a Lease, or the fields you need")
+        raise TypeError("a JobRecord cannot be pickled; send a Lease, or the fields you need")
 
 
 # Keys.
@@ -339,7 +345,7 @@ def encode_key(bytes scope not None, state, priority, created_at, bytes job_id n
 
 
 def decode_key(bytes key not None):
-    """Take a key apart: (scope, state, priority, created_at, job_id)."""
+    """Split a key into (scope, state, priority, created_at, job_id)."""
     require_length("key", key, keys.KEY_BYTES)
     cdef const char* c_key = PyBytes_AS_STRING(key)
     return (
@@ -360,16 +366,16 @@ def patch_state(bytes key not None, state):
 
 
 def prefix_successor(bytes prefix not None):
-    """Return the least byte string behind all that begin with the prefix, or None when there is none."""
+    """Return the smallest byte string greater than every string that starts with `prefix`, or None if none exists."""
     cdef bytes successor = PyBytes_FromStringAndSize(PyBytes_AS_STRING(prefix), PyBytes_GET_SIZE(prefix))
-    if PyBytes_GET_SIZE(prefix) < 2:  # Python shares the short ones, so they are not ours to write to
+    if PyBytes_GET_SIZE(prefix) < 2:  # CPython shares bytes objects this short, so they must not be modified
         return bytes([prefix[0] + 1]) if prefix and prefix[0] != 0xFF else None
     cdef size_t size = keys.prefix_successor(PyBytes_AS_STRING(successor), <size_t>len(successor))
     return successor[:size] if size else None
 
 
 def make_job_id(created_at, random):
-    """Return the bytes of a UUIDv7 that sorts as `created_at` does and ends in 62 bits of `random`."""
+    """Return the bytes of a UUIDv7 that sorts by `created_at` and ends in 62 bits of `random`."""
     cdef char[keys.JOB_ID_BYTES] job_id
     cdef uint64_t created_at_us = checked_uint("created_at", created_at, INT64_MAX)
     keys.make_job_id(job_id, created_at_us, checked_uint("random", random, UINT64_MAX))
@@ -380,19 +386,19 @@ def make_job_id(created_at, random):
 
 
 def encode_record(fields):
-    """Write a record in its canonical form. Raises InvalidArgument for fields that no reader would accept."""
+    """Encode a record in canonical form. Raises InvalidArgument if the result would not decode."""
     cdef string out
     cdef RecordView view
-    cdef const char* why = NULL
+    cdef const char* reason = NULL
     out.push_back(1)
     append_record(&out, tuple(fields))
-    if decode(out.data(), out.size(), &view, &why) != kOk:
-        raise make_error("InvalidArgument", f"not a record: {(<bytes>why).decode()}")
+    if decode(out.data(), out.size(), &view, &reason) != kOk:
+        raise make_error("InvalidArgument", f"not a record: {(<bytes>reason).decode()}")
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
 def decode_record(bytes value not None):
-    """Read and check a record. Raises CorruptRecord, or UnsupportedVersion for a newer release's format."""
+    """Decode and validate a record. Raises CorruptRecord, or UnsupportedVersion for a newer format."""
     cdef RecordView view
     _decode(checked_bytes("value", value), &view)
     from telha_queue.model.record import RecordFields
@@ -441,47 +447,50 @@ def decode_record(bytes value not None):
 
 
 def step(bytes value not None, command, now_us, policy):
-    """Apply a verb to a stored record; return the new one or the number of the Refusal. See transitions.py."""
+    """Apply a command to an encoded record. Returns the new encoded record, or the rejection code as an int.
+
+    The reference implementation is telha_queue/model/transitions.py.
+    """
     cdef RecordView before
     cdef Command c_command
     cdef backoff.Policy c_policy = read_policy(policy)
-    cdef CoalescedFields brought
+    cdef CoalescedFields coalesced
     cdef string headers
     cdef string after
     _decode(checked_bytes("value", value), &before)
     read_command(command, &c_command)
     if c_command.operation == COALESCE:
-        brought.payload = nil() if command.payload is None else checked_bytes("payload", command.payload)
-        brought.payload_bytes = checked_uint("payload_bytes", command.payload_bytes, UINT64_MAX)
-        brought.headers = nil()
+        coalesced.payload = nil() if command.payload is None else checked_bytes("payload", command.payload)
+        coalesced.payload_bytes = checked_uint("payload_bytes", command.payload_bytes, UINT64_MAX)
+        coalesced.headers = nil()
         if command.headers is not None:
             append_value(&headers, command.headers, 1)
-            brought.headers.data, brought.headers.size = headers.data(), headers.size()
-        c_command.coalesced = &brought
-    cdef int refusal = transitions.step_and_encode(
+            coalesced.headers.data, coalesced.headers.size = headers.data(), headers.size()
+        c_command.coalesced = &coalesced
+    cdef int rejection = transitions.step_and_encode(
         &before, &c_command, <int64_t>checked_uint("now_us", now_us, INT64_MAX), &c_policy, &after
     )
-    if refusal != APPLIED:
-        return refusal
+    if rejection != APPLIED:
+        return rejection
     return PyBytes_FromStringAndSize(after.data(), <Py_ssize_t>after.size())
 
 
 def backoff_us(policy, attempts):
-    """Delay in microseconds before attempt number `attempts` + 1."""
+    """Return the delay in microseconds before attempt number `attempts` + 1."""
     cdef backoff.Policy c_policy = read_policy(policy)
     return backoff.backoff_us(&c_policy, <uint32_t>checked_uint("attempts", attempts, UINT32_MAX))
 
 
-# What the above are made of.
+# Helpers.
 
 
 cdef int _decode(Bytes value, RecordView* view) except -1:
-    cdef const char* why = NULL
-    cdef int decoded = decode(value.data, value.size, view, &why)
-    if decoded == kOk:
+    cdef const char* reason = NULL
+    cdef int code = decode(value.data, value.size, view, &reason)
+    if code == kOk:
         return 0
-    name = "UnsupportedVersion" if decoded == kUnsupportedVersion else "CorruptRecord"
-    raise make_error(name, f"record: {(<bytes>why).decode()}")
+    name = "UnsupportedVersion" if code == kUnsupportedVersion else "CorruptRecord"
+    raise make_error(name, f"record: {(<bytes>reason).decode()}")
 
 
 cdef tuple _events(const RecordView* view):
@@ -494,7 +503,7 @@ cdef tuple _events(const RecordView* view):
 
 @cython.final
 cdef class _Types:
-    """The classes that fields are made of."""
+    """The lazily imported Python classes of field values."""
 
     cdef readonly object UUID
     cdef readonly object Scope

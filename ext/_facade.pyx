@@ -1,7 +1,7 @@
-"""What goes through the seam at every call, compiled: the time, new jobs, and the tokens of leases. Links nothing.
+"""The compiled hot path of `Queue`: QueueBase, the clock, new jobs and lease tokens. Does not link RocksDB.
 
-Each function takes what is plainly right the short way and leaves the rest to telha_queue/_arguments.py, which defines
-what is right, says what is wrong, and turns subclasses into what they are taken for. A test holds the two together.
+Argument validation here is only a fast path for common valid values. Everything else goes to telha_queue/_arguments.py,
+which defines the rules, raises the errors and converts subclasses to their base types. A test checks that both agree.
 """
 
 cimport cython
@@ -39,15 +39,16 @@ cdef enum:
 
 
 cdef class GuardedClock:
-    """now = max(latest time seen, clock), so a step back reorders, un-expires and double-expires nothing.
+    """A clock that never goes backwards: now = max(latest time seen, clock).
 
-    While the wall clock is behind the latest time seen, time goes on at the pace of the monotonic clock: leases still
-    run out and gates still open after somebody has set the clock back by a day. An injected clock is taken as it is,
-    without a pace of its own. Safe to call from many threads, and from a signal handler whatever it interrupts: once
-    the clock is read nothing but the store of the time happens, and the GIL is held for it.
+    Setting the system clock back therefore cannot reorder jobs, revive an expired lease or expire a lease twice. While
+    the wall clock is behind, time advances at the rate of the monotonic clock, so leases still expire and delayed jobs
+    still become due. With an injected clock, time advances only when that clock does.
+
+    Safe to call from any thread or signal handler: after the clock is read, the update is one step under the GIL.
     """
 
-    cdef object _clock  # None: the system's
+    cdef object _clock  # None for the system clock
     cdef MonotonicTime _c
 
     def __init__(self, clock=None, *, int64_t start_us=0):
@@ -57,7 +58,7 @@ cdef class GuardedClock:
         read_system_clocks(&wall_us, &self._c.monotonic_ns)
 
     def __call__(self):
-        """The time now, in microseconds, from 0 to 2^63 - 1."""
+        """Return the current time in microseconds, from 0 to 2^63 - 1."""
         return self.read_us()
 
     cdef int64_t read_us(self) except -1:
@@ -71,11 +72,11 @@ cdef class GuardedClock:
         return self._c.advance_time(wall_us)
 
     cpdef int64_t at(self, int64_t wall_us, int64_t monotonic_ns) except -1:
-        """The time when the system's clocks read so; how `__call__` tells it."""
+        """Advance and return the time as `__call__` would for these readings of the system clocks."""
         return self._c.at(wall_us, monotonic_ns)
 
     def advance_to(self, int64_t at_us):
-        """Take a time that somebody vouches for as seen; returns the time now, which is not earlier."""
+        """Advance the clock to at least `at_us`, a trusted timestamp, and return the current time."""
         self._c.advance_time(at_us)
         return self()
 
@@ -83,14 +84,14 @@ cdef class GuardedClock:
 @cython.final
 @cython.freelist(256)
 cdef class NewJob:
-    """One job to be stored: `JobSpec` with its defaults filled and its arguments checked."""
+    """A job to enqueue: a validated `JobSpec` with its defaults filled in."""
 
     def __init__(self, str kind not None, bytes payload not None, uint8_t priority, not_before, str idempotency_key,
                  max_attempts, tuple headers=None, expires_at=None, tuple unique=None, bytes depends_on=None,
                  uint8_t dependency_policy=0):
         cdef string value
         if self.kind is not None:
-            raise TypeError("a job is made once")
+            raise TypeError("NewJob is already initialized")
         self.kind = kind
         self.payload = payload
         self.priority = priority
@@ -108,27 +109,27 @@ cdef class NewJob:
 
     @property
     def not_before(self):
-        """The time before which it is not leased, or None."""
+        """The earliest lease time in microseconds, or None."""
         return int_or_none(self.not_before_us)
 
     @property
     def max_attempts(self):
-        """Its own ceiling, or None."""
+        """The job's attempt limit, or None for the queue's default."""
         return int_or_none(self.attempt_limit)
 
     @property
     def expires_at(self):
-        """The time from which on it is leased no more, or None."""
+        """The expiry time in microseconds, or None."""
         return int_or_none(self.expires_at_us)
 
     @property
     def unique(self):
-        """Its unique key, until when it holds it, and what becomes of another job; or None."""
+        """The uniqueness constraint as (key, until, on_conflict), or None."""
         return None if self.unique_key is None else (self.unique_key, self.unique_until, self.on_conflict)
 
     @property
     def headers(self):
-        """Names and values of what travels with it, in turn, or None."""
+        """The headers as a tuple of alternating names and values, or None."""
         return None if self.headers_value is None else read_values(checked_bytes("headers", self.headers_value), 1)[0]
 
 
@@ -136,13 +137,13 @@ cdef class NewJob:
 @cython.freelist(256)
 @cython.no_gc
 cdef class Token:
-    """A lease as the seam sees it. `scope` is None when only the id is known."""
+    """Identifies a lease in the engine interface. `scope` is None if only the job id is known."""
 
     def __init__(self, bytes scope, bytes job_id not None, str worker_id not None, uint64_t lease_generation):
-        if self.id_bytes != NULL:  # a call may be using what it points to
-            raise TypeError("a token is made once")
+        if self.id_bytes != NULL:  # a running call may be using the current pointers
+            raise TypeError("Token is already initialized")
         if scope is not None and PyBytes_GET_SIZE(scope) != SCOPE_BYTES or PyBytes_GET_SIZE(job_id) != JOB_ID_BYTES:
-            raise ValueError(f"a token has a scope of {SCOPE_BYTES} bytes and an id of {JOB_ID_BYTES}")
+            raise ValueError(f"scope must be {SCOPE_BYTES} bytes and job_id must be {JOB_ID_BYTES} bytes")
         self._scope = scope
         self._job_id = job_id
         self._worker_id = worker_id
@@ -162,38 +163,38 @@ cdef class Token:
     def job_id(self):
         """The 16 bytes of the job's id."""
         if self.id_bytes == NULL:
-            raise TypeError("a token is made of a lease")
+            raise TypeError("Token is not initialized")
         return PyBytes_FromStringAndSize(self.id_bytes, JOB_ID_BYTES)
 
     @property
     def worker_id(self):
-        """Who presents it."""
+        """The worker that claims to hold the lease."""
         return text_or_none(self.worker)
 
 
-# Defaults of dependency_policy and late. Python keeps one such text, so it is known by identity.
+# The defaults of `dependency_policy` and `late`. Python interns these literals, so fast paths can compare by identity.
 cdef str HOLD = "hold"
 cdef str REFUSE = "refuse"
 
 
-# Each as the function of the same name in telha_queue/_arguments.py.
+# Fast paths for the functions of the same names in telha_queue/_arguments.py.
 
 
 cpdef object scope_key(scope):
     if type(scope) is _scope_type():
         try:
-            return PyObject_GenericGetAttr(scope, "key")  # not by the class's __getattr__, which costs more than this
+            return PyObject_GenericGetAttr(scope, "key")  # avoids the overhead of the class's __getattr__ hook
         except AttributeError:
-            pass  # it has none: the long way says so
+            pass  # an uninitialized Scope; the slow path raises the error
     return _checks().scope_key(scope)
 
 
 cdef inline object _scope_name(scope):
-    """The name of a scope whose key was read, or None."""
+    """Return the name, or None, of a scope that `scope_key` has accepted."""
     try:
         return PyObject_GenericGetAttr(scope, "name")
     except AttributeError:
-        return scope.name  # raises what a scope without one says
+        return scope.name  # let Scope raise its own error
 
 
 cpdef object worker(worker_id):
@@ -220,10 +221,10 @@ cpdef object new_job(
 
 def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
     cdef list jobs = []
-    cdef int64_t left_bytes = MAX_BATCH_BYTES
+    cdef int64_t remaining_bytes = MAX_BATCH_BYTES
     cdef tuple spec
     if (type(specs) is list or type(specs) is tuple) and len(specs) <= MAX_BATCH_JOBS:
-        specs = list(specs)  # nobody else can change this one, and generators are left to the other way
+        specs = list(specs)  # copy, so that other threads cannot modify it; generators take the slow path
         for item in specs:
             if type(item) is not _spec_type() or len(<tuple>item) != SPEC_FIELDS:
                 break
@@ -236,10 +237,10 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
             )
             if job is None:
                 break
-            left_bytes -= PyBytes_GET_SIZE((<NewJob>job).payload)
+            remaining_bytes -= PyBytes_GET_SIZE((<NewJob>job).payload)
             jobs.append(job)
         else:
-            if left_bytes >= 0:
+            if remaining_bytes >= 0:
                 return jobs
     return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first)
 
@@ -249,29 +250,29 @@ cpdef object token(lease):
 
 
 def tokens(leases):
-    cdef list checked = []
+    cdef list lease_tokens = []
     if (type(leases) is list or type(leases) is tuple) and len(leases) <= MAX_BATCH_JOBS:
         leases = list(leases)
         for lease in leases:
             if type(lease) is Token and (<Token>lease).scope_key != NULL:
-                checked.append(lease)
+                lease_tokens.append(lease)
             elif _is_lease(lease):
-                checked.append(_fast_token(<JobRecord>lease))
+                lease_tokens.append(_fast_token(<JobRecord>lease))
             else:
                 break
         else:
-            return checked
+            return lease_tokens
     return _checks().tokens(leases)
 
 
-# Interpreted, they cost more than the checks that they make. Arguments are not typed here: what is wrong with one is
-# said by telha_queue/_arguments.py. Editors read signatures and docstrings in telha_queue/_facade.pyi, `help` reads
-# them here; stubtest and a test hold the two together.
+# These methods are compiled because interpreter overhead would exceed the cost of their validation. Annotation typing
+# is off so that telha_queue/_arguments.py reports wrong types, not Cython. Signatures and docstrings are repeated in
+# telha_queue/_facade.pyi for editors; stubtest and a unit test check that the copies match.
 
 
 @cython.annotation_typing(False)
 cdef class QueueBase:
-    """The verbs of a `Queue` that every job goes through, and what they read at every call."""
+    """The compiled base class of `Queue`: the methods that run for every job, and the attributes that they use."""
 
     cdef public object _engine
     cdef public object _now_us
@@ -298,19 +299,35 @@ cdef class QueueBase:
         dependency_policy: str = "hold",
         durability: str | None = None,
     ) -> JobRecord:
-        """Store a job. Lower priority numbers are leased first; jobs of one priority in the order they came.
+        """Add a job to the queue and return its record.
 
-        With an idempotency key that a job of this scope already has, that job is returned and nothing is stored;
-        IdempotencyConflict if that one has another kind or payload. `unique` makes it the only one, see `Unique`, or
-        raises UniqueConflict. `is_new` of the record says whether it was stored.
-        `not_before` (µs) or `delay_secs` keeps the job from being leased earlier, `expires_at` (µs, later than now) or
-        `expires_secs` from being leased at that time or later. `max_attempts` is its own ceiling.
-        `headers` travel with the job, such as a trace context: up to 16, of 1 KiB in all, printable text.
-        It is held until the jobs of `depends_on`, up to 1,000 of its scope, are completed. When one of them dies, it
-        stays held until that one is retried and completed; or, by `dependency_policy`, is dead too ("cancel") or goes
-        on as if that one were completed ("proceed"). Raises JobNotFound for one that is not there.
+        If `idempotency_key` or `unique` resolves to an existing job, that job is returned and its `is_new` is False.
+
+        Args:
+            scope: The scope that the job belongs to, such as a tenant.
+            kind: The type of work, which workers use to select jobs and handlers.
+            payload: The job's input, at most `QueueConfig.max_payload_bytes` long.
+            priority: 0 to 255. Lower numbers are leased first; jobs of equal priority are leased in enqueue order.
+            not_before: The earliest time at which the job may be leased, in microseconds since the epoch.
+            delay_secs: An alternative to `not_before`, in seconds from now.
+            idempotency_key: If a job in this scope already has this key, return that job and store nothing.
+            max_attempts: The job's attempt limit. Defaults to `QueueConfig.max_attempts`.
+            headers: Metadata such as a trace context: up to 16 entries of printable text, 1 KiB in total.
+            expires_at: A future time, in microseconds since the epoch, from which the job can no longer be leased.
+            expires_secs: An alternative to `expires_at`, in seconds from now.
+            unique: Allow only one job with a given key in this scope. See `Unique`.
+            depends_on: Up to 1,000 jobs in this scope that must complete before this job can be leased.
+            dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
+                "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
+            durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
+
+        Raises:
+            IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
+            UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
+            JobNotFound: A job in `depends_on` does not exist in this scope.
+
         """
-        cdef bint to_disk = durability is not None and _checks().stronger(durability)
+        cdef bint needs_fsync = durability is not None and _checks().stronger(durability)
         key = scope_key(scope)
         now_us = self._time_us()
         job = new_job(
@@ -320,7 +337,7 @@ cdef class QueueBase:
         if key not in self._named and _scope_name(scope) is not None:
             self._keep_name(key, scope.name)
         record = self._engine.enqueue(key, job, now_us)
-        if to_disk:
+        if needs_fsync:
             self._take_to_disk()
         return record
 
@@ -333,11 +350,19 @@ cdef class QueueBase:
         lease_ttl_secs: float | None = None,
         wait_secs: float = 0,
     ) -> JobRecord | None:
-        """Lease the first job that is due and of a wanted kind; None when there is none.
+        """Lease the next ready job in a scope and return its record, or None if no job is ready.
 
-        A plain string in `kinds` is a prefix, `Exact("embed")` a whole kind. With `wait_secs`, sleeps until there is
-        such a job or the time is over; Ctrl-C ends the wait within 50 ms. The returned record is the lease: pass it
-        to `extend`, `checkpoint`, `complete` and `fail`.
+        Jobs are leased by priority, lowest number first, and then in enqueue order. The returned record identifies
+        the lease: pass it to `extend`, `checkpoint`, `complete` or `fail`.
+
+        Args:
+            scope: The scope to lease from.
+            kinds: One or more kinds to accept, or None for all. A plain string matches as a prefix;
+                `Exact("embed")` matches only that kind.
+            worker_id: The name of the worker that will hold the lease.
+            lease_ttl_secs: How long the lease lasts unless it is extended. Defaults to `QueueConfig.lease_ttl_secs`.
+            wait_secs: How long to block if no job is ready. Ctrl-C interrupts the wait within 50 ms.
+
         """
         return self._lease_one(scope_key(scope), kinds, worker_id, lease_ttl_secs, wait_secs)
 
@@ -349,7 +374,7 @@ cdef class QueueBase:
         lease_ttl_secs: float | None = None,
         wait_secs: float = 0,
     ) -> JobRecord | None:
-        """Like `lease_next`, over all scopes: the lowest priority number first, then the job that came first."""
+        """Like `lease_next`, but across all scopes: the lowest priority number first, then the oldest job."""
         return self._lease_one(None, kinds, worker_id, lease_ttl_secs, wait_secs)
 
     def complete(
@@ -361,47 +386,57 @@ cdef class QueueBase:
         then: Iterable[JobSpec] = (),
         durability: str | None = None,
     ) -> JobRecord:
-        """Finish the job. Raises LeaseConflict when the lease is lost.
+        """Mark a leased job as completed and return its updated record.
 
-        A `result`, as long as a payload may be, is kept with the job. `late="accept_if_unclaimed"` also accepts all
-        this after the reaper ended the lease, while nobody has leased the job since. The jobs of `then`, up to 999, are
-        stored in its scope by the same write: they are there if and only if this one is completed.
+        Args:
+            lease: The record returned when the job was leased, or a `Lease`.
+            result: Output to store with the job, at most `QueueConfig.max_payload_bytes` long.
+            late: What happens if the reaper has already reclaimed the lease. "refuse" raises LeaseConflict;
+                "accept_if_unclaimed" accepts the call as long as the job has not been leased again.
+            then: Up to 999 follow-up jobs to enqueue in the same scope. The write is atomic: they are enqueued if and
+                only if this job is completed.
+            durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
+
+        Raises:
+            LeaseConflict: The caller no longer holds the lease.
+
         """
-        cdef bint to_disk
+        cdef bint needs_fsync
         if type(then) is not tuple or <tuple>then:
-            following = _checks().listed_specs("then", then, MAX_BATCH_JOBS - 1)  # the write finishes this one too
-            if following:
-                return self._chain(lease, result, late, following, durability)[0]
-        to_disk = durability is not None and _checks().stronger(durability)
-        kept = None if result is None else _checks().blob("result", result, self._max_payload_bytes)
-        held = token(lease)
+            follow_ups = _checks().listed_specs("then", then, MAX_BATCH_JOBS - 1)  # the completed job takes one slot
+            if follow_ups:
+                return self._chain(lease, result, late, follow_ups, durability)[0]
+        needs_fsync = durability is not None and _checks().stronger(durability)
+        result_data = None if result is None else _checks().blob("result", result, self._max_payload_bytes)
+        lease_token = token(lease)
         accept_late = late != REFUSE and _checks().late(late)
-        record = self._engine.complete(held, accept_late, kept, self._time_us())
-        if to_disk:
+        record = self._engine.complete(lease_token, accept_late, result_data, self._time_us())
+        if needs_fsync:
             self._take_to_disk()
         return record
 
     cdef object _lease_one(self, scope, kinds, worker_id, ttl_secs, wait_secs):
         if not _is_simple_int(wait_secs, 0, 0):
-            leased = self._lease(scope, 1, 0, kinds, worker_id, ttl_secs, wait_secs)  # one is leased, however long
-            return leased[0] if leased else None
-        wanted = None if kinds is None else _checks().kind_filter(kinds)
+            # A byte limit of 0 is enough: the first job is always leased, whatever its size.
+            records = self._lease(scope, 1, 0, kinds, worker_id, ttl_secs, wait_secs)
+            return records[0] if records else None
+        kind_filter = None if kinds is None else _checks().kind_filter(kinds)
         ttl_us = self._lease_ttl_us if ttl_secs is None else _checks().ttl_us(ttl_secs)
-        return self._engine.lease_next(scope, wanted, worker(worker_id), ttl_us, self._time_us())
+        return self._engine.lease_next(scope, kind_filter, worker(worker_id), ttl_us, self._time_us())
 
     cdef object _time_us(self):
-        """The time now; the clock of a forked child raises."""
+        """Return the current time. In a forked child, the clock raises StoreForked."""
         clock = self._now_us
         return (<GuardedClock>clock).read_us() if type(clock) is GuardedClock else clock()
 
 
-# What the above are made of.
+# Helpers.
 
 
 cdef NewJob _fast_new_job(
     kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, int64_t max_payload_bytes
 ):
-    """The job, or None for arguments that have to be looked at more closely."""
+    """Build a NewJob, or return None if the arguments need full validation."""
     cdef NewJob job
     if (
         not_before is not None
@@ -426,7 +461,7 @@ cdef NewJob _fast_new_job(
 
 
 cdef bint _is_lease(lease):
-    """Whether it is a record that holds a lease."""
+    """Return whether `lease` is a JobRecord in the Leased state."""
     return type(lease) is JobRecord and not (<JobRecord>lease)._row.is_null() \
         and key_state((<JobRecord>lease)._row.key()) == LEASED
 
@@ -440,13 +475,12 @@ cdef Token _fast_token(JobRecord lease):
     return token
 
 
-# Whether a Python value is plainly of a type and within bounds: exactly the type, no subclass. Needs the GIL.
-#
-# A value that is not may still be right: who asks then asks telha_queue/_arguments.py.
+# Fast-path predicates, which require the GIL and accept exact types only. False does not mean invalid: the caller must
+# fall back to telha_queue/_arguments.py.
 
 
 cdef inline bint _is_simple_text(value, Py_ssize_t limit) noexcept:
-    """A str of 1 to `limit` characters, all of them printable ASCII."""
+    """Return whether `value` is a str of 1 to `limit` printable ASCII characters."""
     cdef Bytes text
     if type(value) is not str or not PyUnicode_IS_COMPACT_ASCII(value):
         return False
@@ -456,12 +490,10 @@ cdef inline bint _is_simple_text(value, Py_ssize_t limit) noexcept:
 
 
 cdef inline bint _is_simple_bytes(value, int64_t limit) noexcept:
-    """Bytes, not more than `limit`."""
     return type(value) is bytes and PyBytes_GET_SIZE(value) <= limit
 
 
 cdef inline bint _is_simple_int(value, int64_t low, int64_t high) except -1:
-    """An int, not a bool, within bounds."""
     cdef int overflow = 0
     cdef int64_t number
     if type(value) is not int:
@@ -470,7 +502,7 @@ cdef inline bint _is_simple_int(value, int64_t low, int64_t high) except -1:
     return overflow == 0 and low <= number <= high
 
 
-# Modules that are built on this one, and therefore loaded after it.
+# Imported lazily, because their modules import this one.
 cdef object _arguments = None
 cdef object _scope = None
 cdef object _spec = None

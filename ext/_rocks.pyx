@@ -1,7 +1,7 @@
-"""The Python boundary of the store: convert, release the GIL, call one verb, map its fault.
+"""Python bindings for the store. Each method converts arguments, releases the GIL, runs an operation and maps errors.
 
-`Store` has the verbs of telha_queue/engines/interface.py, which says what they mean. Arguments have been checked by the
-face; inputs are borrowed from Python objects that the caller holds, so nothing is copied before the GIL is released.
+telha_queue/engines/interface.py documents the operations, and `Queue` has already validated the arguments. Inputs are
+borrowed from Python objects that the caller keeps alive, so nothing is copied before the GIL is released.
 """
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize
@@ -74,16 +74,16 @@ cdef extern from *:
     const char* ROCKSDB_MODE "TELHA_ROCKSDB_MODE"
     bint ROCKSDB_ASSERTS "TELHA_ROCKSDB_ASSERTS"
 
-# Ctrl-C is noticed by the main thread between two slices of a wait.
+# The main thread waits in slices of this length, and checks for signals such as Ctrl-C between them.
 cdef enum:
     SIGNAL_SLICE_US = 50_000
 
 if install_handlers() != 0:
-    raise MemoryError("no room for a fork handler")
+    raise MemoryError("cannot register the fork handlers: out of memory")
 
 
 cdef class Store:
-    """One open queue directory. Safe to call from many threads; after close() every verb raises StoreClosed."""
+    """An open queue directory. Thread-safe. After `close`, every operation raises StoreClosed."""
 
     cdef CoreStore* _c
     cdef Retention* _retention
@@ -96,18 +96,18 @@ cdef class Store:
         self._retention = new Retention()
 
     def __init__(self, bytes path not None, config not None, bint recovers=False):
-        """Own and open a directory that exists. Settings are those of telha_queue.config.QueueConfig."""
+        """Lock and open an existing directory. `config` is a QueueConfig."""
         refuse_in_child()
         cdef const char* c_path = path
         cdef int error
         cdef Status status
-        cdef bytes place
+        cdef bytes fd_path
         with nogil:
             error = self._c.owner.acquire(c_path)
         if error != 0:
             raise lock_error(error, path, self._c.owner.owner_pid())
-        place = self._c.owner.directory()  # by which it is reached from here on, whatever the path comes to mean
-        read_config(place, config, &self._c.settings)
+        fd_path = self._c.owner.directory()  # stays valid if the directory is renamed or `path` is replaced
+        read_config(fd_path, config, &self._c.settings)
         with nogil:
             status = self._c.open(recovers)
             if status.ok():
@@ -117,11 +117,11 @@ cdef class Store:
             else:
                 self._c.close()
         if not status.ok():
-            raise open_error(&status, path, place)
+            raise open_error(&status, path, fd_path)
 
     def __dealloc__(self):
         del self._retention
-        # In a forked child nothing may be touched: the copy is left as it is, on purpose.
+        # A forked child leaks the store on purpose: its files, threads and locks belong to the parent.
         if is_forked_child():
             return
         with nogil:
@@ -144,23 +144,23 @@ cdef class Store:
 
     def close(self):
         cdef Status status
-        cdef bytes place
+        cdef bytes fd_path
         if is_forked_child():
             return
-        place = self._c.owner.directory()
-        where = resolve_fd_paths(place)  # which nobody can tell when it is closed
+        fd_path = self._c.owner.directory()
+        display_path = resolve_fd_paths(fd_path)  # resolve it while the descriptor is still open
         with nogil:
             status = self._c.close()
         if not status.ok():
-            raise error_of(&status, None, 0, place, where)
+            raise error_of(&status, None, 0, fd_path, display_path)
 
     def directory(self):
-        """Where the directory is now: it may have been moved since it was opened."""
+        """Return the directory's current path, which changes if it is moved while open."""
         return resolve_fd_paths(self._c.owner.directory())
 
     @property
     def recovered(self):
-        """What was given up when the store was opened, a telha_queue.job.Recovered, or None."""
+        """A `Recovered` that describes the data lost in recovery when the store was opened, or None."""
         from telha_queue.job import Recovered
 
         if self._c.data_loss.damage.empty():
@@ -170,7 +170,7 @@ cdef class Store:
 
     @property
     def failure(self):
-        """Why the store takes no writes now, as text, or None."""
+        """The message of the error that currently prevents writes, or None."""
         cdef Status status
         if is_forked_child() or not self._c.failure.is_set():
             return None
@@ -239,38 +239,38 @@ cdef class Store:
         return records_of(&out, self)
 
     def complete_and_lease(self, Token token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
-        cdef JobUpdate move
+        cdef JobUpdate update
         cdef Command command = make_command(LEASE)
-        cdef Outcome completed
+        cdef Outcome completion
         cdef List[Outcome] out
         cdef KindFilter c_kinds
-        cdef LeaseRequest wanted
+        cdef LeaseRequest request
         cdef Status status
-        move.command = make_command(COMPLETE)
-        read_token(token, &move)
+        update.command = make_command(COMPLETE)
+        read_token(token, &update)
         command.worker_id = token.worker
         command.ttl_us = ttl_us
-        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        read_lease_request(kinds, now_us, &c_kinds, &request)
         with nogil:
             self._c.acquire_turn()
-            status = complete_and_lease(self._c, &move, wanted, &command, &completed, &out)
+            status = complete_and_lease(self._c, &update, request, &command, &completion, &out)
         self._c.release_turn()
         raise_for(&status)
-        if not completed.status.ok():
-            raise rejection_of(&completed, token)
+        if not completion.status.ok():
+            raise rejection_of(&completion, token)
         return record_of(out.at(0).row, self) if out.size() > 0 else None
 
     def next_by_scan(self, bytes scope not None, tuple kinds, int64_t now_us):
-        """The job that a lease has to take, by the plain scan that defines it. For tests."""
+        """Return the job that should be leased next, using a plain scan. Tests use it as the reference order."""
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
-        cdef Row found
+        cdef Row row
         cdef Status status
         read_kinds(kinds, &c_kinds)
         with nogil:
-            status = next_by_scan(self._c, c_scope, &c_kinds, now_us, &found)
+            status = next_by_scan(self._c, c_scope, &c_kinds, now_us, &row)
         raise_for(&status)
-        return None if found.is_null() else record_of(found, self)
+        return None if row.is_null() else record_of(row, self)
 
     # Operations under a lease.
 
@@ -307,9 +307,9 @@ cdef class Store:
         read_result(result, &command)
         return self._update_leased(token, &command, now_us)
 
-    def fail(self, Token token not None, loss not None, int64_t now_us):
+    def fail(self, Token token not None, failure not None, int64_t now_us):
         cdef Command command = make_command(FAIL)
-        read_failure(loss, &command)
+        read_failure(failure, &command)
         return self._update_leased(token, &command, now_us)
 
     def release(self, Token token not None, int64_t delay_us, int64_t now_us):
@@ -327,44 +327,44 @@ cdef class Store:
         command.accept_late = accept_late
         return self._update_leased_many(tokens, None, &command, atomic, now_us)
 
-    def fail_many(self, tokens not None, list losses not None, bint atomic, int64_t now_us):
+    def fail_many(self, tokens not None, list failures not None, bint atomic, int64_t now_us):
         cdef Command command = make_command(FAIL)
-        return self._update_leased_many(tokens, losses, &command, atomic, now_us)
+        return self._update_leased_many(tokens, failures, &command, atomic, now_us)
 
     def renewer(self):
-        """How a keeper of leases reaches this store."""
+        """Return the callbacks through which a lease keeper renews leases in this store."""
         cdef Renewer renewer = Renewer.__new__(Renewer)
         renewer.owner, renewer.core.store = self, self._c
         renewer.core.renew, renewer.core.seen_us = renew_leases, last_seen_of
         return renewer
 
-    cdef list _update_leased_many(self, tokens, list losses, const Command* command, bint atomic, int64_t now_us):
-        """One outcome per token. `losses` has one per token, or is None."""
-        cdef list held = list(tokens)
-        cdef JobUpdate alike
-        cdef List[JobUpdate] moves
+    cdef list _update_leased_many(self, tokens, list failures, const Command* command, bint atomic, int64_t now_us):
+        """Apply `command` to each lease and return one outcome each. `failures` has one per token, or is None."""
+        cdef list token_list = list(tokens)
+        cdef JobUpdate prototype
+        cdef List[JobUpdate] updates
         cdef List[Outcome] out
         cdef size_t i
-        if losses is not None and len(losses) != len(held):
-            raise ValueError("one loss is needed for each token")
-        alike.command = command[0]
-        moves.fill(len(held), alike)
-        for i in range(moves.size()):
-            read_token(held[i], moves.at(i))
-            if losses is not None:
-                read_failure(losses[i], &moves.at(i).command)
-        _update(self._c, moves.at(0), moves.size(), atomic, now_us, &out)
+        if failures is not None and len(failures) != len(token_list):
+            raise ValueError("failures and tokens must have the same length")
+        prototype.command = command[0]
+        updates.fill(len(token_list), prototype)
+        for i in range(updates.size()):
+            read_token(token_list[i], updates.at(i))
+            if failures is not None:
+                read_failure(failures[i], &updates.at(i).command)
+        _update(self._c, updates.at(0), updates.size(), atomic, now_us, &out)
         if atomic:
-            for i in range(moves.size()):
+            for i in range(updates.size()):
                 if not out.at(i).status.ok():
-                    raise rejection_of(out.at(i), held[i])
-        return outcomes_of(&out, held, self)
+                    raise rejection_of(out.at(i), token_list[i])
+        return outcomes_of(&out, token_list, self)
 
     cdef object _update_leased(self, Token token, const Command* command, int64_t now_us):
-        cdef JobUpdate move
-        move.command = command[0]
-        read_token(token, &move)
-        return self._update_one(&move, now_us)
+        cdef JobUpdate update
+        update.command = command[0]
+        read_token(token, &update)
+        return self._update_one(&update, now_us)
 
     # Administrative operations.
 
@@ -390,32 +390,32 @@ cdef class Store:
         return self._update_by_id(scope, job_id, &command, now_us)
 
     cdef object _update_by_id(self, bytes scope, bytes job_id, const Command* command, int64_t now_us):
-        cdef JobUpdate move
-        move.scope = bytes_or_null(scope, SCOPE_BYTES)
-        move.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
-        move.known_key = NULL
-        move.expected_row = NULL
-        move.command = command[0]
-        return self._update_one(&move, now_us)
+        cdef JobUpdate update
+        update.scope = bytes_or_null(scope, SCOPE_BYTES)
+        update.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
+        update.known_key = NULL
+        update.expected_row = NULL
+        update.command = command[0]
+        return self._update_one(&update, now_us)
 
-    cdef object _update_one(self, const JobUpdate* move, int64_t now_us):
+    cdef object _update_one(self, const JobUpdate* update, int64_t now_us):
         cdef List[Outcome] out
-        _update(self._c, move, 1, False, now_us, &out)
+        _update(self._c, update, 1, False, now_us, &out)
         if out.at(0).status.ok():
             return record_of(out.at(0).row, self)
-        raise rejection_of_update(out.at(0), move)
+        raise rejection_of_update(out.at(0), update)
 
-    def operate_many(self, list seen not None, int verb, str detail, int64_t now_us):
-        cdef Command command = make_command(<Operation>verb)
+    def operate_many(self, list jobs not None, int operation, str detail, int64_t now_us):
+        cdef Command command = make_command(<Operation>operation)
         cdef List[Row] rows
         cdef List[Outcome] out
         cdef Status status
         cdef JobRecord job
         if detail is not None:
             command.detail = borrow_utf8(detail)
-        for job in seen:
+        for job in jobs:
             if job is None:
-                raise TypeError("a job that was seen is a JobRecord")
+                raise TypeError("each job must be a JobRecord, not None")
             rows.add()[0] = job._row
         with nogil:
             self._c.acquire_turn()
@@ -447,38 +447,38 @@ cdef class Store:
         return was_paused
 
     def archive_many(self, bytes scope, jobs not None, str detail, int64_t now_us):
-        cdef ArchiveRequest asked
-        asked.is_purge = False
-        asked.detail = nil() if detail is None else borrow_utf8(detail)
-        asked.now_us = now_us
-        return self._archive_or_purge(scope, list(jobs), &asked, "archive")
+        cdef ArchiveRequest request
+        request.is_purge = False
+        request.detail = nil() if detail is None else borrow_utf8(detail)
+        request.now_us = now_us
+        return self._archive_or_purge(scope, list(jobs), &request, "archive")
 
     def purge_many(self, bytes scope, jobs not None):
-        cdef ArchiveRequest asked
-        asked.is_purge = True
-        asked.detail = nil()
-        asked.now_us = 0
-        return self._archive_or_purge(scope, list(jobs), &asked, "purge")
+        cdef ArchiveRequest request
+        request.is_purge = True
+        request.detail = nil()
+        request.now_us = 0
+        return self._archive_or_purge(scope, list(jobs), &request, "purge")
 
-    cdef list _archive_or_purge(self, bytes scope, list jobs, const ArchiveRequest* asked, str verb):
+    cdef list _archive_or_purge(self, bytes scope, list jobs, const ArchiveRequest* request, str operation):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
-        cdef List[JobRef] named
+        cdef List[JobRef] refs
         cdef List[Outcome] out
         cdef Status status
         cdef size_t i
         for job in jobs:
-            read_job_ref(job, named.add())
+            read_job_ref(job, refs.add())
         with nogil:
             self._c.acquire_turn()
-            status = archive_or_purge(self._c, self._retention, c_scope, named.data(), named.size(), asked, &out)
+            status = archive_or_purge(self._c, self._retention, c_scope, refs.data(), refs.size(), request, &out)
             release_dependents(self._c, <int64_t>self._c.last_seen_us())
         self._c.release_turn()
         raise_for(&status)
         return [
             record_of(out.at(i).row, self)
             if out.at(i).status.ok()
-            else error_of(&out.at(i).status, PyBytes_FromStringAndSize(named.at(i).job_id, JOB_ID_BYTES), 0, None, None,
-                          RETRY, verb)
+            else error_of(&out.at(i).status, PyBytes_FromStringAndSize(refs.at(i).job_id, JOB_ID_BYTES), 0, None, None,
+                          RETRY, operation)
             for i in range(out.size())
         ]
 
@@ -486,40 +486,40 @@ cdef class Store:
 
     def transact(self, changes not None, groups not None, puts not None, int64_t now_us):
         """Commit a transaction. Returns the records of the updated jobs and those of each group of new jobs."""
-        cdef Transaction work
-        cdef List[JobUpdate] c_moves
+        cdef Transaction transaction
+        cdef List[JobUpdate] c_updates
         cdef List[NewJobView] c_jobs
         cdef List[JobGroup] c_groups
         cdef List[DataWrite] c_puts
-        cdef List[Outcome] moved
-        cdef List[List[Outcome]] stored
+        cdef List[Outcome] updates_out
+        cdef List[List[Outcome]] groups_out
         cdef Status status
         cdef size_t i
         for scope, job_id, command, result in changes:
-            read_update(scope, job_id, command, result, c_moves.add())
+            read_update(scope, job_id, command, result, c_updates.add())
         for scope, jobs in groups:
             read_job_group(scope, jobs, &c_jobs, c_groups.add())
         for key, value in puts:
             read_data_write(key, value, c_puts.add())
-        work.updates, work.updates_count = c_moves.data(), c_moves.size()
-        work.jobs = c_jobs.data()
-        work.groups, work.groups_count = c_groups.data(), c_groups.size()
-        work.puts, work.puts_count = c_puts.data(), c_puts.size()
-        work.atomic = True
+        transaction.updates, transaction.updates_count = c_updates.data(), c_updates.size()
+        transaction.jobs = c_jobs.data()
+        transaction.groups, transaction.groups_count = c_groups.data(), c_groups.size()
+        transaction.puts, transaction.puts_count = c_puts.data(), c_puts.size()
+        transaction.atomic = True
         with nogil:
             self._c.acquire_turn()
-            status = transact(self._c, &work, now_us, &moved, &stored)
+            status = transact(self._c, &transaction, now_us, &updates_out, &groups_out)
             release_dependents(self._c, now_us)
         self._c.release_turn()
-        raise_for_transaction(&status, &stored)
-        for i in range(moved.size()):
-            if not moved.at(i).status.ok():
-                raise rejection_of_update(moved.at(i), c_moves.at(i))
-        return records_of(&moved, self), [records_of(stored.at(i), self) for i in range(stored.size())]
+        raise_for_transaction(&status, &groups_out)
+        for i in range(updates_out.size()):
+            if not updates_out.at(i).status.ok():
+                raise rejection_of_update(updates_out.at(i), c_updates.at(i))
+        return records_of(&updates_out, self), [records_of(groups_out.at(i), self) for i in range(groups_out.size())]
 
     def data_get(self, bytes key not None):
-        """The value of a row, or None."""
-        cdef CallGuard guard  # outlives the value, which may pin a block of the store
+        """Return the application data stored under `key`, or None."""
+        cdef CallGuard guard  # must outlive `value`, which may pin a RocksDB block
         cdef PinnableSlice value
         cdef Bytes c_key = borrow_bytes(key)
         cdef Status status
@@ -531,21 +531,21 @@ cdef class Store:
         return PyBytes_FromStringAndSize(value.data(), value.size())
 
     def data_scan(self, bytes prefix not None, bytes after not None, size_t limit, size_t max_bytes):
-        """Keys and values of rows, in key order."""
-        cdef List[string] found
+        """Return (key, value) pairs of application data, in key order."""
+        cdef List[string] rows
         cdef Bytes c_prefix = borrow_bytes(prefix)
         cdef Bytes c_after = borrow_bytes(after)
         cdef Status status
         cdef size_t i
         with nogil:
-            status = scan_data(self._c, c_prefix, c_after, limit, max_bytes, &found)
+            status = scan_data(self._c, c_prefix, c_after, limit, max_bytes, &rows)
         raise_for(&status)
         return [
             (
-                PyBytes_FromStringAndSize(found.at(2 * i).data(), found.at(2 * i).size()),
-                PyBytes_FromStringAndSize(found.at(2 * i + 1).data(), found.at(2 * i + 1).size()),
+                PyBytes_FromStringAndSize(rows.at(2 * i).data(), rows.at(2 * i).size()),
+                PyBytes_FromStringAndSize(rows.at(2 * i + 1).data(), rows.at(2 * i + 1).size()),
             )
-            for i in range(found.size() // 2)
+            for i in range(rows.size() // 2)
         ]
 
     # Reading jobs.
@@ -575,14 +575,14 @@ cdef class Store:
 
     cdef bytes _load_external(self, ColumnFamily family, bytes job_id):
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
-        cdef CallGuard guard  # outlives what is read, which may pin a block of the store
-        cdef PinnableSlice aside
+        cdef CallGuard guard  # must outlive `value`, which may pin a RocksDB block
+        cdef PinnableSlice value
         cdef Status status
         with nogil:
-            status = read_external(self._c, &guard, family, c_job_id, &aside)
+            status = read_external(self._c, &guard, family, c_job_id, &value)
         if not status.ok():
             raise error_of(&status, job_id, 0)
-        return PyBytes_FromStringAndSize(aside.data(), aside.size())
+        return PyBytes_FromStringAndSize(value.data(), value.size())
 
     def list(self, bytes scope, state, tuple kinds, size_t limit, bytes after, bint archived=False):
         cdef List[Outcome] out
@@ -614,52 +614,52 @@ cdef class Store:
         return records_of(&out, self)
 
     def scopes(self):
-        cdef List[MetaRow] found
+        cdef List[MetaRow] rows
         cdef Status status
         with nogil:
-            status = find_scopes(self._c, &found)
+            status = find_scopes(self._c, &rows)
         raise_for(&status)
-        return scopes_of(&found)
+        return scopes_of(&rows)
 
     # Statistics and the change feed.
 
     def counts(self, bytes scope, tuple kinds):
-        cdef StateCounts counted
+        cdef StateCounts counts
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
         cdef Status status
         read_kinds(kinds, &c_kinds)
         with nogil:
-            status = count_jobs(self._c, c_scope, &c_kinds, &counted)
+            status = count_jobs(self._c, c_scope, &c_kinds, &counts)
         raise_for(&status)
-        return counts_of(counted)
+        return counts_of(counts)
 
     def counts_by_kind(self, bytes scope):
-        cdef List[KindCount] counted
+        cdef List[KindCount] counts
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef Status status
         with nogil:
-            status = count_kinds(self._c, c_scope, &counted)
+            status = count_kinds(self._c, c_scope, &counts)
         raise_for(&status)
-        return kind_counts_of(&counted)
+        return kind_counts_of(&counts)
 
     def knows_counts(self):
-        """Whether counts are at hand, so that nobody reads rows to count them. For tests."""
+        """Return whether the job counts are cached, so that counting needs no scan. For tests."""
         return self._c.observers.counts.is_known()
 
     def limit_counts(self, size_t pairs):
-        """Keep the counts of fewer pairs of a scope and a kind. For tests."""
+        """Limit the number of (scope, kind) pairs whose counts are cached. For tests."""
         self._c.observers.counts.set_limit(pairs)
 
     def oldest_ready(self, bytes scope, tuple kinds, int64_t now_us):
         cdef int64_t since_us = INT64_MAX
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
-        cdef LeaseRequest wanted
+        cdef LeaseRequest request
         cdef Status status
-        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        read_lease_request(kinds, now_us, &c_kinds, &request)
         with nogil:
-            status = oldest_ready(self._c, c_scope, wanted, &since_us)
+            status = oldest_ready(self._c, c_scope, request, &since_us)
         raise_for(&status)
         return None if since_us == INT64_MAX else since_us
 
@@ -680,32 +680,32 @@ cdef class Store:
         return after
 
     def changes(self, bytes scope, uint64_t after, size_t limit):
-        """A telha_queue.reports.Changes. What is told is on disk first: else a power cut could free its number."""
+        """Read the change feed. Syncs the WAL first, so a returned sequence number is never reused after power loss."""
         from telha_queue.reports import Changes
         from telha_queue.errors import ChangesLost, ChangesNotKept
 
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef List[string] rows
-        cdef FeedBounds span
-        cdef uint64_t reached = after
+        cdef FeedBounds bounds
+        cdef uint64_t position = after
         cdef size_t i
         cdef Status status
         with nogil:
-            status = feed_bounds(self._c, &span)
+            status = feed_bounds(self._c, &bounds)
         raise_for(&status)
-        if span.capacity == 0:
+        if bounds.capacity == 0:
             raise ChangesNotKept()
-        if after < span.next and after + 1 < span.end:
+        if after < bounds.next and after + 1 < bounds.end:
             with nogil:
                 if self._c.settings.durability != SYNC:
                     status = self._c.flush()
                 if status.ok():
-                    status = read_changes(self._c, c_scope, span.end, limit, &reached, &span.oldest, &rows)
+                    status = read_changes(self._c, c_scope, bounds.end, limit, &position, &bounds.oldest, &rows)
             raise_for(&status)
-        if after >= span.next or after + 1 < span.oldest:
-            raise ChangesLost(after, oldest=span.oldest - 1)
-        told = [change_of(rows.at(i).data(), rows.at(i).size(), self) for i in range(rows.size())]
-        return Changes(told, reached, max(span.end, reached + 1) - 1 - reached)
+        if after >= bounds.next or after + 1 < bounds.oldest:
+            raise ChangesLost(after, oldest=bounds.oldest - 1)
+        entries = [change_of(rows.at(i).data(), rows.at(i).size(), self) for i in range(rows.size())]
+        return Changes(entries, position, max(bounds.end, position + 1) - 1 - position)
 
     # Waiting.
 
@@ -722,11 +722,11 @@ cdef class Store:
         cdef int64_t due_us = INT64_MAX
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
-        cdef LeaseRequest wanted
+        cdef LeaseRequest request
         cdef Status status
-        read_lease_request(kinds, now_us, &c_kinds, &wanted)
+        read_lease_request(kinds, now_us, &c_kinds, &request)
         with nogil:
-            status = next_due_time(self._c, c_scope, wanted, &due_us)
+            status = next_due_time(self._c, c_scope, request, &due_us)
         raise_for(&status)
         return None if due_us == INT64_MAX else due_us
 
@@ -760,22 +760,22 @@ cdef class Store:
 
     def reap_expired(self, int64_t now_us):
         cdef ReapCounts counts
-        cdef RetentionCounts retained
+        cdef RetentionCounts retention
         cdef List[Row] dead
         cdef size_t i
         cdef Status status
-        counts.reclaimed = counts.dead = counts.corrupt = counts.expired = retained.archived = retained.purged = 0
+        counts.reclaimed = counts.dead = counts.corrupt = counts.expired = retention.archived = retention.purged = 0
         with nogil:
             status = reap(self._c, now_us, &counts, &dead)
             resume_pending_releases(self._c, now_us)
             if status.ok():
-                status = apply_retention(self._c, self._retention, now_us, &retained)
+                status = apply_retention(self._c, self._retention, now_us, &retention)
                 resume_pending_releases(self._c, now_us)
         raise_for(&status)
-        return reap_report_of(&counts, &retained, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
+        return reap_report_of(&counts, &retention, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
 
     def check_rows(self, bint is_repairing):
-        """Check all rows but the names of scopes, as telha_queue.engines.interface.Engine.fsck says."""
+        """Run fsck on everything except scope names. See `Engine.fsck`."""
         from telha_queue.reports import FindingKind, FsckReport
 
         cdef Audit audit
@@ -785,40 +785,40 @@ cdef class Store:
             status = fsck(self._c, is_repairing, &audit)
         raise_for(&status)
         kinds = list(FindingKind)
-        found = {kind: audit.findings.found(<FindingCode><int>i) for i, kind in enumerate(kinds)}
+        counts = {kind: audit.findings.found(<FindingCode><int>i) for i, kind in enumerate(kinds)}
         repaired = {kind: audit.findings.repaired(<FindingCode><int>i) for i, kind in enumerate(kinds)}
         listed = [finding_of(&audit.findings.at(i), kinds) for i in range(audit.findings.listed())]
-        return FsckReport(audit.jobs, nonzero_counts(found), nonzero_counts(repaired), tuple(listed), audit.is_partial)
+        return FsckReport(audit.jobs, nonzero_counts(counts), nonzero_counts(repaired), tuple(listed), audit.is_partial)
 
     def list_notes(self, bytes prefix not None, bytes after not None, size_t limit):
-        """Rows of names or of pauses, by their prefix: key and value, behind a key."""
-        cdef List[MetaRow] found
+        """Return (key, value) pairs of the metadata rows (scope names or pauses) under `prefix` that follow `after`."""
+        cdef List[MetaRow] rows
         cdef Bytes c_prefix = borrow_bytes(prefix)
         cdef Bytes c_after = borrow_bytes(after)
         cdef Status status
         cdef size_t i
         with nogil:
-            status = list_meta_rows(self._c, c_prefix, c_after, limit, &found)
+            status = list_meta_rows(self._c, c_prefix, c_after, limit, &rows)
         raise_for(&status)
         return [
             (
-                PyBytes_FromStringAndSize(found.at(i).key.data(), found.at(i).key.size()),
-                PyBytes_FromStringAndSize(found.at(i).value.data(), found.at(i).value.size()),
+                PyBytes_FromStringAndSize(rows.at(i).key.data(), rows.at(i).key.size()),
+                PyBytes_FromStringAndSize(rows.at(i).value.data(), rows.at(i).value.size()),
             )
-            for i in range(found.size())
+            for i in range(rows.size())
         ]
 
-    def drop_name(self, bytes key not None, bytes seen not None):
-        """Remove a row that holds no name, if it still has that value."""
+    def drop_name(self, bytes key not None, bytes expected not None):
+        """Delete an invalid scope name row if its value is still `expected`."""
         cdef Bytes c_key = borrow_bytes(key)
-        cdef Bytes c_seen = borrow_bytes(seen)
+        cdef Bytes c_expected = borrow_bytes(expected)
         cdef Status status
         with nogil:
-            status = delete_scope_name(self._c, c_key, c_seen)
+            status = delete_scope_name(self._c, c_key, c_expected)
         raise_for(&status)
 
     def copy_to(self, bytes path not None):
-        """Copy the database as it is now to a path at which nothing is; what mark_copy asks for."""
+        """Create a RocksDB checkpoint at `path`, which must not exist. Returns the sequence for its sync mark."""
         cdef const char* c_path = PyBytes_AS_STRING(path)
         cdef uint64_t sequence = 0
         cdef Status status
@@ -828,7 +828,10 @@ cdef class Store:
         return sequence
 
     def fence(self, int64_t now_us, int64_t seen_us):
-        """End all leases, and see that none given out before is ever accepted: for a store that nobody uses yet."""
+        """Revoke all leases and invalidate every earlier token. Call this before the store is in use.
+
+        Returns (jobs, revoked leases, corrupt rows, generation floor).
+        """
         cdef RestoreCounts counts
         cdef Status status
         counts.jobs = counts.leases_ended = counts.corrupt = 0
@@ -860,39 +863,39 @@ cdef inline int _lease(
 ) except -1:
     cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
     cdef KindFilter c_kinds
-    cdef LeaseRequest wanted
+    cdef LeaseRequest request
     cdef Status status
-    read_lease_request(kinds, now_us, &c_kinds, &wanted)
+    read_lease_request(kinds, now_us, &c_kinds, &request)
     with nogil:
         store.acquire_turn()
-        status = lease(store, c_scope, wanted, n, max_bytes, command, out)
+        status = lease(store, c_scope, request, n, max_bytes, command, out)
     store.release_turn()
     return raise_for(&status)
 
 
 cdef inline int _update(
-    CoreStore* store, const JobUpdate* moves, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
+    CoreStore* store, const JobUpdate* updates, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
 ) except -1:
     cdef Status status
     with nogil:
         store.acquire_turn()
-        if n == 1 and moves.command.operation == RETRY:
-            status = retry_jobs(store, moves, n, now_us, out)
+        if n == 1 and updates.command.operation == RETRY:
+            status = retry_jobs(store, updates, n, now_us, out)
         else:
-            status = update_jobs(store, moves, n, atomic, now_us, out)
+            status = update_jobs(store, updates, n, atomic, now_us, out)
         release_dependents(store, now_us)
     store.release_turn()
     return raise_for(&status)
 
 
 cdef inline int _wait(CoreStore* store, Waiter* waiter, uint64_t ticket, int64_t timeout_us, bint is_main) except -1:
-    cdef bint is_over = False
+    cdef bint is_notified = False
     cdef int64_t slice_us
     cdef Status status
-    while timeout_us > 0 and not is_over:
+    while timeout_us > 0 and not is_notified:
         slice_us = min(timeout_us, <int64_t>SIGNAL_SLICE_US) if is_main else timeout_us
         with nogil:
-            status = wait_for_notification(store, waiter, ticket, slice_us, &is_over)
+            status = wait_for_notification(store, waiter, ticket, slice_us, &is_notified)
         raise_for(&status)
         PyErr_CheckSignals()
         timeout_us -= slice_us
@@ -905,14 +908,14 @@ cdef bint _in_main_thread() except -1:
 
 @atexit.register
 def _close_all():
-    cdef size_t failed
+    cdef size_t failure_count
     if is_forked_child():
         skip_destructors()
         return
     with nogil:
-        failed = close_all_stores()
-    if failed:
-        print(f"telha_queue: {failed} queues could not be closed well at exit", file=sys.stderr)
+        failure_count = close_all_stores()
+    if failure_count:
+        print(f"telha_queue: {failure_count} queues could not be closed cleanly at exit", file=sys.stderr)
 
 
 def refuse_in_child():
@@ -922,7 +925,7 @@ def refuse_in_child():
 
 
 def mark_copy(bytes path not None, uint64_t sequence):
-    """Write the mark of a copy of which all is on disk. Raises OSError."""
+    """Write the sync mark of a checkpoint whose files are already synced to disk. Raises OSError."""
     from os import strerror
 
     cdef string c_path
@@ -935,7 +938,7 @@ def mark_copy(bytes path not None, uint64_t sequence):
 
 
 def crc32c(bytes data not None):
-    """The checksum of the files that the store writes itself."""
+    """Return the CRC-32C of `data`, the checksum used in the store's non-RocksDB files."""
     return compute_crc32c(PyBytes_AS_STRING(data), len(data))
 
 

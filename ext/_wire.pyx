@@ -1,8 +1,7 @@
-"""Jobs, leases and new jobs of one call, packed into bytes and taken out again: how many cross the wire at once.
+"""Packed binary encoding for batches of records, lease tokens and new jobs. Does not link RocksDB.
 
-For telha_queue's own client and server, which so spend no Python time on each of them; `jobs.proto` has the same as
-messages for everybody else. Numbers are little-endian. What is taken out may come from anybody: a length is held
-against the bytes that there are before it is believed. Links nothing.
+The bundled client and server use it to avoid per-job Python overhead; other clients use the equivalent messages in
+`jobs.proto`. Integers are little-endian. Input is untrusted, so every length is checked against the remaining bytes.
 """
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
@@ -19,20 +18,20 @@ from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, Token
 
 cdef extern from "Python.h":
-    object PyType_GenericAlloc(type of, Py_ssize_t size)
+    object PyType_GenericAlloc(type cls, Py_ssize_t size)
 
 cdef enum:
     IS_ARCHIVED = 1
     IS_NEW = 2
-    NIL = 0xC0  # of msgpack
-    KIND = 0  # the fields of a JobSpec
+    NIL = 0xC0  # MessagePack nil
+    KIND = 0  # KIND through IDEMPOTENCY_KEY are field indexes in JobSpec
     PAYLOAD = 1
     PRIORITY = 2
     IDEMPOTENCY_KEY = 5
 
 
 cdef struct Input:
-    const char* at
+    const char* pos
     const char* end
 
 
@@ -45,12 +44,12 @@ cdef inline void _put_u32(string* out, uint32_t number) noexcept:
 
 
 cdef inline const char* _read_bytes(Input* packed, uint64_t size) except NULL:
-    """So many bytes of what is left."""
-    cdef const char* at = packed.at
-    if size > <uint64_t>(packed.end - at):
-        raise ValueError("what was packed is cut short")
-    packed.at += size
-    return at
+    """Consume `size` bytes and return a pointer to them."""
+    cdef const char* pos = packed.pos
+    if size > <uint64_t>(packed.end - pos):
+        raise ValueError("packed data is truncated")
+    packed.pos += size
+    return pos
 
 
 cdef inline uint32_t _read_u32(Input* packed) except? 0xFFFFFFFF:
@@ -59,23 +58,26 @@ cdef inline uint32_t _read_u32(Input* packed) except? 0xFFFFFFFF:
     return number
 
 
-cdef inline str _decode_cached(const char* at, uint32_t size, Input* last, str known):
-    """A text; that of the last one if it has the same bytes, as most of a call have."""
-    if last.at == NULL or last.end - last.at != <Py_ssize_t>size or memcmp(last.at, at, size) != 0:
-        known = PyUnicode_DecodeUTF8(at, <Py_ssize_t>size, NULL)
-        last.at, last.end = at, at + size
-    return known
+cdef inline str _decode_cached(const char* pos, uint32_t size, Input* last, str text):
+    """Decode UTF-8, or reuse `text` if the bytes equal `last`. Most items in a batch repeat the same string."""
+    if last.pos == NULL or last.end - last.pos != <Py_ssize_t>size or memcmp(last.pos, pos, size) != 0:
+        text = PyUnicode_DecodeUTF8(pos, <Py_ssize_t>size, NULL)
+        last.pos, last.end = pos, pos + size
+    return text
 
 
 cdef inline Input _input_of(bytes data) noexcept:
     cdef Input packed
-    packed.at = PyBytes_AS_STRING(data)
-    packed.end = packed.at + PyBytes_GET_SIZE(data)
+    packed.pos = PyBytes_AS_STRING(data)
+    packed.end = packed.pos + PyBytes_GET_SIZE(data)
     return packed
 
 
-def pack_jobs(list records not None, bint whole=False):
-    """Records of jobs, each as its row. None if one is none, or is to be whole and its payload is aside."""
+def pack_jobs(list records not None, bint require_payloads=False):
+    """Pack records as their stored rows.
+
+    Returns None if an item is not a JobRecord, or if `require_payloads` is set and a payload is stored separately.
+    """
     cdef string out
     cdef JobRecord record
     cdef Bytes value
@@ -85,8 +87,8 @@ def pack_jobs(list records not None, bint whole=False):
             return None
         record = <JobRecord>item
         if record._row.is_null():
-            record.view()  # says what it is
-        if whole and _has_external_payload(record._row.value()):
+            record.view()  # raises the error for an uninitialized record
+        if require_payloads and _has_external_payload(record._row.value()):
             return None
         value = record._row.value()
         flags = <uint8_t>(record._row.is_archived() * IS_ARCHIVED + record._is_new * IS_NEW)
@@ -98,20 +100,20 @@ def pack_jobs(list records not None, bint whole=False):
 
 
 cdef inline bint _has_external_payload(Bytes record) noexcept:
-    """The payload of a record stands behind its kind; one of no length would have a header too."""
+    """Return whether the payload field, which follows the kind, is nil. Even an empty payload has a header byte."""
     cdef Bytes kind = kind_of(record)
     return <uint8_t>(kind.data + kind.size)[0] == NIL
 
 
 def unpack_jobs(bytes data not None, source, bint is_trusted=False):
-    """The same records again. Raises CorruptRecord, for those that come from a trusted server when a field is read."""
+    """Reverse `pack_jobs`. Raises CorruptRecord; `is_trusted` defers that check to first access for unleased jobs."""
     cdef Input packed = _input_of(data)
     cdef list records = []
     cdef JobRecord record
     cdef Bytes value
     cdef uint8_t flags
     cdef const char* key
-    while packed.at != packed.end:
+    while packed.pos != packed.end:
         flags = <uint8_t>_read_bytes(&packed, 1)[0]
         value.size = _read_u32(&packed)
         key = _read_bytes(&packed, KEY_BYTES)
@@ -121,19 +123,19 @@ def unpack_jobs(bytes data not None, source, bint is_trusted=False):
         record._is_new = (flags & IS_NEW) != 0
         record._source = source
         if not is_trusted or key_state(key) == LEASED:
-            record.view()  # raises for a row that is damaged: verbs on a lease trust in it
+            record.view()  # validate now: lease operations read the row without checking it
         records.append(record)
     return records
 
 
 def pack_tokens(tokens not None):
-    """Leases, as they go through the seam."""
+    """Pack lease tokens. Each must have a scope."""
     cdef string out
     cdef Token token
     for item in tokens:
         token = <Token?>item
         if token.scope_key == NULL or token.worker.size > 255:
-            raise ValueError("a token that is packed has a scope and the id of a worker")
+            raise ValueError("a packed token must have a scope and a worker_id of at most 255 bytes")
         _put_bytes(&out, token.scope_key, SCOPE_BYTES)
         _put_bytes(&out, token.id_bytes, JOB_ID_BYTES)
         _put_bytes(&out, <const char*>&token.lease_generation, sizeof(uint64_t))
@@ -143,7 +145,7 @@ def pack_tokens(tokens not None):
 
 
 def unpack_tokens(bytes data not None):
-    """The same leases again."""
+    """Reverse `pack_tokens`."""
     cdef Input packed = _input_of(data)
     cdef list tokens = []
     cdef bytes scope = None
@@ -153,8 +155,8 @@ def unpack_tokens(bytes data not None):
     cdef const char* job_id
     cdef uint32_t size
     cdef uint64_t generation
-    last_worker.at = last_worker.end = NULL
-    while packed.at != packed.end:
+    last_worker.pos = last_worker.end = NULL
+    while packed.pos != packed.end:
         scope_key = _read_bytes(&packed, SCOPE_BYTES)
         job_id = _read_bytes(&packed, JOB_ID_BYTES)
         memcpy(&generation, _read_bytes(&packed, sizeof(generation)), sizeof(generation))
@@ -167,7 +169,7 @@ def unpack_tokens(bytes data not None):
 
 
 def pack_new_jobs(jobs not None):
-    """New jobs, as they go through the seam; None if one of them has more than its kind, payload, priority and key."""
+    """Pack NewJobs. Returns None if any sets a field other than kind, payload, priority and idempotency key."""
     cdef string out
     cdef NewJob job
     cdef bytes kind, key
@@ -194,12 +196,12 @@ def pack_new_jobs(jobs not None):
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
-def unpack_new_jobs(bytes data not None, example not None):
-    """What is to be stored, as values of the class of `example`, to be checked as everything that callers pass.
+def unpack_new_jobs(bytes data not None, defaults not None):
+    """Unpack the output of `pack_new_jobs` into JobSpecs, which the caller must validate like any other input.
 
-    What is not packed is taken from the example.
+    `defaults` supplies the class of the results and the fields that are not packed.
     """
-    cdef list fields = list(example)
+    cdef list fields = list(defaults)
     cdef Input packed = _input_of(data)
     cdef list specs = []
     cdef str kind = None
@@ -207,8 +209,8 @@ def unpack_new_jobs(bytes data not None, example not None):
     cdef const char* sizes
     cdef uint8_t kind_size, key_size
     cdef uint32_t payload_size
-    last_kind.at = last_kind.end = NULL
-    while packed.at != packed.end:
+    last_kind.pos = last_kind.end = NULL
+    while packed.pos != packed.end:
         sizes = _read_bytes(&packed, 3)
         kind_size, key_size = <uint8_t>sizes[1], <uint8_t>sizes[2]
         payload_size = _read_u32(&packed)
@@ -218,16 +220,16 @@ def unpack_new_jobs(bytes data not None, example not None):
         )
         fields[PAYLOAD] = PyBytes_FromStringAndSize(_read_bytes(&packed, payload_size), payload_size)
         fields[PRIORITY] = <uint8_t>sizes[0]
-        specs.append(_make_named_tuple(type(example), fields))
+        specs.append(_make_named_tuple(type(defaults), fields))
     return specs
 
 
-cdef object _make_named_tuple(type of, list fields):
-    """A named tuple, made as `tuple` itself does: its class would take ten times as long."""
+cdef object _make_named_tuple(type cls, list fields):
+    """Build a named tuple without calling its constructor, which is ten times slower."""
     cdef Py_ssize_t i
-    made = PyType_GenericAlloc(of, len(fields))
+    result = PyType_GenericAlloc(cls, len(fields))
     for i in range(len(fields)):
         value = fields[i]
         Py_INCREF(value)
-        PyTuple_SET_ITEM(made, i, value)
-    return made
+        PyTuple_SET_ITEM(result, i, value)
+    return result

@@ -1,12 +1,12 @@
-"""The part of `_codec` that `_rocks` makes objects of. The types of its fields are in ext/."""
+"""The C layout of JobRecord, shared with the other extension modules. The field types are declared in ext/."""
 
 from record.record cimport RecordView, Row
 
 
 cdef class JobRecord:
     cdef Row _row
-    cdef RecordView* _view  # what the row says, taken apart when a field is first read
-    cdef object _source  # has load_payload, for one that stands in a row of its own, and scope_of
+    cdef RecordView* _view  # points into _row; NULL until the row is first decoded
+    cdef object _source  # a RecordSource (see _codec.pyi), or None
     cdef object _payload
     cdef object _result
     cdef bint _is_new

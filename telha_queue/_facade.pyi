@@ -1,4 +1,4 @@
-"""The values that go through the seam, and the short way to them. `ext/_facade.pyx` says what each promises."""
+"""Type stubs for ext/_facade.pyx: QueueBase, the clock, and fast paths for argument validation."""
 
 from collections.abc import Callable, Iterable, Mapping
 from typing import final
@@ -14,7 +14,14 @@ from telha_queue.scope import Scope
 
 @disjoint_base
 class GuardedClock:
-    """now = max(latest time seen, clock), at the pace of the monotonic clock while the wall clock is behind."""
+    """A clock that never goes backwards: now = max(latest time seen, clock).
+
+    Setting the system clock back therefore cannot reorder jobs, revive an expired lease or expire a lease twice. While
+    the wall clock is behind, time advances at the rate of the monotonic clock, so leases still expire and delayed jobs
+    still become due. With an injected clock, time advances only when that clock does.
+
+    Safe to call from any thread or signal handler: after the clock is read, the update is one step under the GIL.
+    """
 
     def __init__(self, clock: Callable[[], int] | None = None, *, start_us: int = 0) -> None: ...
     def __call__(self) -> int: ...
@@ -23,7 +30,7 @@ class GuardedClock:
 
 @final
 class NewJob:
-    """One job to be stored: `JobSpec` with its defaults filled and its arguments checked."""
+    """A job to enqueue: a validated `JobSpec` with its defaults filled in."""
 
     def __init__(
         self,
@@ -64,7 +71,7 @@ class NewJob:
 
 @final
 class Token:
-    """A lease as the seam sees it. `scope` is None when only the id is known."""
+    """Identifies a lease in the engine interface. `scope` is None if only the job id is known."""
 
     def __init__(self, scope: bytes | None, job_id: bytes, worker_id: str, lease_generation: int) -> None: ...
     @property
@@ -78,7 +85,7 @@ class Token:
 
 @disjoint_base
 class QueueBase:
-    """The verbs of a `Queue` that every job goes through, and what they read at every call."""
+    """The compiled base class of `Queue`: the methods that run for every job, and the attributes that they use."""
 
     _engine: Engine
     _now_us: GuardedClock | ForkedClock
@@ -105,17 +112,33 @@ class QueueBase:
         dependency_policy: str = "hold",
         durability: str | None = None,
     ) -> JobRecord:
-        """Store a job. Lower priority numbers are leased first; jobs of one priority in the order they came.
+        """Add a job to the queue and return its record.
 
-        With an idempotency key that a job of this scope already has, that job is returned and nothing is stored;
-        IdempotencyConflict if that one has another kind or payload. `unique` makes it the only one, see `Unique`, or
-        raises UniqueConflict. `is_new` of the record says whether it was stored.
-        `not_before` (µs) or `delay_secs` keeps the job from being leased earlier, `expires_at` (µs, later than now) or
-        `expires_secs` from being leased at that time or later. `max_attempts` is its own ceiling.
-        `headers` travel with the job, such as a trace context: up to 16, of 1 KiB in all, printable text.
-        It is held until the jobs of `depends_on`, up to 1,000 of its scope, are completed. When one of them dies, it
-        stays held until that one is retried and completed; or, by `dependency_policy`, is dead too ("cancel") or goes
-        on as if that one were completed ("proceed"). Raises JobNotFound for one that is not there.
+        If `idempotency_key` or `unique` resolves to an existing job, that job is returned and its `is_new` is False.
+
+        Args:
+            scope: The scope that the job belongs to, such as a tenant.
+            kind: The type of work, which workers use to select jobs and handlers.
+            payload: The job's input, at most `QueueConfig.max_payload_bytes` long.
+            priority: 0 to 255. Lower numbers are leased first; jobs of equal priority are leased in enqueue order.
+            not_before: The earliest time at which the job may be leased, in microseconds since the epoch.
+            delay_secs: An alternative to `not_before`, in seconds from now.
+            idempotency_key: If a job in this scope already has this key, return that job and store nothing.
+            max_attempts: The job's attempt limit. Defaults to `QueueConfig.max_attempts`.
+            headers: Metadata such as a trace context: up to 16 entries of printable text, 1 KiB in total.
+            expires_at: A future time, in microseconds since the epoch, from which the job can no longer be leased.
+            expires_secs: An alternative to `expires_at`, in seconds from now.
+            unique: Allow only one job with a given key in this scope. See `Unique`.
+            depends_on: Up to 1,000 jobs in this scope that must complete before this job can be leased.
+            dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
+                "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
+            durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
+
+        Raises:
+            IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
+            UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
+            JobNotFound: A job in `depends_on` does not exist in this scope.
+
         """
 
     def lease_next(
@@ -127,11 +150,19 @@ class QueueBase:
         lease_ttl_secs: float | None = None,
         wait_secs: float = 0,
     ) -> JobRecord | None:
-        """Lease the first job that is due and of a wanted kind; None when there is none.
+        """Lease the next ready job in a scope and return its record, or None if no job is ready.
 
-        A plain string in `kinds` is a prefix, `Exact("embed")` a whole kind. With `wait_secs`, sleeps until there is
-        such a job or the time is over; Ctrl-C ends the wait within 50 ms. The returned record is the lease: pass it
-        to `extend`, `checkpoint`, `complete` and `fail`.
+        Jobs are leased by priority, lowest number first, and then in enqueue order. The returned record identifies
+        the lease: pass it to `extend`, `checkpoint`, `complete` or `fail`.
+
+        Args:
+            scope: The scope to lease from.
+            kinds: One or more kinds to accept, or None for all. A plain string matches as a prefix;
+                `Exact("embed")` matches only that kind.
+            worker_id: The name of the worker that will hold the lease.
+            lease_ttl_secs: How long the lease lasts unless it is extended. Defaults to `QueueConfig.lease_ttl_secs`.
+            wait_secs: How long to block if no job is ready. Ctrl-C interrupts the wait within 50 ms.
+
         """
 
     def lease_next_any(
@@ -142,7 +173,7 @@ class QueueBase:
         lease_ttl_secs: float | None = None,
         wait_secs: float = 0,
     ) -> JobRecord | None:
-        """Like `lease_next`, over all scopes: the lowest priority number first, then the job that came first."""
+        """Like `lease_next`, but across all scopes: the lowest priority number first, then the oldest job."""
 
     def complete(
         self,
@@ -153,11 +184,20 @@ class QueueBase:
         then: Iterable[JobSpec] = (),
         durability: str | None = None,
     ) -> JobRecord:
-        """Finish the job. Raises LeaseConflict when the lease is lost.
+        """Mark a leased job as completed and return its updated record.
 
-        A `result`, as long as a payload may be, is kept with the job. `late="accept_if_unclaimed"` also accepts all
-        this after the reaper ended the lease, while nobody has leased the job since. The jobs of `then`, up to 999, are
-        stored in its scope by the same write: they are there if and only if this one is completed.
+        Args:
+            lease: The record returned when the job was leased, or a `Lease`.
+            result: Output to store with the job, at most `QueueConfig.max_payload_bytes` long.
+            late: What happens if the reaper has already reclaimed the lease. "refuse" raises LeaseConflict;
+                "accept_if_unclaimed" accepts the call as long as the job has not been leased again.
+            then: Up to 999 follow-up jobs to enqueue in the same scope. The write is atomic: they are enqueued if and
+                only if this job is completed.
+            durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
+
+        Raises:
+            LeaseConflict: The caller no longer holds the lease.
+
         """
 
 def scope_key(scope: Scope) -> bytes: ...

@@ -1,8 +1,8 @@
-"""The part of `_keeper` that `_rocks` makes objects of. The types of its fields are in ext/."""
+"""The C layout of Renewer, which `_rocks` creates. The field types are declared in ext/."""
 
 from keeper.keeper cimport Renewer as CoreRenewer
 
 
 cdef class Renewer:
     cdef CoreRenewer core
-    cdef object owner  # what `core` points into
+    cdef object owner  # keeps alive the Store that `core` points to

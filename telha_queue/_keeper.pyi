@@ -1,4 +1,4 @@
-"""What renews leases without the interpreter. `ext/_keeper.pyx` says what each promises."""
+"""Type stubs for ext/_keeper.pyx: the native thread that renews leases without the GIL."""
 
 from collections.abc import Iterable
 from typing import final

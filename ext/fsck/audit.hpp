@@ -1,4 +1,4 @@
-// One check of a store, under way: what it sees, what it has found, and what it is about to put right.
+// The state of one fsck run: its snapshot, its findings, and the repairs that are not yet written.
 #pragma once
 
 #include <cstdint>
@@ -12,32 +12,32 @@
 
 namespace telha {
 
-// The side rows that a sound job is to be given. An empty `idempotency_row` stands for an idempotency row that is well.
+// The index rows to rewrite for a job whose record is valid. FindingCode::kCount means that a row needs no repair.
 struct JobRepair {
-  std::string key;  // the job's
+  std::string key;  // the job key
   FindingCode id = FindingCode::kCount;
   FindingCode idempotency = FindingCode::kCount;
-  std::string idempotency_row;
-  std::string idempotency_value;  // what the idempotency row held; empty too when there was none
-  int64_t expires_at = -1;        // the row in the expiries family that it lacks; -1 for none
+  std::string idempotency_row;    // key in the idempotency column family; empty if that row is correct
+  std::string idempotency_value;  // its value in the snapshot; empty if the row is missing
+  int64_t expires_at = -1;        // timestamp of the missing expiry row, or -1
   FindingCode unique = FindingCode::kCount;
-  std::string unique_row;    // of the row in the unique family
-  std::string unique_value;  // what it held; empty too when there was none
+  std::string unique_row;    // key in the unique column family
+  std::string unique_value;  // its value in the snapshot; empty if the row is missing
 };
 
 struct OrphanRow {
   ColumnFamily family = ColumnFamily::kMeta;
   std::string key;
-  std::string value = {};  // what it held, if it is not to be removed when it holds something else by then
+  std::string value = {};  // unique-key rows only: the row is deleted only if it still has this value
 };
 
 struct Audit {
-  static constexpr size_t kMaxPendingRepairs = 256;  // repairs in one write
+  static constexpr size_t kMaxPendingRepairs = 256;  // pending repairs are written when this many accumulate
 
   bool is_repairing = false;
   bool is_partial = false;
   uint64_t jobs = 0;
-  uint64_t ids = 0;  // side rows that a job accounts for, here and below
+  uint64_t ids = 0;  // `ids` through `links` count the index rows that were matched to a job
   uint64_t idempotency_keys = 0;
   uint64_t payloads = 0;
   uint64_t expiries = 0;
@@ -47,14 +47,13 @@ struct Audit {
   bool has_repaired = false;
   SnapshotReader reader;
   Findings findings;
-  BoundedIdSet broken_ids;               // jobs that cannot be found by their id
-  BoundedIdSet broken_idempotency_keys;  // idempotency rows that a job has found wrong
-  BoundedIdSet broken_unique_keys;       // and rows of unique keys
+  BoundedIdSet broken_ids;               // jobs whose id row is missing or wrong
+  BoundedIdSet broken_idempotency_keys;  // hashes of the idempotency keys that check_job reported
+  BoundedIdSet broken_unique_keys;       // hashes of the unique keys that check_job reported
   std::vector<JobRepair> repairs;
   std::vector<OrphanRow> orphans;
-  std::vector<std::string> missing_links;  // rows of the family `links` that are to be written
+  std::vector<std::string> missing_links;  // keys to write to the links column family
 
-  // Forgets all that was found.
   void reset() noexcept {
     is_partial = has_repaired = false;
     jobs = ids = idempotency_keys = payloads = expiries = results = unique_keys = links = 0;
@@ -80,12 +79,13 @@ struct Audit {
   }
   void add_missing_link(const rocksdb::Slice& row) noexcept { missing_links.push_back(row.ToString()); }
   JobRepair* add_repair(const rocksdb::Slice& key) noexcept {
-    JobRepair& made = repairs.emplace_back();
-    made.key = key.ToString();
-    return &made;
+    JobRepair& repair = repairs.emplace_back();
+    repair.key = key.ToString();
+    return &repair;
   }
 
-  // Damage to keys leaves it open whose side rows are whose; damage to records, whose idempotency keys.
+  // Preconditions for deleting orphans. A job with a corrupt key might own any index row, and a job with an unreadable
+  // record might own any idempotency key or unique key.
   bool are_keys_valid() const noexcept { return findings.found(FindingCode::kJobKey) == 0; }
   bool are_records_valid() const noexcept {
     return are_keys_valid() && findings.found(FindingCode::kJobRecord) + findings.found(FindingCode::kJobVersion) == 0;

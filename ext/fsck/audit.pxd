@@ -1,4 +1,4 @@
-"""A check of a store, as Cython sees it, and how it finds a job by its id. fsck/audit.hpp says what each part is."""
+"""Cython declarations for fsck/audit.hpp and fsck/findings.hpp, and job lookup in the fsck snapshot."""
 
 from libc.stdint cimport int64_t, uint64_t, uint8_t
 from libcpp.string cimport string
@@ -125,7 +125,7 @@ cdef extern from "fsck/audit.hpp" namespace "telha" nogil:
 
 
 cdef inline Status find_by_id(Audit* audit, const char* job_id, char* key, PinnableSlice* row) noexcept nogil:
-    """The job that an id leads to, its key and its row; CODE_NOT_FOUND when it leads to none."""
+    """Look up a job by id and fill `key` and `row`. Returns CODE_NOT_FOUND if its id row or job row is missing."""
     cdef PinnableSlice stored
     cdef Status status = audit.reader.get(IDS, Slice(job_id, JOB_ID_BYTES), &stored)
     if status.ok():
@@ -136,15 +136,15 @@ cdef inline Status find_by_id(Audit* audit, const char* job_id, char* key, Pinna
 cdef inline Status find_by_id_row(
     Audit* audit, const Slice& id_row, const char* job_id, char* key, PinnableSlice* row
 ) noexcept nogil:
-    """The same from a row of the ids family that has been read; the job may be in any state."""
+    """Like `find_by_id`, given the value of the id row. That value has no state, so each state is tried."""
     cdef State[5] states
-    cdef const char* place = id_row.data()
+    cdef const char* location = id_row.data()
     cdef Status status = status_of(CODE_NOT_FOUND)
     cdef int i
     if id_row.size() != ID_ROW_BYTES:
         return status
     states[0], states[1], states[2], states[3], states[4] = COMPLETED, PENDING, LEASED, DEAD, FAILED
-    encode_key(key, place, PENDING, <uint8_t>place[SCOPE_BYTES], get_be64(place + SCOPE_BYTES + 1), job_id)
+    encode_key(key, location, PENDING, <uint8_t>location[SCOPE_BYTES], get_be64(location + SCOPE_BYTES + 1), job_id)
     for i in range(5):
         patch_state(key, <uint8_t>states[i])
         status = audit.reader.get(JOBS, Slice(key, KEY_BYTES), row)

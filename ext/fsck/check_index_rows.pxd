@@ -1,6 +1,6 @@
-"""The second half of a check: side rows that no job accounts for, and what the store keeps of itself.
+"""The second pass of fsck: finds orphans (index rows that belong to no job) and checks the store's metadata.
 
-Where as many rows stand in a family as jobs account for, none of them can be an orphan, and no row is looked at.
+A column family has no orphans if the first pass matched as many rows as it contains. Its rows are then only counted.
 """
 
 from libc.stdint cimport int64_t, uint64_t
@@ -28,10 +28,10 @@ from store.store cimport LINK_PREFIX, RELEASE_MARKER_BYTES, RELEASE_MARKER_PREFI
 
 
 cdef inline Status check_index_rows(Store* store, Audit* audit) noexcept nogil:
-    """Find the side rows without a job; the id rows last, because the others are judged by them."""
+    """Find orphans in every index. Id rows come last, because the other checks use them to look up jobs."""
     cdef Status status
     if audit.broken_ids.is_full() or audit.broken_idempotency_keys.is_full() or audit.broken_unique_keys.is_full():
-        audit.is_partial = True  # too much is wrong to tell an orphan from the row of a job that is not found
+        audit.is_partial = True  # after an overflow, the rows of an unreachable job would be mistaken for orphans
         return status
     status = _check_family(store, audit, IDEMPOTENCY, audit.idempotency_keys)
     if status.ok():
@@ -51,17 +51,17 @@ cdef inline Status check_index_rows(Store* store, Audit* audit) noexcept nogil:
 
 cdef inline Status _check_family(Store* store, Audit* audit, ColumnFamily family, uint64_t expected) noexcept nogil:
     cdef Cursor rows
-    cdef bint differs = audit.has_repaired
+    cdef bint may_have_orphans = audit.has_repaired
     cdef Status status
-    if not differs:
-        status = _count(store, audit, family, expected, &differs)
-    if not status.ok() or not differs:
+    if not may_have_orphans:
+        status = _count(store, audit, family, expected, &may_have_orphans)
+    if not status.ok() or not may_have_orphans:
         return status
     rows.set_source(family, audit.reader.snapshot())
     rows.open(store, NULL, 0)
     while status.ok() and rows.valid():
         if not store.is_open():
-            return status_of(CODE_CLOSED)  # close() waits for this visit
+            return status_of(CODE_CLOSED)  # stop early: close() is waiting for this call
         if family == IDEMPOTENCY:
             status = _check_key_row(audit, IDEMPOTENCY, rows.key(), rows.value())
         elif family == PAYLOADS or family == RESULTS:
@@ -81,61 +81,60 @@ cdef inline Status _check_family(Store* store, Audit* audit, ColumnFamily family
 
 
 cdef inline Status _count(
-    Store* store, Audit* audit, ColumnFamily family, uint64_t expected, bint* differs
+    Store* store, Audit* audit, ColumnFamily family, uint64_t expected, bint* may_have_orphans
 ) noexcept nogil:
     cdef Cursor rows
-    cdef uint64_t found = 0
+    cdef uint64_t count = 0
     rows.set_source(family, audit.reader.snapshot())
     rows.open(store, NULL, 0)
     while rows.valid():
         if not store.is_open():
             return status_of(CODE_CLOSED)
-        found += 1
+        count += 1
         rows.next()
-    differs[0] = found != expected
+    may_have_orphans[0] = count != expected
     return rows.status()
 
 
 cdef inline void _report_orphan(
-    Audit* audit, FindingCode kind, ColumnFamily family, Slice row, const char* scope, const char* job_id, bint
-    is_certain,
-    const char* detail
+    Audit* audit, FindingCode kind, ColumnFamily family, Slice row, const char* scope, const char* job_id,
+    bint can_delete, const char* detail
 ) noexcept nogil:
     audit.add(kind, row, scope, job_id, detail)
-    if audit.is_repairing and is_certain:
+    if audit.is_repairing and can_delete:
         audit.add_orphan(kind, family, row)
 
 
 cdef inline Status _check_key_row(Audit* audit, ColumnFamily family, Slice row, Slice value) noexcept nogil:
-    """Whether the row of an idempotency key or of a unique key leads to a job of its scope that has that key."""
+    """Check that an idempotency or unique-key row points to a job with the same scope and key."""
     cdef PinnableSlice stored
     cdef char[KEY_BYTES] key
     cdef RecordView job
-    cdef Bytes asked
-    cdef string name
+    cdef Bytes user_key
+    cdef string row_key
     cdef const char* scope = row.data() if row.size() > SCOPE_BYTES else <const char*>NULL
     cdef const char* job_id = value.data() if value.size() == JOB_ID_BYTES else <const char*>NULL
-    cdef const char* detail = b"it leads to no job"
+    cdef const char* detail = b"the job does not exist"
     cdef bint has_key
     cdef Status status
-    assign_bytes(&name, row.data(), row.size())
-    if family == IDEMPOTENCY and audit.broken_idempotency_keys.has(lock_id_of(name)):
-        return status  # the job that has this key has told of it
-    if family == UNIQUE and audit.broken_unique_keys.has(lock_id_of(name)):
+    assign_bytes(&row_key, row.data(), row.size())
+    if family == IDEMPOTENCY and audit.broken_idempotency_keys.has(lock_id_of(row_key)):
+        return status  # already reported by check_job
+    if family == UNIQUE and audit.broken_unique_keys.has(lock_id_of(row_key)):
         return status
     if scope == NULL or job_id == NULL:
-        detail = b"its key or its value has a wrong length"
+        detail = b"the key or value has the wrong length"
     else:
         status = find_by_id(audit, job_id, key, &stored)
         if status.ok():
-            asked.data = row.data() + SCOPE_BYTES
-            asked.size = row.size() - SCOPE_BYTES
+            user_key.data = row.data() + SCOPE_BYTES
+            user_key.size = row.size() - SCOPE_BYTES
             if not decode_row(key, bytes_of(stored), &job).ok():
                 return status
-            has_key = equal(job.idempotency_key if family == IDEMPOTENCY else job.unique_key, asked)
+            has_key = equal(job.idempotency_key if family == IDEMPOTENCY else job.unique_key, user_key)
             if has_key and memcmp(key, scope, SCOPE_BYTES) == 0:
                 return status
-            detail = b"the job that it leads to has another key"
+            detail = b"the row points to a job with a different key"
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(job_id)):
             return Status() if status.code == CODE_NOT_FOUND else status
     if family == IDEMPOTENCY:
@@ -143,26 +142,27 @@ cdef inline Status _check_key_row(Audit* audit, ColumnFamily family, Slice row, 
         return Status()
     audit.add(UNIQUE_ORPHAN, row, scope, job_id, detail)
     if audit.is_repairing and audit.are_records_valid():
-        # the key is free, so a new job may take it meanwhile
+        # The key is free, so a concurrent enqueue may take it. Delete the row only if it is unchanged.
         audit.add_orphan_with_value(UNIQUE_ORPHAN, family, row, value)
     return Status()
 
 
 cdef inline Status _check_external(Audit* audit, ColumnFamily family, Slice row) noexcept nogil:
-    """Whether a row of a payload or a result belongs to a job whose record says that it stands there.
+    """Check that a payload or result row belongs to a job whose record refers to it.
 
-    The result of a job that is not completed is told of and left: the job may be completed by now, with that row.
+    A result row of a job that is not completed is reported but not deleted: the job may have completed since the
+    snapshot, in which case the row now holds its result.
     """
     cdef PinnableSlice stored
     cdef char[KEY_BYTES] key
     cdef RecordView job
     cdef const char* job_id = row.data() if row.size() == JOB_ID_BYTES else <const char*>NULL
     cdef const char* scope = NULL
-    cdef const char* detail = b"its key has a wrong length"
-    cdef bint is_settled = True
+    cdef const char* detail = b"the key has the wrong length"
+    cdef bint is_final = True
     cdef Status status
     if job_id != NULL:
-        detail = b"there is no such job"
+        detail = b"the job does not exist"
         status = find_by_id(audit, job_id, key, &stored)
         if status.ok():
             if not decode_row(key, bytes_of(stored), &job).ok():
@@ -170,34 +170,34 @@ cdef inline Status _check_external(Audit* audit, ColumnFamily family, Slice row)
             if is_nil(job.payload) if family == PAYLOADS else has_external_result(job):
                 return status
             scope = key
-            detail = b"the job's record does not say so"
-            is_settled = family == PAYLOADS or job.state == COMPLETED
+            detail = b"the job's record does not refer to this row"
+            is_final = family == PAYLOADS or job.state == COMPLETED
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(job_id)):
             return Status() if status.code == CODE_NOT_FOUND else status
     if family == PAYLOADS:
         _report_orphan(audit, PAYLOAD_ORPHAN, family, row, scope, job_id, audit.are_keys_valid(), detail)
     else:
-        _report_orphan(audit, RESULT_ORPHAN, family, row, scope, job_id, audit.are_keys_valid() and is_settled, detail)
+        _report_orphan(audit, RESULT_ORPHAN, family, row, scope, job_id, audit.are_keys_valid() and is_final, detail)
     return Status()
 
 
 cdef inline Status _check_expiry(Audit* audit, Slice row) noexcept nogil:
-    """Whether a row of the expiries family belongs to a job that expires then; whether it has ended is all one."""
+    """Check that an expiry row belongs to a job with that expiry time. The job may already be finished."""
     cdef PinnableSlice stored
     cdef char[KEY_BYTES] key
     cdef RecordView job
     cdef const char* job_id = row.data() + TIME_BYTES if row.size() == EXPIRY_BYTES else <const char*>NULL
     cdef const char* scope = NULL
-    cdef const char* detail = b"its key has a wrong length"
+    cdef const char* detail = b"the key has the wrong length"
     cdef Status status
     if job_id != NULL:
-        detail = b"there is no such job"
+        detail = b"the job does not exist"
         status = find_by_id(audit, job_id, key, &stored)
         if status.ok():
             if not decode_row(key, bytes_of(stored), &job).ok() or job.expires_at == <int64_t>get_be64(row.data()):
                 return status
             scope = key
-            detail = b"the job expires at another time or never"
+            detail = b"the time does not match the job's expires_at"
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(job_id)):
             return Status() if status.code == CODE_NOT_FOUND else status
     _report_orphan(audit, EXPIRY_ORPHAN, EXPIRIES, row, scope, job_id, audit.are_keys_valid(), detail)
@@ -205,14 +205,14 @@ cdef inline Status _check_expiry(Audit* audit, Slice row) noexcept nogil:
 
 
 cdef inline Status _check_id(Audit* audit, Slice row, Slice value) noexcept nogil:
-    """Whether an id row leads to a job."""
+    """Check that an id row points to an existing job."""
     cdef PinnableSlice stored
     cdef char[KEY_BYTES] key
     cdef const char* job_id = row.data() if row.size() == JOB_ID_BYTES else <const char*>NULL
-    cdef const char* detail = b"its key has a wrong length"
+    cdef const char* detail = b"the key has the wrong length"
     cdef Status status
     if job_id != NULL:
-        detail = b"there is no such job"
+        detail = b"the job does not exist"
         status = find_by_id_row(audit, value, job_id, key, &stored)
         if status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(job_id)):
             return Status() if status.code == CODE_NOT_FOUND else status
@@ -221,21 +221,21 @@ cdef inline Status _check_id(Audit* audit, Slice row, Slice value) noexcept nogi
 
 
 cdef inline Status check_metadata(Store* store, Audit* audit) noexcept nogil:
-    """What the store keeps of itself, its format excepted, without which it would not be open."""
+    """Check the stored clock and generation floor. The format version was checked when the store was opened."""
     cdef PinnableSlice stored
     cdef WriteBatch batch
-    cdef Slice name = Slice(b"clock", 5)
-    cdef Status status = audit.reader.get(META, name, &stored)
+    cdef Slice row_key = Slice(b"clock", 5)
+    cdef Status status = audit.reader.get(META, row_key, &stored)
     if status.ok() and not is_valid_clock(stored):
-        audit.add(CLOCK_WRONG, name, NULL, NULL, b"")
+        audit.add(CLOCK_WRONG, row_key, NULL, NULL, b"")
         if audit.is_repairing:
             put_clock(store, &batch)
             audit.findings.count_repaired(CLOCK_WRONG)
     if status.ok() or status.code == CODE_NOT_FOUND:
-        name = Slice(b"floor", 5)
-        status = audit.reader.get(META, name, &stored)
+        row_key = Slice(b"floor", 5)
+        status = audit.reader.get(META, row_key, &stored)
         if status.ok() and not is_valid_floor(stored):
-            audit.add(FLOOR_WRONG, name, NULL, NULL, b"")
+            audit.add(FLOOR_WRONG, row_key, NULL, NULL, b"")
             if audit.is_repairing:
                 put_floor(store, &batch)
                 audit.findings.count_repaired(FLOOR_WRONG)
@@ -245,16 +245,16 @@ cdef inline Status check_metadata(Store* store, Audit* audit) noexcept nogil:
 
 
 cdef inline Status check_pauses(Store* store, Audit* audit) noexcept nogil:
-    """The rows of what is paused: their keys and their values."""
+    """Check the key and value of every pause row."""
     cdef Cursor rows
     cdef Status status
     rows.set_source(META, audit.reader.snapshot())
     rows.open(store, b"pause:", 6)
     while status.ok() and rows.valid():
         if not is_pause_key(bytes_of(rows.key())):
-            audit.add(PAUSE_WRONG, rows.key(), NULL, NULL, b"it names nothing that can be paused")
+            audit.add(PAUSE_WRONG, rows.key(), NULL, NULL, b"the key is not a valid scope or kind")
         elif not is_pause_value(rows.value()):
-            audit.add(PAUSE_WRONG, rows.key(), NULL, NULL, b"it says not since when, or by whom")
+            audit.add(PAUSE_WRONG, rows.key(), NULL, NULL, b"the value is not a valid timestamp and actor")
         else:
             rows.next()
             continue
@@ -266,19 +266,19 @@ cdef inline Status check_pauses(Store* store, Audit* audit) noexcept nogil:
 
 
 cdef inline Status _check_link(Audit* audit, Slice row) noexcept nogil:
-    """Whether a row says of a job what it depends on, or that an end is to be told."""
+    """Check that a row in the links column family is a release marker or matches a job's `depends_on`."""
     cdef PinnableSlice stored
     cdef char[KEY_BYTES] key
     cdef RecordView job
     cdef const char* job_id = NULL
     cdef const char* scope = NULL
-    cdef const char* detail = b"its key has a wrong length"
+    cdef const char* detail = b"the key has the wrong length"
     cdef Status status
     if row.size() == RELEASE_MARKER_BYTES and row.data()[0] == RELEASE_MARKER_PREFIX:
         return status
     if row.size() == LINK_BYTES and row.data()[0] == LINK_PREFIX:
         job_id = row.data() + DEPENDENT_AT
-        detail = b"there is no such job"
+        detail = b"the job does not exist"
         status = find_by_id(audit, job_id, key, &stored)
         if status.ok():
             if not decode_row(key, bytes_of(stored), &job).ok():
@@ -286,7 +286,7 @@ cdef inline Status _check_link(Audit* audit, Slice row) noexcept nogil:
             if offset_of_id(row.data() + 1, job.depends_on) < job.depends_on.size:
                 return status
             scope = key
-            detail = b"the job does not depend on that one"
+            detail = b"the dependency is not in the job's depends_on"
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(job_id)):
             return Status() if status.code == CODE_NOT_FOUND else status
     audit.add(LINK_ORPHAN, row, scope, job_id, detail)

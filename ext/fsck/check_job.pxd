@@ -27,39 +27,39 @@ from store.store cimport RELEASE_MARKER_BYTES, Store, bytes_of, decode_row, enco
 
 
 cdef inline Status check_job(Store* store, Audit* audit, const char* key, Bytes value) noexcept nogil:
-    """One job and the side rows that it ought to have."""
+    """Check one job and its index rows. In repair mode, schedule the repairs that it needs."""
     cdef RecordView job
-    cdef JobRepair* mend
-    cdef string name
-    cdef PinnableSlice seen
+    cdef JobRepair* repair
+    cdef string row_key
+    cdef PinnableSlice row_value
     cdef FindingCode id_finding = NO_FINDING
-    cdef FindingCode name_finding = NO_FINDING
+    cdef FindingCode key_finding = NO_FINDING
     cdef FindingCode unique_finding = NO_FINDING
     cdef string unique_row
     cdef string unique_value
-    cdef bint is_whole = check_record(audit, key, value, &job)
+    cdef bint is_valid = check_record(audit, key, value, &job)
     cdef bint has_id = False
     cdef bint lacks_expiry = False
-    cdef bint stands = False
+    cdef bint exists = False
     cdef int64_t size_bytes
-    cdef Status status = _check_id(audit, key, is_whole, &has_id, &id_finding)
+    cdef Status status = _check_id(audit, key, is_valid, &has_id, &id_finding)
     audit.jobs += 1
-    if not is_whole or not status.ok() or id_finding == JOB_TWICE:
-        return status  # the side rows of a job that is there twice are those of the row that its id leads to
+    if not is_valid or not status.ok() or id_finding == JOB_TWICE:
+        return status  # for a duplicate job, the index rows belong to the copy that the id row points to
     if not id_matches_time(key + JOB_ID_AT, job.created_at):
-        audit.add(JOB_TIME, Slice(key, KEY_BYTES), key, key + JOB_ID_AT, b"the id is of another time than created_at")
+        audit.add(JOB_TIME, Slice(key, KEY_BYTES), key, key + JOB_ID_AT, b"the id's timestamp differs from created_at")
     if not is_nil(job.idempotency_key):
-        assign_bytes(&name, key, SCOPE_BYTES)
-        append_bytes(&name, job.idempotency_key.data, job.idempotency_key.size)
-        status = _check_idempotency_key(audit, key, name, has_id, &seen, &name_finding)
+        assign_bytes(&row_key, key, SCOPE_BYTES)
+        append_bytes(&row_key, job.idempotency_key.data, job.idempotency_key.size)
+        status = _check_idempotency_key(audit, key, row_key, has_id, &row_value, &key_finding)
     if status.ok() and is_nil(job.payload):
-        # 0: an older writer did not say
+        # payload_bytes is 0 in older records, which did not store the length.
         size_bytes = <int64_t>job.payload_bytes if job.payload_bytes > 0 else -1
-        status = _check_external(audit, PAYLOADS, key, size_bytes, PAYLOAD_MISSING, PAYLOAD_WRONG, &stands)
-        audit.payloads += stands and has_id
+        status = _check_external(audit, PAYLOADS, key, size_bytes, PAYLOAD_MISSING, PAYLOAD_WRONG, &exists)
+        audit.payloads += exists and has_id
     if status.ok() and has_external_result(job):
-        status = _check_external(audit, RESULTS, key, job.result_bytes, RESULT_MISSING, RESULT_WRONG, &stands)
-        audit.results += stands and has_id
+        status = _check_external(audit, RESULTS, key, job.result_bytes, RESULT_MISSING, RESULT_WRONG, &exists)
+        audit.results += exists and has_id
     if status.ok() and job.expires_at >= 0:
         status = _check_expiry(audit, key, &job, has_id, &lacks_expiry)
     if status.ok() and not is_nil(job.unique_key):
@@ -68,25 +68,25 @@ cdef inline Status check_job(Store* store, Audit* audit, const char* key, Bytes 
         status = _check_links(store, audit, key, &job, has_id)
     if not status.ok() or not audit.is_repairing:
         return status
-    if id_finding == name_finding == unique_finding == NO_FINDING and not lacks_expiry:
+    if id_finding == key_finding == unique_finding == NO_FINDING and not lacks_expiry:
         return status
-    mend = audit.add_repair(Slice(key, KEY_BYTES))
+    repair = audit.add_repair(Slice(key, KEY_BYTES))
     if lacks_expiry:
-        mend.expires_at = job.expires_at
-    mend.id = id_finding
-    mend.idempotency = name_finding
-    if name_finding != NO_FINDING:
-        mend.idempotency_row = name
-        assign_bytes(&mend.idempotency_value, seen.data(), seen.size())
-    mend.unique = unique_finding
+        repair.expires_at = job.expires_at
+    repair.id = id_finding
+    repair.idempotency = key_finding
+    if key_finding != NO_FINDING:
+        repair.idempotency_row = row_key
+        assign_bytes(&repair.idempotency_value, row_value.data(), row_value.size())
+    repair.unique = unique_finding
     if unique_finding != NO_FINDING:
-        mend.unique_row = unique_row
-        mend.unique_value = unique_value
+        repair.unique_row = unique_row
+        repair.unique_value = unique_value
     return repair_jobs(store, audit) if audit.repairs.size() >= MAX_PENDING_REPAIRS else status
 
 
 cdef inline bint check_record(Audit* audit, const char* key, Bytes value, RecordView* job) noexcept nogil:
-    """Whether a row decodes and stands under its own key."""
+    """Return whether a record decodes and matches its key. Adds a finding if it does not."""
     cdef Status status = decode_row(key, value, job)
     cdef FindingCode kind = JOB_VERSION if status.code == CODE_UNSUPPORTED_VERSION else JOB_RECORD
     if not status.ok():
@@ -95,9 +95,9 @@ cdef inline bint check_record(Audit* audit, const char* key, Bytes value, Record
 
 
 cdef inline Status _check_id(
-    Audit* audit, const char* key, bint is_whole, bint* has_id, FindingCode* finding
+    Audit* audit, const char* key, bint is_valid, bint* has_id, FindingCode* finding
 ) noexcept nogil:
-    """Whether a job's id leads to it. One whose row is not sound is given no new id row: its key may be damaged."""
+    """Check that the id row points to this job. An invalid record gets no repair, as its key may be corrupt."""
     cdef PinnableSlice stored
     cdef PinnableSlice other
     cdef char[ID_ROW_BYTES] expected
@@ -113,7 +113,7 @@ cdef inline Status _check_id(
     if status.ok():
         status = find_by_id_row(audit, stored, job_id, other_key, &other)
         if status.ok():
-            audit.add(JOB_TWICE, Slice(key, KEY_BYTES), key, job_id, b"the id leads to another row, which is there")
+            audit.add(JOB_TWICE, Slice(key, KEY_BYTES), key, job_id, b"the id points to another existing row")
             finding[0] = JOB_TWICE
             return status
     elif status.code == CODE_NOT_FOUND:
@@ -121,39 +121,39 @@ cdef inline Status _check_id(
     if status.code != CODE_NOT_FOUND:
         return status
     audit.broken_ids.add(JobId(job_id))
-    if is_whole or kind == ID_WRONG:
+    if is_valid or kind == ID_WRONG:
         audit.add(kind, Slice(job_id, JOB_ID_BYTES), key, job_id, b"")
-    if is_whole:
+    if is_valid:
         finding[0] = kind
     return Status()
 
 
 cdef inline Status _check_idempotency_key(
-    Audit* audit, const char* key, const string& name, bint has_id, PinnableSlice* stored, FindingCode* finding
+    Audit* audit, const char* key, const string& row_key, bint has_id, PinnableSlice* stored, FindingCode* finding
 ) noexcept nogil:
-    """Whether a job's idempotency key leads to it, or else to another job that has the same one."""
+    """Check that the idempotency row points to this job, or to a later job with the same key."""
     cdef PinnableSlice other
     cdef char[KEY_BYTES] other_key
     cdef RecordView owner
-    cdef Bytes asked
+    cdef Bytes user_key
     cdef const char* job_id = key + JOB_ID_AT
     cdef FindingCode kind = KEY_WRONG
-    cdef Status status = audit.reader.get(IDEMPOTENCY, slice_of(name), stored)
+    cdef Status status = audit.reader.get(IDEMPOTENCY, slice_of(row_key), stored)
     if status.ok() and stored.size() == JOB_ID_BYTES:
         if memcmp(stored.data(), job_id, JOB_ID_BYTES) == 0:
             audit.idempotency_keys += has_id
             return status
         status = find_by_id(audit, stored.data(), other_key, &other)
         if status.ok():
-            asked.data = name.data() + SCOPE_BYTES
-            asked.size = name.size() - SCOPE_BYTES
-            # One that does not decode may have the key as well as not.
+            user_key.data = row_key.data() + SCOPE_BYTES
+            user_key.size = row_key.size() - SCOPE_BYTES
+            # If the other job does not decode, assume that it has the key.
             if not decode_row(other_key, bytes_of(other), &owner).ok() or (
-                equal(owner.idempotency_key, asked) and memcmp(other_key, key, SCOPE_BYTES) == 0
+                equal(owner.idempotency_key, user_key) and memcmp(other_key, key, SCOPE_BYTES) == 0
             ):
-                # A later one took the key over when it was free again.
+                # A later job may have reused the key after it expired; an earlier job cannot have.
                 if memcmp(other_key + CREATED_AT_AT, key + CREATED_AT_AT, 8) < 0:
-                    audit.add(KEY_SHARED, slice_of(name), key, job_id, b"the key leads to an earlier job")
+                    audit.add(KEY_SHARED, slice_of(row_key), key, job_id, b"the key points to an earlier job")
                 return status
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(stored.data())):
             return Status() if status.code == CODE_NOT_FOUND else status
@@ -161,36 +161,33 @@ cdef inline Status _check_idempotency_key(
         kind = KEY_MISSING
     elif not status.ok():
         return status
-    audit.broken_idempotency_keys.add(lock_id_of(name))
-    audit.add(kind, slice_of(name), key, job_id, b"")
+    audit.broken_idempotency_keys.add(lock_id_of(row_key))
+    audit.add(kind, slice_of(row_key), key, job_id, b"")
     finding[0] = kind
     return Status()
 
 
 cdef inline Status _check_external(
     Audit* audit, ColumnFamily family, const char* key, int64_t size_bytes, FindingCode missing, FindingCode wrong,
-    bint* stands
+    bint* exists
 ) noexcept nogil:
-    """Whether what a job's record has not, its payload or its result, stands in a row, as long as that says.
-
-    -1: nothing says how long it is.
-    """
+    """Check that a separately stored payload or result exists and is `size_bytes` long (-1 for unknown)."""
     cdef PinnableSlice stored
     cdef Slice job_id = Slice(key + JOB_ID_AT, JOB_ID_BYTES)
     cdef Status status = audit.reader.get(family, job_id, &stored)
-    stands[0] = status.ok()
+    exists[0] = status.ok()
     if status.code == CODE_NOT_FOUND:
         audit.add(missing, job_id, key, key + JOB_ID_AT, b"")
         return Status()
     if status.ok() and 0 <= size_bytes != <int64_t>stored.size():
-        audit.add(wrong, job_id, key, key + JOB_ID_AT, b"it has another length than the record says")
+        audit.add(wrong, job_id, key, key + JOB_ID_AT, b"the length does not match the job's record")
     return status
 
 
 cdef inline Status _check_expiry(
-    Audit* audit, const char* key, const RecordView* job, bint has_id, bint* is_lacking
+    Audit* audit, const char* key, const RecordView* job, bint has_id, bint* is_missing
 ) noexcept nogil:
-    """Whether the row is there by which a job is buried at its time. One that has ended may have lost it since."""
+    """Check the expiry row, which the reaper needs to expire the job. It is optional once the job is finished."""
     cdef PinnableSlice stored
     cdef char[EXPIRY_BYTES] expiry
     cdef Status status
@@ -199,24 +196,22 @@ cdef inline Status _check_expiry(
     if status.ok():
         audit.expiries += has_id
     elif status.code == CODE_NOT_FOUND:
-        is_lacking[0] = job.state == PENDING or job.state == LEASED
-        if is_lacking[0]:
+        is_missing[0] = job.state == PENDING or job.state == LEASED
+        if is_missing[0]:
             audit.add(EXPIRY_MISSING, Slice(expiry, EXPIRY_BYTES), key, key + JOB_ID_AT, b"")
         return Status()
     return status
 
 
-# Unique keys in a check of a store: a job against the row of its key, and the repair of such rows.
-#
-# A later job may have taken a key over at any time but one: while the first is waiting for its first lease, and holds
-# it. So only then is a row missed.
-
-
 cdef inline Status _check_unique_key(
-    Store* store, Audit* audit, const char* key, const RecordView* job, bint has_id, string* name, string* seen,
-    FindingCode* finding
+    Store* store, Audit* audit, const char* key, const RecordView* job, bint has_id, string* row_key,
+    string* row_value, FindingCode* finding
 ) noexcept nogil:
-    """Whether the row of a job's unique key is there and leads to it. Writes the key of that row, and what it holds."""
+    """Check that the unique-key row points to this job. Fills `row_key` and, if there is a finding, `row_value`.
+
+    The row is required only while the job holds the key and awaits its first lease. At any other time, a later job
+    may have taken over the key.
+    """
     cdef PinnableSlice stored
     cdef PinnableSlice other
     cdef char[KEY_BYTES] other_key
@@ -224,8 +219,8 @@ cdef inline Status _check_unique_key(
     cdef const char* job_id = key + JOB_ID_AT
     cdef FindingCode kind = UNIQUE_WRONG
     cdef Status status
-    encode_unique_row(key, job.unique_key, name)
-    status = audit.reader.get(UNIQUE, slice_of(name[0]), &stored)
+    encode_unique_row(key, job.unique_key, row_key)
+    status = audit.reader.get(UNIQUE, slice_of(row_key[0]), &stored)
     if status.ok() and stored.size() == JOB_ID_BYTES and memcmp(stored.data(), job_id, JOB_ID_BYTES) == 0:
         audit.unique_keys += has_id
         return status
@@ -238,7 +233,7 @@ cdef inline Status _check_unique_key(
     if kind == UNIQUE_WRONG and stored.size() == JOB_ID_BYTES:
         status = find_by_id(audit, stored.data(), other_key, &other)
         if status.ok():
-            # One that does not decode may have taken the key over as well as not.
+            # If the other job does not decode, assume that it took over the key.
             if not decode_row(other_key, bytes_of(other), &owner).ok() or (
                 equal(owner.unique_key, job.unique_key)
                 and memcmp(other_key, key, SCOPE_BYTES) == 0
@@ -247,15 +242,15 @@ cdef inline Status _check_unique_key(
                 return status
         elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(stored.data())):
             return Status() if status.code == CODE_NOT_FOUND else status
-    assign_bytes(seen, stored.data(), stored.size() if kind == UNIQUE_WRONG else 0)
-    audit.broken_unique_keys.add(lock_id_of(name[0]))
-    audit.add(kind, slice_of(name[0]), key, job_id, b"")
+    assign_bytes(row_value, stored.data(), stored.size() if kind == UNIQUE_WRONG else 0)
+    audit.broken_unique_keys.add(lock_id_of(row_key[0]))
+    audit.add(kind, slice_of(row_key[0]), key, job_id, b"")
     finding[0] = kind
     return Status()
 
 
 cdef inline bint _must_own_key(Store* store, const RecordView* job) noexcept nogil:
-    """Whether a job has held its key ever since it was stored."""
+    """Return whether the job has held its unique key continuously since it was enqueued."""
     return (
         job.state == PENDING
         and job.lease_generation == 0
@@ -264,13 +259,10 @@ cdef inline bint _must_own_key(Store* store, const RecordView* job) noexcept nog
     )
 
 
-# Links in a check of a store: what a job depends on against the rows that say so, and who will tell it of ends.
-
-
 cdef inline Status _check_links(
     Store* store, Audit* audit, const char* key, const RecordView* job, bint has_id
 ) noexcept nogil:
-    """Whether each job that one depends on leads to it, and each that it waits for will tell it of its end."""
+    """Check that each dependency has a link row, and that each unresolved one will eventually release the job."""
     cdef char[LINK_BYTES] link
     cdef PinnableSlice stored
     cdef size_t i
@@ -296,26 +288,26 @@ cdef inline Status _check_links(
 
 
 cdef inline Status _check_wait(
-    Audit* audit, const char* key, const RecordView* job, const char* awaited
+    Audit* audit, const char* key, const RecordView* job, const char* dependency_id
 ) noexcept nogil:
-    """Whether a job that another waits for knows of it and holds it rightly, or else is about to tell it."""
-    cdef char[RELEASE_MARKER_BYTES] end_row
+    """Check that a dependency either has `has_dependents` set and still blocks the job, or has a release marker."""
+    cdef char[RELEASE_MARKER_BYTES] marker_key
     cdef char[KEY_BYTES] other_key
     cdef PinnableSlice stored
-    cdef PinnableSlice noted
+    cdef PinnableSlice marker_value
     cdef RecordView other
-    cdef Status status = find_by_id(audit, awaited, other_key, &stored)
+    cdef Status status = find_by_id(audit, dependency_id, other_key, &stored)
     if status.ok():
         if not decode_row(other_key, bytes_of(stored), &other).ok():
             return status
         if other.has_dependents >= 0 and blocks_dependents(other.state, job.dependency_policy):
             return status
-    elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(awaited)):
+    elif status.code != CODE_NOT_FOUND or audit.broken_ids.has(JobId(dependency_id)):
         return Status() if status.code == CODE_NOT_FOUND else status
-    encode_release_marker(end_row, awaited)
-    status = audit.reader.get(LINKS, Slice(end_row, RELEASE_MARKER_BYTES), &noted)
+    encode_release_marker(marker_key, dependency_id)
+    status = audit.reader.get(LINKS, Slice(marker_key, RELEASE_MARKER_BYTES), &marker_value)
     if status.code == CODE_NOT_FOUND:
-        _report_missing_link(audit, WAIT_LOST, Slice(end_row, RELEASE_MARKER_BYTES), key)
+        _report_missing_link(audit, WAIT_LOST, Slice(marker_key, RELEASE_MARKER_BYTES), key)
         return Status()
     return status
 

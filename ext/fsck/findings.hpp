@@ -1,5 +1,5 @@
-// What a check of a store has found, by kind; and the ids whose side rows are known to be wrong. Every
-// count is exact, and what is kept beside the counts has a bound.
+// Fsck findings by kind, and a set for the ids whose index rows are wrong. Counts are always exact; the lists and sets
+// are capped to bound memory.
 #pragma once
 
 #include <array>
@@ -13,7 +13,7 @@
 
 namespace telha {
 
-// In the order of docs/internals/format.md and of telha_queue.reports.FindingKind.
+// The order must match docs/internals/format.md and telha_queue.reports.FindingKind.
 enum class FindingCode : int {
   kJobKey = 0,
   kJobRecord,
@@ -50,18 +50,18 @@ enum class FindingCode : int {
 
 struct Finding {
   FindingCode kind = FindingCode::kCount;
-  std::string row;     // its key
-  std::string scope;   // empty: it tells of none
-  std::string job_id;  // likewise
+  std::string row;     // key of the affected row
+  std::string scope;   // empty if unknown
+  std::string job_id;  // empty if unknown
   const char* detail = "";
 };
 
 class Findings {
  public:
-  static constexpr size_t kMaxListed = 1000;  // of each kind
+  static constexpr size_t kMaxListed = 1000;  // per kind
   static constexpr size_t kScopeBytes = 32;
 
-  // A null `job_id` or `scope` is one that is not known. `detail` is a static text.
+  // `scope` and `job_id` are null if unknown. `detail` is not copied, so it must be a static string.
   void add(FindingCode kind, const char* row, size_t size, const char* scope, const char* job_id,
            const char* detail) noexcept {
     if (++found_[index(kind)] > kMaxListed) return;
@@ -88,7 +88,7 @@ class Findings {
   std::vector<Finding> listed_;
 };
 
-// A set of ids that says when it could hold no more.
+// A set of at most kMax ids. is_full() is true once an id has been dropped for lack of space.
 class BoundedIdSet {
  public:
   static constexpr size_t kMax = 64 * 1024;
@@ -105,7 +105,7 @@ class BoundedIdSet {
 
  private:
   struct Hash {
-    // Those of texts have two words of which each tells the other, so the two are not simply laid over each other.
+    // JobId::of_text sets words[1] to ~words[0], so a plain XOR would give all such ids the same hash.
     size_t operator()(const JobId& id) const noexcept { return id.words[0] * 0x9E3779B97F4A7C15u ^ id.words[1]; }
   };
 

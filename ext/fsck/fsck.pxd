@@ -1,8 +1,7 @@
-"""The check of a store: every job against its side rows, then every side row against its job.
+"""The consistency check: verifies every job against its index rows, then every index row against its job.
 
-Bounded in memory: rows are walked in key order as of one moment, the rows of one scope merged over its states, archived
-ones too, and looked up one by one from there. docs/internals/format.md states what is checked, in the order of
-fsck/findings.hpp.
+Memory use is bounded. The check scans a snapshot in key order, merges the live and archived states of each scope, and
+reads index rows by point lookup. docs/internals/format.md lists the checks in the order of fsck/findings.hpp.
 """
 
 from libc.string cimport memcmp, memcpy
@@ -23,38 +22,38 @@ from store.lease_order cimport ORDER_BYTES
 from store.store cimport CallGuard, Cursor, Store, bytes_of
 
 cdef enum:
-    # Where rows of one scope can stand: four states, and again in the archive those in which jobs end.
+    # The key ranges of one scope: four live states, plus Completed and Dead in the archive.
     RANGES = 6
     LIVE_RANGES = 4
     MAX_RESTARTS = 8
 
 
 cdef inline Status fsck(Store* store, bint is_repairing, Audit* audit) noexcept nogil:
-    """Check the whole store, and put right what can be.
+    """Check the whole store and, if `is_repairing`, repair what can be repaired.
 
-    When the store is opened again meanwhile it begins anew, up to MAX_RESTARTS times. Repairs are whole either way.
+    Restarts up to MAX_RESTARTS times if the store is reopened during the check. Each repair is atomic regardless.
     """
-    cdef bint is_cut = False
+    cdef bint was_interrupted = False
     cdef Status status
     cdef int _i
     audit.is_repairing = is_repairing
     for _i in range(MAX_RESTARTS + 1):
         audit.reset()
-        status = _check_once(store, audit, &is_cut)
+        status = _check_once(store, audit, &was_interrupted)
         if is_repairing:
-            store.observers.counts.invalidate()  # whoever asks next counts: where a job has two rows they may be off
-        if not is_cut:
+            store.observers.counts.invalidate()  # force a recount: duplicate job rows may have skewed the counts
+        if not was_interrupted:
             return status
     return status_from_read(
-        aborted(b"the check began anew 8 times, because the store was opened again beneath it each time")
+        aborted(b"fsck restarted 8 times because the store kept being reopened; run it again later")
     )
 
 
-cdef inline Status _check_once(Store* store, Audit* audit, bint* is_cut) noexcept nogil:
+cdef inline Status _check_once(Store* store, Audit* audit, bint* was_interrupted) noexcept nogil:
     cdef CallGuard guard
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
-    is_cut[0] = False
+    was_interrupted[0] = False
     if not status.ok():
         return status
     lock = MutexLock(store.fsck_mutex)
@@ -65,7 +64,7 @@ cdef inline Status _check_once(Store* store, Audit* audit, bint* is_cut) noexcep
     if status.ok():
         status = repair_links(store, audit)
     if audit.has_repaired:
-        audit.reader.begin(store)  # as it is now that jobs can be found by their ids
+        audit.reader.begin(store)  # take a new snapshot that includes the repaired id rows
     if status.ok():
         status = check_index_rows(store, audit)
     if status.ok():
@@ -76,12 +75,12 @@ cdef inline Status _check_once(Store* store, Audit* audit, bint* is_cut) noexcep
         status = check_pauses(store, audit)
     audit.reader.end()
     lock.unlock()
-    is_cut[0] = status.code == CODE_CLOSED  # it made way for whoever closes the store, or opens it again
+    was_interrupted[0] = status.code == CODE_CLOSED  # by close() or reopen()
     return status
 
 
 cdef inline Status _check_jobs(Store* store, Audit* audit) noexcept nogil:
-    """Scope by scope, those of both families in one order."""
+    """Check every scope that has live or archived jobs, in key order."""
     cdef Cursor live
     cdef Cursor archived
     cdef char[SCOPE_BYTES] scope
@@ -110,7 +109,7 @@ cdef inline Status _check_jobs(Store* store, Audit* audit) noexcept nogil:
 
 
 cdef inline bint _skip_short_keys(Cursor* rows, Audit* audit) noexcept nogil:
-    """Pass by what has not even a scope and a state; false when there is nothing else."""
+    """Report and skip keys too short to contain a scope and a state. Returns false if no rows remain."""
     while rows.valid() and rows.key().size() < STATE_PREFIX_BYTES:
         _report_bad_key(audit, rows.key())
         rows.next()
@@ -118,30 +117,30 @@ cdef inline bint _skip_short_keys(Cursor* rows, Audit* audit) noexcept nogil:
 
 
 cdef inline bint _skip_scope(Cursor* rows, const char* scope) noexcept nogil:
-    """Go on behind a scope, unless it stands there already; false when there is nothing."""
+    """Advance the cursor past `scope`, unless it is already past it. Returns false if no rows remain."""
     return memcmp(rows.key().data(), scope, SCOPE_BYTES) != 0 or rows.skip_prefix(scope, SCOPE_BYTES)
 
 
 cdef inline void _report_bad_key(Audit* audit, Slice key) noexcept nogil:
-    """A row of a job whose key is none that it can have."""
-    cdef bint is_whole = key.size() == KEY_BYTES
+    """Report a job key with an invalid length or state."""
+    cdef bint has_valid_length = key.size() == KEY_BYTES
     audit.add(
         JOB_KEY,
         key,
         key.data() if key.size() >= SCOPE_BYTES else <const char*>NULL,
-        key.data() + JOB_ID_AT if is_whole else <const char*>NULL,
-        b"the key has a state that no job is in" if is_whole else b"the key has a wrong length",
+        key.data() + JOB_ID_AT if has_valid_length else <const char*>NULL,
+        b"the key has an invalid state" if has_valid_length else b"the key has the wrong length",
     )
 
 
 cdef inline Status _check_scope(Store* store, const char* scope, Audit* audit) noexcept nogil:
-    """The rows of one scope in the order that they have within each state, so that one job's rows come together."""
+    """Check the jobs of one scope. The state ranges are merged, so that duplicate rows of a job are adjacent."""
     cdef Cursor[RANGES] rows
     cdef State[RANGES] states
     cdef char[STATE_PREFIX_BYTES] prefix
     cdef char[KEY_BYTES] key
-    cdef RecordView twin
-    cdef int least
+    cdef RecordView duplicate
+    cdef int smallest
     cdef int i
     cdef Status status = _check_states(store, scope, audit)
     states[0], states[1], states[2], states[3] = PENDING, LEASED, COMPLETED, DEAD
@@ -152,22 +151,22 @@ cdef inline Status _check_scope(Store* store, const char* scope, Audit* audit) n
         rows[i].open(store, prefix, STATE_PREFIX_BYTES)
         _skip_bad_keys(&rows[i], audit)
     while status.ok():
-        least = -1
+        smallest = -1
         for i in range(RANGES):
-            if rows[i].valid() and (least < 0 or _compare_order(&rows[i], rows[least].key().data()) < 0):
-                least = i
-        if least < 0:
+            if rows[i].valid() and (smallest < 0 or _compare_order(&rows[i], rows[smallest].key().data()) < 0):
+                smallest = i
+        if smallest < 0:
             break
         if not store.is_open():
-            return status_of(CODE_CLOSED)  # close() waits for this visit
-        memcpy(key, rows[least].key().data(), KEY_BYTES)
-        status = check_job(store, audit, key, bytes_of(rows[least].value()))
-        rows[least].next()
-        _skip_bad_keys(&rows[least], audit)
+            return status_of(CODE_CLOSED)  # stop early: close() is waiting for this call
+        memcpy(key, rows[smallest].key().data(), KEY_BYTES)
+        status = check_job(store, audit, key, bytes_of(rows[smallest].value()))
+        rows[smallest].next()
+        _skip_bad_keys(&rows[smallest], audit)
         for i in range(RANGES):
             if rows[i].valid() and _compare_order(&rows[i], key) == 0:
-                audit.add(JOB_TWICE, rows[i].key(), key, key + JOB_ID_AT, b"the job has a row elsewhere too")
-                check_record(audit, rows[i].key().data(), bytes_of(rows[i].value()), &twin)
+                audit.add(JOB_TWICE, rows[i].key(), key, key + JOB_ID_AT, b"the job has more than one row")
+                check_record(audit, rows[i].key().data(), bytes_of(rows[i].value()), &duplicate)
                 rows[i].next()
                 _skip_bad_keys(&rows[i], audit)
     for i in range(RANGES):
@@ -177,7 +176,7 @@ cdef inline Status _check_scope(Store* store, const char* scope, Audit* audit) n
 
 
 cdef inline int _compare_order(Cursor* rows, const char* key) noexcept nogil:
-    """How a row stands to a key in the order that all states share."""
+    """Compare the cursor's key with `key` as memcmp does, ignoring the scope and state."""
     return memcmp(rows.key().data() + PRIORITY_AT, key + PRIORITY_AT, ORDER_BYTES)
 
 
@@ -188,7 +187,7 @@ cdef inline void _skip_bad_keys(Cursor* rows, Audit* audit) noexcept nogil:
 
 
 cdef inline Status _check_states(Store* store, const char* scope, Audit* audit) noexcept nogil:
-    """The rows of one scope under a state that is never written."""
+    """Report the rows of a scope whose state is never written to their column family."""
     cdef Status status = _check_state_is_empty(store, JOBS, scope, FAILED, audit)
     if status.ok():
         status = _check_unknown_states(store, JOBS, scope, audit)
@@ -204,7 +203,7 @@ cdef inline Status _check_states(Store* store, const char* scope, Audit* audit) 
 cdef inline Status _check_state_is_empty(
     Store* store, ColumnFamily family, const char* scope, State state, Audit* audit
 ) noexcept nogil:
-    """Rows in a state in which none can stand there."""
+    """Report every row of the scope that is stored under `state`."""
     cdef Cursor rows
     cdef char[STATE_PREFIX_BYTES] prefix
     state_prefix(prefix, scope, <unsigned char>state)
@@ -216,7 +215,7 @@ cdef inline Status _check_state_is_empty(
 cdef inline Status _check_unknown_states(
     Store* store, ColumnFamily family, const char* scope, Audit* audit
 ) noexcept nogil:
-    """Rows behind the last state that there is."""
+    """Report every row of the scope whose state byte is greater than DEAD."""
     cdef Cursor rows
     cdef char[STATE_PREFIX_BYTES] prefix
     state_prefix(prefix, scope, DEAD + 1)

@@ -1,6 +1,6 @@
-"""From the parameter types of telha_queue/engines/interface.py to what the core takes. Needs the GIL.
+"""Converts the parameter types of telha_queue/engines/interface.py to the core's structs. Requires the GIL.
 
-Everything is borrowed: the caller holds the Python objects for as long as the verb runs, and nothing is copied.
+The structs borrow their data, so the caller must keep the Python objects alive until the operation returns.
 """
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_GET_SIZE
@@ -27,59 +27,59 @@ cdef extern from *:
 
 cdef inline Bytes borrow_bytes(bytes data) noexcept:
     """Borrow the contents of a bytes object."""
-    cdef Bytes borrowed
-    borrowed.data = PyBytes_AS_STRING(data)
-    borrowed.size = PyBytes_GET_SIZE(data)
-    return borrowed
+    cdef Bytes span
+    span.data = PyBytes_AS_STRING(data)
+    span.size = PyBytes_GET_SIZE(data)
+    return span
 
 
 cdef inline Bytes borrow_utf8(str text) except *:
-    """Borrow the UTF-8 form of a str, which the str keeps."""
-    cdef Bytes borrowed
+    """Borrow the UTF-8 encoding of a str. The buffer is owned by the str."""
+    cdef Bytes span
     cdef Py_ssize_t size = 0
-    borrowed.data = PyUnicode_AsUTF8AndSize(text, &size)
-    borrowed.size = size
-    return borrowed
+    span.data = PyUnicode_AsUTF8AndSize(text, &size)
+    span.size = size
+    return span
 
 
 cdef inline const char* bytes_or_null(bytes data, Py_ssize_t size) except? NULL:
-    """Borrow a bytes object of a fixed length: a scope, a job id, a key; NULL for None."""
+    """Borrow a fixed-length bytes object, such as a scope, job id or key. Returns NULL for None."""
     if data is None:
         return NULL
     if PyBytes_GET_SIZE(data) != size:
-        raise ValueError(f"{PyBytes_GET_SIZE(data)} bytes where {size} are needed")
+        raise ValueError(f"got {PyBytes_GET_SIZE(data)} bytes, expected {size}")
     return PyBytes_AS_STRING(data)
 
 
-cdef inline int read_job_ref(job, JobRef* named) except -1:
-    """A job by its id, or as a JobRecord shows it."""
+cdef inline int read_job_ref(job, JobRef* out) except -1:
+    """Read a job id or a JobRecord. A record also supplies the row that the job is expected to have."""
     if isinstance(job, JobRecord):
-        named.expected_row = &(<JobRecord>job)._row
-        named.job_id = (<JobRecord>job)._row.job_id()
+        out.expected_row = &(<JobRecord>job)._row
+        out.job_id = (<JobRecord>job)._row.job_id()
     elif isinstance(job, bytes):
-        named.expected_row = NULL
-        named.job_id = bytes_or_null(job, JOB_ID_BYTES)
+        out.expected_row = NULL
+        out.job_id = bytes_or_null(job, JOB_ID_BYTES)
     else:
-        raise TypeError("a job is named by its id, or as a JobRecord")
+        raise TypeError("job must be a job id (bytes) or a JobRecord")
     return 0
 
 
-cdef inline int read_token(Token token, JobUpdate* move) except -1:
+cdef inline int read_token(Token token, JobUpdate* update) except -1:
     if token is None or token.id_bytes == NULL:
-        raise TypeError("a token is a telha_queue.engines.interface.Token")
-    move.scope = token.scope_key
-    move.job_id = token.id_bytes
-    move.known_key = NULL
-    move.expected_row = NULL
+        raise TypeError("token must be an initialized Token")
+    update.scope = token.scope_key
+    update.job_id = token.id_bytes
+    update.known_key = NULL
+    update.expected_row = NULL
     if not token._row.is_null():
-        move.known_key = token._row.key()
-    move.command.worker_id = token.worker
-    move.command.lease_generation = token.lease_generation
+        update.known_key = token._row.key()
+    update.command.worker_id = token.worker
+    update.command.lease_generation = token.lease_generation
     return 0
 
 
 cdef inline int read_result(bytes result, Command* command) except -1:
-    """Read what a job is completed with; None is nothing."""
+    """Set the result of a COMPLETE command, if any. A result over MAX_INLINE_BYTES is stored in a separate row."""
     if result is None:
         return 0
     command.result_bytes = PyBytes_GET_SIZE(result)
@@ -90,9 +90,9 @@ cdef inline int read_result(bytes result, Command* command) except -1:
     return 0
 
 
-cdef inline int read_failure(loss, Command* command) except -1:
-    """Read a telha_queue.engines.interface.Loss."""
-    detail, retryable, delay_us, cause = loss
+cdef inline int read_failure(failure, Command* command) except -1:
+    """Read the arguments of a FAIL command."""
+    detail, retryable, delay_us, cause = failure
     command.detail = borrow_utf8(detail)
     command.retryable = retryable
     command.delay_us = -1 if delay_us is None else delay_us
@@ -102,7 +102,7 @@ cdef inline int read_failure(loss, Command* command) except -1:
 
 cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
     if job is None or job.kind is None:
-        raise TypeError("a job is a telha_queue.engines.interface.NewJob")
+        raise TypeError("job must be an initialized NewJob")
     out.kind = borrow_utf8(job.kind)
     out.payload = borrow_bytes(job.payload)
     out.priority = job.priority
@@ -125,7 +125,7 @@ cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
     out.depends_on.size = 0
     if job.depends_on is not None:
         if PyBytes_GET_SIZE(job.depends_on) % JOB_ID_BYTES != 0:
-            raise ValueError("depends_on is ids in a row")
+            raise ValueError("depends_on must be a concatenation of 16-byte job ids")
         out.depends_on = borrow_bytes(job.depends_on)
         out.dependency_policy = job.dependency_policy
     out.max_attempts = job.attempt_limit
@@ -139,7 +139,7 @@ cdef inline int read_kinds(tuple kinds, KindFilter* out) except -1:
     if kinds is None:
         return 0
     if <size_t>len(kinds) > kMaxKinds:
-        raise ValueError(f"a filter names at most {kMaxKinds} kinds")
+        raise ValueError(f"kinds must list at most {kMaxKinds} kinds")
     for text, is_exact in kinds:
         out.patterns[out.count].text = borrow_utf8(text)
         out.patterns[out.count].is_exact = is_exact
@@ -148,7 +148,7 @@ cdef inline int read_kinds(tuple kinds, KindFilter* out) except -1:
 
 
 cdef inline int read_lease_request(tuple kinds, int64_t now_us, KindFilter* kinds_out, LeaseRequest* out) except -1:
-    """Read what a call wants to lease; `out` borrows `kinds_out`."""
+    """Build a LeaseRequest. `out` points to `kinds_out`, which must outlive it."""
     out.kinds = kinds_out
     out.now_us = now_us
     return read_kinds(kinds, kinds_out)

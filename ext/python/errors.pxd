@@ -1,4 +1,4 @@
-"""From a fault of the core to an error of telha_queue/errors.py. Needs the GIL; errors are made nowhere else."""
+"""Maps a core Status to an exception from telha_queue/errors.py. Requires the GIL."""
 
 from libc.errno cimport EAGAIN
 from libc.stdint cimport uint64_t
@@ -11,11 +11,13 @@ from storage.storage cimport (
 
 
 cdef inline object error_of(
-    Status* status, bytes job_id, uint64_t presented, bytes place=None, bytes where=None, int verb=RETRY, str asked=None
+    Status* status, bytes job_id, uint64_t presented, bytes fd_path=None, bytes display_path=None, int operation=RETRY,
+    str operation_name=None
 ):
-    """The exception that a fault stands for. What of its text leads through `place` is told as being in `where`.
+    """Return the exception for a failed status.
 
-    `asked` is the name of a verb that moves no job.
+    `presented` is the caller's lease generation. In RocksDB messages, `fd_path` is replaced with `display_path`.
+    `operation_name` overrides `operation` for archive and purge, which are not state transitions.
     """
     from telha_queue import errors
 
@@ -27,7 +29,7 @@ cdef inline object error_of(
     if status.code == CODE_INVALID_TRANSITION:
         from telha_queue.model.transitions import Verb
 
-        return errors.InvalidTransition(job, verb=asked or Verb(verb).name.lower(), state=status.state)
+        return errors.InvalidTransition(job, verb=operation_name or Verb(operation).name.lower(), state=status.state)
     if status.code == CODE_IDEMPOTENCY_CONFLICT:
         return errors.IdempotencyConflict(job)
     if status.code == CODE_UNIQUE_CONFLICT:
@@ -37,15 +39,15 @@ cdef inline object error_of(
     if status.code == CODE_CORRUPT:
         return errors.CorruptRecord(f"job {job}: {status.reason.decode()}" if job else status.reason.decode())
     if status.code == CODE_UNSUPPORTED_VERSION:
-        return errors.UnsupportedVersion("written in a format of a newer release")
+        return errors.UnsupportedVersion("the data was written by a newer release; upgrade telha-queue to read it")
     if status.code == CODE_CLOSED:
         return errors.StoreClosed()
     if status.code == CODE_FORKED:
         return forked_error()
-    cdef bytes told = status.rocks_status().ToString()
-    text = (resolve_fd_paths(told) if place is None else told.replace(place, where)).decode(errors="replace")
+    cdef bytes raw = status.rocks_status().ToString()
+    text = (resolve_fd_paths(raw) if fd_path is None else raw.replace(fd_path, display_path)).decode(errors="replace")
     if status.code == CODE_WRITE_FAILED:
-        text = f"an earlier write failed, and until the queue is opened again it takes no more: {text}"
+        text = f"an earlier write failed, so the queue rejects writes until it is reopened: {text}"
     outcome = "unknown" if status.outcome_unknown else "none"
     if status.rocks_status().IsNoSpace():
         return errors.StorageFull(text, outcome=outcome)
@@ -55,54 +57,54 @@ cdef inline object error_of(
 
 
 cdef inline bytes resolve_fd_paths(bytes text):
-    """A text with the directories named that it reaches through descriptors, see storage/owner_lock.hpp."""
+    """Replace each /proc/self/fd/N in `text` with its target. storage/owner_lock.hpp explains these paths."""
     import re
     from os import readlink
 
-    for way in sorted(set(re.findall(rb"/proc/self/fd/[0-9]+", text)), key=len, reverse=True):
+    for fd_path in sorted(set(re.findall(rb"/proc/self/fd/[0-9]+", text)), key=len, reverse=True):
         try:
-            text = text.replace(way, readlink(way))
-        except OSError:  # it was closed
+            text = text.replace(fd_path, readlink(fd_path))
+        except OSError:  # the descriptor is closed
             pass
     return text
 
 
 cdef inline int raise_for(Status* status) except -1:
-    """Raise what a fault stands for, if it is one."""
+    """Raise the exception for `status` unless it is OK."""
     if not status.ok():
         raise error_of(status, None, 0)
     return 0
 
 
-cdef inline object open_error(Status* status, bytes path, bytes place):
-    """The exception for a store that could not be opened."""
+cdef inline object open_error(Status* status, bytes path, bytes fd_path):
+    """Return the exception for a failure to open the store."""
     from os import fsdecode
 
     from telha_queue import errors
 
     text = status.rocks_status().ToString().decode(errors="replace")
-    where = fsdecode(path)
-    # RocksDB's own lock: somebody has opened the database without this library.
-    if "lock hold by current process" in text or f"{fsdecode(place)}/LOCK: Resource temporarily unavailable" in text:
-        return errors.StoreLocked(where, None)
-    error = error_of(status, None, 0, place, path)
-    return error if isinstance(error, errors.StoreClosed) else type(error)(f"{where}: {error}")
+    display_path = fsdecode(path)
+    # RocksDB's own lock is held, so the database was opened without going through this library.
+    if "lock hold by current process" in text or f"{fsdecode(fd_path)}/LOCK: Resource temporarily unavailable" in text:
+        return errors.StoreLocked(display_path, None)
+    error = error_of(status, None, 0, fd_path, path)
+    return error if isinstance(error, errors.StoreClosed) else type(error)(f"{display_path}: {error}")
 
 
 cdef inline object lock_error(int error, bytes path, int owner_pid):
-    """The exception for a directory that could not be owned."""
+    """Return the exception for a failure to lock the queue directory. `error` is an errno."""
     from os import fsdecode
 
     from telha_queue import errors
 
-    where = fsdecode(path)
-    if error == EAGAIN:  # the lock is somebody's
-        return errors.StoreLocked(where, owner_pid or None)
-    return errors.path_error(where, error)
+    display_path = fsdecode(path)
+    if error == EAGAIN:  # the lock is already held
+        return errors.StoreLocked(display_path, owner_pid or None)
+    return errors.path_error(display_path, error)
 
 
 cdef inline object forked_error():
-    """The exception for a process that may use no store."""
+    """Return the exception for using a store in a forked child."""
     from telha_queue import errors
 
     return errors.StoreForked()

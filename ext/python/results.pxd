@@ -1,4 +1,4 @@
-"""From what the core found to the result types of telha_queue/engines/interface.py. Needs the GIL."""
+"""Converts the core's results to the return types of telha_queue/engines/interface.py. Requires the GIL."""
 
 from cpython.bytes cimport PyBytes_FromStringAndSize
 from cpython.unicode cimport PyUnicode_DecodeUTF8
@@ -19,7 +19,7 @@ from telha_queue._facade cimport Token
 
 
 cdef inline JobRecord record_of(const Row& row, source):
-    """The record of a row; `source` is the store that has its payload if that stands aside."""
+    """Wrap a row in a JobRecord. `source` is the store from which it loads a separately stored payload or result."""
     cdef JobRecord record = JobRecord.__new__(JobRecord)
     record._row = row
     record._source = source
@@ -27,20 +27,20 @@ cdef inline JobRecord record_of(const Row& row, source):
 
 
 cdef inline JobRecord record_of_outcome(const Outcome* outcome, source):
-    """The record of an outcome that is fine, which says whether the call has stored the job."""
+    """Return the record of a successful outcome, including its `is_new` flag."""
     cdef JobRecord record = record_of(outcome.row, source)
     record._is_new = outcome.is_new
     return record
 
 
 cdef inline list records_of(List[Outcome]* out, source):
-    """The records of outcomes that are all fine."""
+    """Return one record per outcome. All outcomes must be successful."""
     cdef size_t i
     return [record_of_outcome(out.at(i), source) for i in range(out.size())]
 
 
 cdef inline list outcomes_of(List[Outcome]* out, list tokens, source):
-    """One record or error each. `tokens` has who asked for what, or is None."""
+    """Return one record or exception per outcome. `tokens` has the lease token of each outcome, or is None."""
     cdef list outcomes = []
     cdef size_t i
     for i in range(out.size()):
@@ -51,21 +51,21 @@ cdef inline list outcomes_of(List[Outcome]* out, list tokens, source):
     return outcomes
 
 
-cdef inline object rejection_of_update(Outcome* outcome, const JobUpdate* move):
-    """The error of a move that was refused."""
-    job_id = _related_job_id(outcome) or PyBytes_FromStringAndSize(move.job_id, JOB_ID_BYTES)
-    return error_of(&outcome.status, job_id, move.command.lease_generation, None, None, move.command.operation)
+cdef inline object rejection_of_update(Outcome* outcome, const JobUpdate* update):
+    """Return the exception for a rejected update."""
+    job_id = _related_job_id(outcome) or PyBytes_FromStringAndSize(update.job_id, JOB_ID_BYTES)
+    return error_of(&outcome.status, job_id, update.command.lease_generation, None, None, update.command.operation)
 
 
 cdef inline object rejection_of(Outcome* outcome, Token token):
-    """The error of one outcome, with who asked for it if that is known."""
+    """Return the exception for a rejected outcome. `token`, if not None, supplies the job id and generation."""
     if token is None:
         return error_of(&outcome.status, _related_job_id(outcome), 0)
     return error_of(&outcome.status, token.job_id, token.lease_generation)
 
 
 cdef inline bytes _related_job_id(Outcome* outcome):
-    """The id of the job that has the key which another one wanted, or that it was to wait for and is not there."""
+    """Return the id of the job that holds a conflicting key, or of a missing dependency; otherwise None."""
     cdef StatusCode code = outcome.status.code
     if code != CODE_IDEMPOTENCY_CONFLICT and code != CODE_UNIQUE_CONFLICT and code != CODE_NOT_FOUND:
         return None
@@ -75,63 +75,63 @@ cdef inline bytes _related_job_id(Outcome* outcome):
 
 
 cdef inline int raise_for_enqueue(Status* status, List[Outcome]* out) except -1:
-    """Raise the fault of a call that was to store jobs, which ended at the last that `out` has."""
+    """Raise if an enqueue failed. If one job caused the failure, its outcome is the last in `out`."""
     if not status.ok() and out.size() > 0 and out.at(out.size() - 1).status.code == status.code:
         raise rejection_of(out.at(out.size() - 1), None)
     return raise_for(status)
 
 
-cdef inline dict counts_of(StateCounts counted):
-    """How many jobs are in each telha_queue.job.JobState."""
+cdef inline dict counts_of(StateCounts counts):
+    """Return {JobState: number of jobs}."""
     from telha_queue.job import JobState
 
-    return {state: counted[<size_t><int>state] for state in JobState}
+    return {state: counts[<size_t><int>state] for state in JobState}
 
 
-cdef inline dict kind_counts_of(List[KindCount]* counted):
-    """The same by kind; an empty one for rows that do not decode."""
+cdef inline dict kind_counts_of(List[KindCount]* counts):
+    """Return {kind: {JobState: number of jobs}}. Rows that do not decode are counted under the kind ""."""
     cdef size_t i
     return {
-        PyUnicode_DecodeUTF8(counted.at(i).kind.data(), counted.at(i).kind.size(), NULL): counts_of(counted.at(i).jobs)
-        for i in range(counted.size())
+        PyUnicode_DecodeUTF8(counts.at(i).kind.data(), counts.at(i).kind.size(), NULL): counts_of(counts.at(i).jobs)
+        for i in range(counts.size())
     }
 
 
-cdef inline list scopes_of(List[MetaRow]* found):
-    """The key of each scope and its name, which nobody has checked: None for an empty one."""
+cdef inline list scopes_of(List[MetaRow]* rows):
+    """Return a (key, name) pair per scope. Names are not validated, and an empty name becomes None."""
     cdef size_t i
     return [
         (
-            PyBytes_FromStringAndSize(found.at(i).key.data(), found.at(i).key.size()),
-            PyBytes_FromStringAndSize(found.at(i).value.data(), found.at(i).value.size()).decode(errors="replace")
+            PyBytes_FromStringAndSize(rows.at(i).key.data(), rows.at(i).key.size()),
+            PyBytes_FromStringAndSize(rows.at(i).value.data(), rows.at(i).value.size()).decode(errors="replace")
             or None,
         )
-        for i in range(found.size())
+        for i in range(rows.size())
     ]
 
 
-cdef inline object reap_report_of(const ReapCounts* counts, const RetentionCounts* retained, list dead):
-    """A telha_queue.job.ReapReport; `dead` has the records of those that died."""
+cdef inline object reap_report_of(const ReapCounts* counts, const RetentionCounts* retention, list dead):
+    """Build a ReapReport. `dead` lists the records of the jobs that the reaper dead-lettered."""
     from telha_queue.job import DeadJob, ReapReport
 
-    told = tuple([
+    dead_jobs = tuple([
         DeadJob(job.scope, job.job_id, job.kind, job.attempts, job.reaped_worker_id, job.dead_reason) for job in dead
     ])
     return ReapReport(
-        counts.reclaimed, counts.dead, told, counts.corrupt, counts.expired, retained.archived, retained.purged
+        counts.reclaimed, counts.dead, dead_jobs, counts.corrupt, counts.expired, retention.archived, retention.purged
     )
 
 
-cdef inline int raise_for_transaction(Status* status, List[List[Outcome]]* stored) except -1:
-    """Raise the fault of a transaction; what a new job met is in the last list that has any."""
-    cdef size_t i = stored.size()
-    while i > 0 and stored.at(i - 1).size() == 0:
+cdef inline int raise_for_transaction(Status* status, List[List[Outcome]]* groups) except -1:
+    """Raise if a transaction failed. If a new job caused the failure, its outcome is in the last non-empty group."""
+    cdef size_t i = groups.size()
+    while i > 0 and groups.at(i - 1).size() == 0:
         i -= 1
-    return raise_for(status) if i == 0 else raise_for_enqueue(status, stored.at(i - 1))
+    return raise_for(status) if i == 0 else raise_for_enqueue(status, groups.at(i - 1))
 
 
 cdef inline object change_of(const char* row, size_t row_bytes, source):
-    """A telha_queue.reports.JobChange; store/change_feed.hpp says what stands where."""
+    """Decode a change feed row into a JobChange. store/change_feed.hpp describes the layout."""
     from uuid import UUID
 
     from telha_queue.reports import JobChange
@@ -155,15 +155,15 @@ cdef inline dict nonzero_counts(dict counts):
     return {kind: count for kind, count in counts.items() if count}
 
 
-cdef inline object finding_of(const Finding* found, list kinds):
+cdef inline object finding_of(const Finding* finding, list kinds):
     from uuid import UUID
 
     from telha_queue.reports import Finding as PythonFinding
 
     scope = job_id = None
-    if found.scope.size() > 0:
-        scope = PyBytes_FromStringAndSize(found.scope.data(), found.scope.size())
-    if found.job_id.size() > 0:
-        job_id = UUID(bytes=PyBytes_FromStringAndSize(found.job_id.data(), found.job_id.size()))
-    row = PyBytes_FromStringAndSize(found.row.data(), found.row.size())
-    return PythonFinding(kinds[<int>found.kind], scope, job_id, row, found.detail.decode())
+    if finding.scope.size() > 0:
+        scope = PyBytes_FromStringAndSize(finding.scope.data(), finding.scope.size())
+    if finding.job_id.size() > 0:
+        job_id = UUID(bytes=PyBytes_FromStringAndSize(finding.job_id.data(), finding.job_id.size()))
+    row = PyBytes_FromStringAndSize(finding.row.data(), finding.row.size())
+    return PythonFinding(kinds[<int>finding.kind], scope, job_id, row, finding.detail.decode())

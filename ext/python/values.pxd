@@ -12,26 +12,26 @@ from record.record cimport Bytes, is_nil, kProgressScale, nil
 
 
 cdef inline uint64_t checked_uint(str name, value, uint64_t limit) except? 0:
-    """An integer from 0 to `limit`; neither a bool nor anything that merely converts to an integer."""
+    """Validate an int from 0 to `limit`. Rejects bools and objects that are merely convertible to int."""
     if not PyLong_Check(value) or isinstance(value, bool):
-        raise make_error("InvalidType", f"{name} is an int, not {type(value).__name__}")
+        raise make_error("InvalidType", f"{name} must be an int, not {type(value).__name__}")
     if not 0 <= value <= limit:
-        raise make_error("InvalidArgument", f"{name} is an integer from 0 to {limit}")
+        raise make_error("InvalidArgument", f"{name} must be from 0 to {limit}")
     return value
 
 
 cdef inline Bytes checked_utf8(str name, value) except *:
-    """The bytes of a str, which keeps them as long as it lives; nil for None."""
+    """Validate a str and borrow its UTF-8 encoding, which lives as long as the str. Returns nil for None."""
     cdef Bytes span
     cdef Py_ssize_t size = 0
     span.data = NULL
     if value is not None:
         if not isinstance(value, str):
-            raise make_error("InvalidType", f"{name} is a str, not {type(value).__name__}")
+            raise make_error("InvalidType", f"{name} must be a str, not {type(value).__name__}")
         try:
             span.data = PyUnicode_AsUTF8AndSize(value, &size)
         except UnicodeEncodeError:
-            raise make_error("InvalidArgument", f"{name} is text that UTF-8 can hold") from None
+            raise make_error("InvalidArgument", f"{name} must be encodable as UTF-8") from None
     span.size = <size_t>size
     return span
 
@@ -39,7 +39,7 @@ cdef inline Bytes checked_utf8(str name, value) except *:
 cdef inline Bytes checked_bytes(str name, value) except *:
     cdef Bytes span
     if not isinstance(value, bytes):
-        raise make_error("InvalidType", f"{name} is bytes, not {type(value).__name__}")
+        raise make_error("InvalidType", f"{name} must be bytes, not {type(value).__name__}")
     span.data = PyBytes_AS_STRING(value)
     span.size = <size_t>PyBytes_GET_SIZE(value)
     return span
@@ -47,7 +47,7 @@ cdef inline Bytes checked_bytes(str name, value) except *:
 
 cdef inline int require_length(str name, bytes value, Py_ssize_t size) except -1:
     if PyBytes_GET_SIZE(value) != size:
-        raise make_error("InvalidArgument", f"{name} is {size} bytes, not {PyBytes_GET_SIZE(value)}")
+        raise make_error("InvalidArgument", f"{name} must be {size} bytes, not {PyBytes_GET_SIZE(value)}")
     return 0
 
 
@@ -56,7 +56,7 @@ cdef inline int64_t checked_time(str name, value) except -1:
 
 
 cdef inline int read_command(command, Command* out) except -1:
-    """Read a telha_queue.model.transitions.Command, whose texts the caller holds."""
+    """Read a telha_queue.model.transitions.Command. `out` borrows its strings, so the caller must keep it alive."""
     out.operation = <Operation><int>checked_uint("verb", command.verb, LINK)
     out.worker_id = checked_utf8("worker_id", command.worker_id)
     out.lease_generation = checked_uint("lease_generation", command.lease_generation, UINT64_MAX)
@@ -98,7 +98,7 @@ cdef inline object make_error(str name, str message):
     return getattr(errors, name)(message)
 
 
-# Values of a record as Python objects, and back. Needs the GIL throughout.
+# Conversion between MessagePack record fields and Python objects.
 
 
 cdef enum:
@@ -162,7 +162,7 @@ cdef inline object int_or_none(int64_t number):
 
 
 cdef inline tuple ids_of(const Bytes& span):
-    """The job ids that stand in a row, or none."""
+    """Split concatenated job ids into UUIDs. Nil gives an empty tuple."""
     from uuid import UUID
 
     cdef bytes ids = b"" if is_nil(span) else PyBytes_FromStringAndSize(span.data, <Py_ssize_t>span.size)
@@ -170,7 +170,7 @@ cdef inline tuple ids_of(const Bytes& span):
 
 
 cdef inline object headers_of(const Bytes& span):
-    """A read-only mapping of names and values that stand in turn in an array, or of none."""
+    """Decode an array of alternating names and values into a read-only mapping. Nil gives an empty mapping."""
     from types import MappingProxyType
 
     cdef tuple flat = () if is_nil(span) else read_values(span, 1)[0]
@@ -178,7 +178,7 @@ cdef inline object headers_of(const Bytes& span):
 
 
 cdef inline tuple read_values(const Bytes& span, uint64_t count):
-    """The values of a span that `decode` has accepted."""
+    """Decode `count` values. Errors are not checked, so `span` must already have been validated."""
     cdef Reader reader = Reader(span.data, span.size)
     return _read_many(&reader, count)
 
@@ -206,13 +206,13 @@ cdef inline object _read(Reader* reader):
 
 cdef inline int append_record(string* out, tuple row) except -1:
     """Append the fields of a telha_queue.model.record.RecordFields as one array."""
-    cdef Py_ssize_t known = kKnownFields
+    cdef Py_ssize_t field_count = kKnownFields
     if len(row) != kKnownFields + 1:
-        raise make_error("InvalidType", "a record is encoded from RecordFields")
-    while not row[kKnownFields] and known > kWrittenFields and row[known - 1] is None:
-        known -= 1
-    append_array_header(out, len(row[kKnownFields]) + known)
-    for i, field in enumerate(row[:known] + row[kKnownFields]):
+        raise make_error("InvalidType", "fields must be a RecordFields")
+    while not row[kKnownFields] and field_count > kWrittenFields and row[field_count - 1] is None:
+        field_count -= 1
+    append_array_header(out, len(row[kKnownFields]) + field_count)
+    for i, field in enumerate(row[:field_count] + row[kKnownFields]):
         if i == EVENTS_AT:
             append_events(out, field)
         else:
@@ -239,7 +239,7 @@ cdef inline int append_array_header(string* out, size_t count) except -1:
 
 
 cdef inline int append_value(string* out, value, int depth) except -1:
-    """Append one value that stands inside `depth` arrays."""
+    """Append one value that is nested in `depth` arrays."""
     cdef char[kMaxHeaderBytes] header
     cdef Writer writer = Writer(header)
     cdef Bytes span = nil()
@@ -257,13 +257,13 @@ cdef inline int append_value(string* out, value, int depth) except -1:
         writer.binary_header(span.size)
     elif isinstance(value, (tuple, list)):
         if depth >= kMaxDepth:
-            raise make_error("InvalidArgument", f"not a record: more than {kMaxDepth} levels of arrays")
+            raise make_error("InvalidArgument", f"not a record: arrays are nested more than {kMaxDepth} levels deep")
         append_array_header(out, len(value))
         for item in value:
             append_value(out, item, depth + 1)
         return 0
     else:
-        raise make_error("InvalidType", f"not a record: it cannot hold a {type(value).__name__}")
+        raise make_error("InvalidType", f"not a record: unsupported type {type(value).__name__}")
     out.append(header, <size_t>(writer.at() - header))
     if span.size:
         out.append(span.data, span.size)
@@ -277,5 +277,5 @@ cdef inline int _write_int(Writer* writer, value) except -1:
         else:
             writer.uint(<uint64_t>value)
     except OverflowError:
-        raise make_error("InvalidArgument", "not a record: an integer of more than 64 bits") from None
+        raise make_error("InvalidArgument", "not a record: an integer does not fit in 64 bits") from None
     return 0
