@@ -1,22 +1,21 @@
-"""A durable job queue that a Python program imports."""
+"""An embedded, durable job queue for Python."""
 
 from __future__ import annotations
 
+import os
 from typing import TYPE_CHECKING
 
 from telha_queue import _aliases  # noqa: F401
+from telha_queue._clock import Clock, GuardedClock
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Outcomes
-from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, ReapReport, Unique
+from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
 from telha_queue.queue import Queue
+from telha_queue.reports import RestoreReport
 from telha_queue.scope import Scope
 
+# The client needs optional packages and engines.rocks loads RocksDB, so both are imported on first use.
 if TYPE_CHECKING:
-    import os
-
-    from telha_queue._clock import Clock
     from telha_queue.client.async_queue import Connecting
-    from telha_queue.reports import RestoreReport
 
 __all__ = [
     "Exact",
@@ -42,9 +41,9 @@ __version__ = "0.1.0"
 
 
 def build_info() -> dict[str, str | bool]:
-    """How the compiled core was built: versions, RocksDB "system" or "bundled", and whether its asserts are on.
+    """Describe the build: versions, whether RocksDB is "system" or "bundled", and whether its assertions are enabled.
 
-    A RocksDB with asserts ends the process where another returns an error; see docs/guides/operating.md.
+    With assertions, RocksDB aborts the process on some errors that it otherwise returns. See docs/guides/operating.md.
     """
     from telha_queue.engines.rocks import build_info as rocks_build_info
 
@@ -52,15 +51,17 @@ def build_info() -> dict[str, str | bool]:
 
 
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
-    """The queue that a server owns, for use in this process: see docs/guides/server.md. Needs the extra `client`.
+    """Connect to a queue server. Requires the `client` extra; see docs/guides/server.md.
 
-    `address` is "unix:PATH", or "HOST:PORT", with `tls=True` when the server has a certificate that this system trusts,
-    or else `tls="ca.pem"`. All verbs mean what they mean on a queue in a directory, and raise the same errors. A call
-    during which the server is lost waits for it up to `patience_secs`, and is done once; ServerUnreachable then.
+    `address` is "unix:PATH" or "HOST:PORT". Pass `tls=True` to verify the server with the system's CA certificates, or
+    `tls="ca.pem"` to use your own. Proxy settings are ignored.
 
-    Workers may be started before their server: where nobody listens yet, this waits as long, and logs at once what is
-    missing. What no waiting would mend ends it at once: an address for HTTP, TLS on one side alone. No proxy is used.
-    Raises ServerUnreachable, Unauthenticated.
+    The returned queue has the same methods and errors as an embedded one. If the connection drops, a call is retried
+    for up to `patience_secs`, without being applied twice, and then raises ServerUnreachable.
+
+    Workers can start before their server: if nothing is listening, this logs the problem and waits up to
+    `patience_secs`. Permanent errors, such as an HTTP address or TLS on only one side, fail immediately. Raises
+    ServerUnreachable or Unauthenticated.
     """
     from telha_queue import client
 
@@ -70,9 +71,9 @@ def connect(address: str, *, token: str | None = None, tls: bool | str = False, 
 def connect_async(
     address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30
 ) -> Connecting:
-    """The same queue for an event loop: `async with connect_async("unix:...") as queue:`, and await its verbs.
+    """Like `connect`, for asyncio. Use `async with connect_async("unix:...") as queue:` and await its methods.
 
-    `await connect_async(...)` returns the queue too, which then is to be closed by `await queue.close()`.
+    Alternatively, use `queue = await connect_async(...)` and call `await queue.close()` when done.
     """
     from telha_queue import client
 
@@ -82,14 +83,12 @@ def connect_async(
 def restore(
     snapshot: str | os.PathLike[str], directory: str | os.PathLike[str], *, clock: Clock | None = None
 ) -> RestoreReport:
-    """Make a queue in a new directory of what `Queue.snapshot` made, which stays as it is; then open it as any other.
+    """Create a queue in a new directory from the output of `Queue.snapshot`. The snapshot is not modified.
 
-    Jobs that were leased are pending again. No lease from before is accepted by the new queue, neither one taken before
-    the snapshot nor one that the original has given out since. The directory is there, fsynced, when the call returns,
-    and not at all when it raises: InvalidPath for a path at which something is, or for what is no snapshot;
-    StorageError, CorruptionError.
+    Leased jobs become pending. The new queue rejects every lease issued by the original, whether before or after the
+    snapshot. The directory is complete and fsynced if the call returns, and absent if it raises. Raises InvalidPath if
+    `directory` exists or `snapshot` is not a snapshot, CorruptionError and StorageError.
     """
-    from telha_queue._clock import GuardedClock
     from telha_queue.engines.rocks.snapshots import restore_snapshot
 
     return restore_snapshot(snapshot, directory, GuardedClock(clock)())

@@ -1,12 +1,26 @@
-"""Documented import paths of modules that have moved. Importing this module registers them."""
+"""Old import paths that programs and pickles may still use. Importing this module registers them."""
 
 import sys
 
-from telha_queue import _arguments, queue, reports
+from telha_queue import _arguments, _clock, errors, job, queue, reports
+from telha_queue.engines import interface
 from telha_queue.model import transitions
 
-MOVED_MODULES = {"arguments": _arguments, "pause": reports, "reading": queue, "transitions": transitions}
+MOVED_MODULES = {
+    "arguments": _arguments,
+    "changes": reports,
+    "clock": _clock,
+    "dependencies": job,
+    "engine": interface,
+    "pause": reports,
+    "reading": queue,
+    "transitions": transitions,
+    "unique": job,
+    "upkeep": reports,
+}
 
 for name, module in MOVED_MODULES.items():
     sys.modules[f"telha_queue.{name}"] = module
     setattr(sys.modules["telha_queue"], name, module)
+
+vars(errors)["_made_again"] = errors._unpickle  # the name in errors pickled by earlier releases

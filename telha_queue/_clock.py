@@ -1,4 +1,4 @@
-"""What time it is for a queue: never earlier than it was, whatever the wall clock does."""
+"""The queue's clock, which never goes backwards even if the wall clock does."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MAX_TIME_US = 2**63 - 1
 
 
 class ForkedClock(GuardedClock):
-    """The clock of a queue in a forked child: every verb asks the time first, and learns that it may do nothing."""
+    """Replaces the clock in a forked child. Operations read the clock first, so they all raise StoreForked."""
 
     __slots__ = ()
 

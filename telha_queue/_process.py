@@ -1,47 +1,43 @@
-"""What becomes of open queues when their process ends or is forked."""
+"""Closes open queues at interpreter exit and disables them after fork."""
 
 from __future__ import annotations
 
 import atexit
 import os
-from typing import TYPE_CHECKING
+from typing import Protocol
 from weakref import WeakSet
 
-if TYPE_CHECKING:
-    from typing import Protocol
 
-    class Open(Protocol):
-        """A queue that is open."""
+class OpenQueue(Protocol):
+    """The methods of `Queue` that the exit and fork handlers call."""
 
-        def close(self) -> None:
-            """Release the directory."""
+    def close(self) -> None: ...
 
-        def _abandon(self) -> None:
-            """Refuse every call from now on, touching nothing."""
+    def _abandon(self) -> None: ...
 
 
-_open: WeakSet[Open] = WeakSet()
+_open_queues: WeakSet[OpenQueue] = WeakSet()
 
 
-def watch(queue: Open) -> None:
-    """Close the queue at the end of the process, and abandon it in forked children."""
-    _open.add(queue)
+def watch(queue: OpenQueue) -> None:
+    """Arrange to close the queue at exit and disable it in forked children."""
+    _open_queues.add(queue)
 
 
-def unwatch(queue: Open) -> None:
-    """The queue is closed."""
-    _open.discard(queue)
+def unwatch(queue: OpenQueue) -> None:
+    """Stop tracking the queue."""
+    _open_queues.discard(queue)
 
 
 @atexit.register
 def _close_all() -> None:
-    """Close what is still open while threads and the interpreter are there to do it in order."""
-    for queue in list(_open):
+    """Close the remaining queues while their threads and the interpreter can still shut down cleanly."""
+    for queue in list(_open_queues):
         queue.close()
 
 
 def _abandon_all() -> None:
-    for queue in list(_open):
+    for queue in list(_open_queues):
         queue._abandon()
 
 

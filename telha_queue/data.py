@@ -1,7 +1,4 @@
-"""Rows of a program's own beside its jobs: named families of keys and values, written in transactions.
-
-Knows how a row's key is made of family and key; knows nothing of jobs.
-"""
+"""Application data: named families of key-value pairs that can be written atomically with job operations."""
 
 from __future__ import annotations
 
@@ -18,13 +15,13 @@ Rows = list[tuple[bytes, bytes]]
 
 
 def family_prefix(name: str) -> bytes:
-    """What the stored keys of a family begin with: no other family's do."""
-    encoded = check.name("the family's name", name, MAX_FAMILY_BYTES).encode()
+    """Return the key prefix of a family. The length byte keeps it from being a prefix of another family's."""
+    encoded = check.name("the family name", name, MAX_FAMILY_BYTES).encode()
     return bytes([len(encoded)]) + encoded
 
 
 def row_key(name: str, key: bytes) -> bytes:
-    """The stored key of a row."""
+    """Validate a family name and key, and combine them into the stored key."""
     checked = check.blob("key", key, MAX_KEY_BYTES)
     if not checked:
         raise InvalidArgument("key is empty")
@@ -32,19 +29,19 @@ def row_key(name: str, key: bytes) -> bytes:
 
 
 def split_key(stored: bytes) -> tuple[str, bytes]:
-    """The family and the key of which a stored key, or the beginning of one, is made."""
+    """Split a stored key or key prefix into the family name and the application's key."""
     end = 1 + stored[0]
     return stored[1:end].decode(), stored[end:]
 
 
 class Data:
-    """One family of a program's own rows, to be read. Safe to use from many threads.
+    """A read-only view of one family of application data. Thread-safe.
 
-    They are written by `Transaction.put` and `delete` only. Reads see what was committed.
+    Write with `Transaction.put` and `Transaction.delete`. Reads see only committed data.
     """
 
     def __init__(self, name: str, engine: Engine) -> None:
-        """Made by `Queue.data`."""
+        """Use `Queue.data` instead of calling this directly."""
         self._name = name
         self._prefix = family_prefix(name)
         self._engine = engine
@@ -55,17 +52,17 @@ class Data:
         return self._name
 
     def get(self, key: bytes) -> bytes | None:
-        """The value of a key, or None. Raises StoreClosed after the queue is closed."""
+        """Return the value of a key, or None. Raises StoreClosed if the queue is closed."""
         return self._engine.data_get(row_key(self._name, key))
 
     def scan(self, prefix: bytes = b"", *, after: bytes | None = None, limit: int = 100) -> Rows:
-        """Up to `limit` (1 to 1,000) keys that begin with a prefix, with their values, in the order of the keys.
+        """Return up to `limit` (1 to 1,000) key-value pairs whose key starts with `prefix`, in key order.
 
-        Pass the last key of one page as `after` to get the next. A page ends early before it comes to more than
-        16 MiB, but not before it has one row: only an empty one is the last.
+        To get the next page, pass the last key as `after`. A page is cut short before it exceeds 16 MiB, but always
+        includes the first row, so only an empty page marks the end.
         """
-        within = self._prefix + check.blob("prefix", prefix, MAX_KEY_BYTES)
-        behind = within[:-1] if after is None else self._prefix + check.blob("after", after, MAX_KEY_BYTES)
-        at_most = check.whole("limit", limit, 1, MAX_SCAN)
-        rows = self._engine.data_scan(within, behind, at_most, MAX_BATCH_BYTES)
+        stored_prefix = self._prefix + check.blob("prefix", prefix, MAX_KEY_BYTES)
+        after_key = stored_prefix[:-1] if after is None else self._prefix + check.blob("after", after, MAX_KEY_BYTES)
+        max_rows = check.integer("limit", limit, 1, MAX_SCAN)
+        rows = self._engine.data_scan(stored_prefix, after_key, max_rows, MAX_BATCH_BYTES)
         return [(key[len(self._prefix) :], value) for key, value in rows]

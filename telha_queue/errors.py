@@ -1,33 +1,30 @@
-"""Every error the queue raises, in one tree.
+"""The exception hierarchy of telha_queue.
 
-Errors are named for what is true, carry the facts as attributes, and say them with units in their message. No caller
-ever needs to match on text. This module imports nothing of ours but is imported by everything, the compiled core too.
+Errors expose their details as attributes, so callers never need to parse a message. Every layer, including the compiled
+core, imports this module, so it must not import anything from the package.
 """
 
 from __future__ import annotations
 
 import errno
 import os
-from typing import TYPE_CHECKING
+from typing import Any
+from uuid import UUID
 
-if TYPE_CHECKING:
-    from typing import Any
-    from uuid import UUID
-
-_SHOWN_CHARACTERS = 80
-_SHOWN_BITS = 256
+_MAX_REPR_CHARACTERS = 80
+_MAX_REPR_BITS = 256
 
 
 class JobError(Exception):
-    """Root of every error raised by telha_queue. Each can be copied and pickled, so that it may leave its process."""
+    """Base class of all telha_queue errors. Every subclass can be copied and pickled."""
 
     def __reduce__(self) -> tuple[Any, ...]:
-        # Not by calling the class, as exceptions do: its parameters are facts, and `args` is the message made of them.
-        return _made_again, (type(self), self.args), self.__dict__
+        # The default calls cls(*args). That fails here: `args` holds the message, not the constructor's arguments.
+        return _unpickle, (type(self), self.args), self.__dict__
 
 
 class ConfigError(JobError, ValueError):
-    """A setting is missing, malformed or outside its range. Raised when the configuration is built, never later."""
+    """A setting is missing, malformed or out of range. Raised only when the configuration is constructed."""
 
 
 class InvalidArgument(JobError, ValueError):
@@ -43,11 +40,11 @@ class InvalidScope(InvalidArgument):
 
 
 class InvalidPath(InvalidArgument):
-    """A path cannot be used: empty, not a directory, a symbolic link, closed to us, or full of someone else's files."""
+    """A path is unusable: it is empty, inaccessible, a symbolic link, not a directory, or contains unrelated files."""
 
 
 class PayloadTooLarge(InvalidArgument):
-    """A payload, continuation or batch is over its limit."""
+    """A payload, continuation or batch exceeds its size limit."""
 
     def __init__(self, what: str, *, size_bytes: int, limit_bytes: int) -> None:
         super().__init__(f"{what} is {size_bytes} bytes; the limit is {limit_bytes} bytes")
@@ -56,28 +53,28 @@ class PayloadTooLarge(InvalidArgument):
 
 
 class JobNotFound(JobError, LookupError):
-    """No job of that id exists in that scope.
+    """The scope has no job with this id.
 
-    A job of another scope is reported in exactly the same way, so that ids cannot be probed across tenants.
+    A job in another scope raises the same error, so one tenant cannot probe for the ids of another.
     """
 
     def __init__(self, job_id: UUID) -> None:
-        super().__init__(f"no job {job_id} here")
+        super().__init__(f"job {job_id} not found")
         self.job_id = job_id
 
 
 class LeaseConflict(JobError):
-    """The job is no longer held under the lease you presented; nothing was changed.
+    """The lease is no longer valid. Nothing was changed.
 
-    Somebody else holds it, or it was reaped, released or finished. Drop the result: whoever holds the job now, or
-    leases it next, will finish it.
+    The job was reaped, released, finished or leased again. Discard the result: if the job is unfinished, its current or
+    next lease holder will run it.
 
-    Attributes: `held` and `presented` are lease generations; `state` is the job's state as an int.
+    `held` is the job's current lease generation, `presented` the caller's, and `state` the job's state as an int.
     """
 
     def __init__(self, job_id: UUID, *, held: int, presented: int, state: int) -> None:
-        if held < presented:  # a store that was restored knows no lease that the original gave out since
-            reason = f"lease generation {presented} was not given out by this queue"
+        if held < presented:  # a restored queue has not seen the leases that the original issued after the snapshot
+            reason = f"lease generation {presented} was not issued by this queue"
         elif held != presented:
             reason = f"lease generation {presented} was superseded by {held}"
         elif state == _LEASED:
@@ -92,7 +89,7 @@ class LeaseConflict(JobError):
 
 
 class InvalidTransition(JobError):
-    """The job's state does not allow the verb; nothing was changed."""
+    """The operation named by `verb` is not allowed in the job's current `state`. Nothing was changed."""
 
     def __init__(self, job_id: UUID, *, verb: str, state: int) -> None:
         super().__init__(f"job {job_id}: cannot {verb} a job that is {_state_name(state)}")
@@ -102,20 +99,21 @@ class InvalidTransition(JobError):
 
 
 class IdempotencyConflict(JobError):
-    """The idempotency key stands for a job of another kind, or with another payload; nothing was stored.
+    """The idempotency key belongs to a job with a different kind or payload. Nothing was stored.
 
-    `job_id` is the job that has the key: maybe one of the same call, which is not stored either if the call is atomic.
+    `job_id` is the job that owns the key. It may be an earlier job of the same call; if that call was atomic, that job
+    was not stored either.
     """
 
     def __init__(self, job_id: UUID) -> None:
-        super().__init__(f"job {job_id} has this idempotency key, and another kind or payload")
+        super().__init__(f"the idempotency key belongs to job {job_id}, which has a different kind or payload")
         self.job_id = job_id
 
 
 class UniqueConflict(JobError):
-    """Another job holds the unique key, so none is stored, as `on_conflict` says, or retried; nothing was changed.
+    """An enqueue or retry was rejected because another job holds the unique key. Nothing was changed.
 
-    `job_id` is the job that holds the key, `state` where it stands, as an int.
+    `job_id` is the job that holds the key and `state` is its state as an int. See `Unique.on_conflict`.
     """
 
     def __init__(self, job_id: UUID, *, state: int) -> None:
@@ -125,67 +123,67 @@ class UniqueConflict(JobError):
 
 
 class JobAwaited(JobError):
-    """Another job waits for this dead one, so it is not removed; nothing was changed. Retry it, or cancel the other."""
+    """A dead job cannot be purged while it blocks other jobs. Retry it or cancel them. Nothing was changed."""
 
     def __init__(self, job_id: UUID) -> None:
-        super().__init__(f"job {job_id}: other jobs wait for it")
+        super().__init__(f"job {job_id}: other jobs are waiting for it; retry it or cancel them")
         self.job_id = job_id
 
 
 class NotEnded(JobError):
-    """The job was neither completed nor dead when the time to wait for it was over; nothing was changed.
+    """`Queue.wait` timed out before the job was completed or dead. Nothing was changed.
 
-    `state` is the one in which it was last seen, as an int.
+    `state` is the last observed state as an int.
     """
 
     def __init__(self, job_id: UUID, *, state: int, waited_secs: float) -> None:
-        super().__init__(f"job {job_id}: is {_state_name(state)} after a wait of {waited_secs:g} s")
+        super().__init__(f"job {job_id} is still {_state_name(state)} after {waited_secs:g} s")
         self.job_id = job_id
         self.state = state
         self.waited_secs = waited_secs
 
 
 class ChangesNotKept(JobError):
-    """The queue keeps no changes. `Queue.keep_changes` begins with it."""
+    """The change feed is disabled. Enable it with `Queue.keep_changes`."""
 
     def __init__(self, message: str = "this queue keeps no changes; keep_changes() begins with it") -> None:
         super().__init__(message)
 
 
 class ChangesLost(JobError):
-    """Changes behind the number that you presented are not kept any more, or the number is not one of this queue.
+    """The change feed has been trimmed past `after`, or this queue never issued that sequence number.
 
-    Read the jobs anew, and go on from `oldest`, the least number behind which no change is missing. A queue that was
-    restored or recovered begins its numbers anew, far behind those that it gave out before.
+    Read the jobs again and resume from `oldest`, the smallest sequence number after which no change is missing.
+    A restored or recovered queue skips far ahead of all the numbers it issued before.
     """
 
     def __init__(self, after: int, *, oldest: int) -> None:
-        super().__init__(f"changes behind number {after} are not kept; behind {oldest} all of them are")
+        super().__init__(f"changes after sequence number {after} are not available; resume after {oldest}")
         self.after = after
         self.oldest = oldest
 
 
 class UnsupportedByEngine(JobError):
-    """The engine behind this queue does not offer the capability."""
+    """The queue's storage engine does not support this operation."""
 
 
 class Unauthenticated(JobError):
-    """A server does not know you: the token is missing, wrong, expired or revoked. Nothing was changed."""
+    """The server rejected the token: it is missing, wrong, expired or revoked. Nothing was changed."""
 
 
 class PermissionDenied(JobError):
-    """A server knows you, and you may not do that, or not in that scope. Nothing was changed."""
+    """The caller is authenticated but lacks permission for this operation or scope. Nothing was changed."""
 
 
 class TooBusy(JobError):
-    """A server has as much in hand as it takes. Nothing was changed: try again after a while."""
+    """The server is at capacity. Nothing was changed; try again later."""
 
 
 class StorageError(JobError):
     """The store failed.
 
-    `outcome` is "none" when nothing can have been written, and "unknown" when a write was under way: it may or may
-    not be there after the store is reopened. Repeat it with the same idempotency key, or look before you repeat.
+    `outcome` is "none" if nothing was written, and "unknown" if a write was in progress and may or may not be present
+    after the store is reopened. In that case, retry with the same idempotency key or check the job first.
     """
 
     def __init__(self, message: str, *, outcome: str = "none") -> None:
@@ -194,14 +192,14 @@ class StorageError(JobError):
 
 
 class StoreClosed(StorageError):
-    """The queue was closed, by you or at interpreter exit."""
+    """The queue was closed, either explicitly or at interpreter exit."""
 
     def __init__(self, message: str = "this queue is closed") -> None:
         super().__init__(message)
 
 
 class ServerUnreachable(StorageError):
-    """A server has not answered in the time that a call waits for it. `outcome` says whether it may have been done."""
+    """The server did not respond before the timeout. `outcome` says whether the call may have taken effect."""
 
 
 class StoreForked(StoreClosed):
@@ -216,11 +214,11 @@ class StoreForked(StoreClosed):
 
 
 class StoreLocked(StorageError):
-    """Another owner has the directory open. `pid` is the owner's process id, or None when it is not known."""
+    """The directory is already open. `pid` is the owner's process id, or None if it is unknown."""
 
     def __init__(self, path: str, pid: int | None) -> None:
         owner = f"process {pid}" if pid else "another process"
-        rule = "one process owns a queue directory at a time, and others reach it by a server, as telha serve is"
+        rule = "only one process can open a queue directory at a time; run telha serve to share it"
         super().__init__(f"{path} is in use by {owner}; {rule}")
         self.path = path
         self.pid = pid
@@ -231,19 +229,19 @@ class StorageFull(StorageError):
 
 
 def path_error(path: str, number: int | None) -> InvalidPath | StorageError:
-    """The error for a path that the operating system refused with an errno, whatever was to be done there.
+    """Convert the errno of a failed file operation to an exception.
 
-    InvalidPath if it is the path that cannot be, as it is and for this process; StorageError if it could, on a disk
-    that works: a read-only file system and a failing one above all.
+    Returns InvalidPath if this process cannot use the path, and StorageError if the disk is at fault, for example
+    because it is full, read-only or failing.
     """
     text = f"{path}: {os.strerror(number) if number else 'unknown error'}"
-    if number in _FULL:
+    if number in _DISK_FULL_ERRNOS:
         return StorageFull(text)
-    return InvalidPath(text) if number in _NO_PATH else StorageError(text)
+    return InvalidPath(text) if number in _INVALID_PATH_ERRNOS else StorageError(text)
 
 
-_FULL = (errno.ENOSPC, errno.EDQUOT)
-_NO_PATH = (
+_DISK_FULL_ERRNOS = (errno.ENOSPC, errno.EDQUOT)
+_INVALID_PATH_ERRNOS = (
     *(errno.EACCES, errno.EPERM, errno.ENOENT, errno.ENOTDIR, errno.EISDIR, errno.EEXIST, errno.ENOTEMPTY),
     *(errno.ELOOP, errno.ENAMETOOLONG, errno.EILSEQ, errno.EINVAL, errno.ENXIO, errno.ENODEV, errno.EMLINK),
 )
@@ -254,7 +252,7 @@ class CorruptionError(StorageError):
 
 
 class CorruptRecord(CorruptionError):
-    """One row does not decode. It is left untouched, is never leased, and stops nothing else."""
+    """A row cannot be decoded. It is left untouched, is never leased, and does not affect other jobs."""
 
 
 class UnsupportedVersion(CorruptRecord):
@@ -265,20 +263,23 @@ STATE_NAMES = ("pending", "leased", "completed", "failed", "dead")
 _LEASED = 1
 
 
-def shown(value: object) -> str:
-    """A value for a message: cut short, and never the cause of another error (Python refuses to print huge ints)."""
-    if isinstance(value, int) and int.bit_length(value) > _SHOWN_BITS:
+def short_repr(value: object) -> str:
+    """Return a truncated repr for an error message. Never raises, even for an int that is too large to print."""
+    if isinstance(value, int) and int.bit_length(value) > _MAX_REPR_BITS:
         return f"an int of {int.bit_length(value)} bits"
     try:
         text = repr(value)
-    except Exception:  # noqa: BLE001  # whatever it is that cannot be shown, the message is about something else
+    except Exception:  # noqa: BLE001  # a broken __repr__ must not hide the error being reported
         return f"a {type(value).__name__}"
-    return text if len(text) <= _SHOWN_CHARACTERS else f"{text[: _SHOWN_CHARACTERS - 3]}..."
+    return text if len(text) <= _MAX_REPR_CHARACTERS else f"{text[: _MAX_REPR_CHARACTERS - 3]}..."
 
 
 def _state_name(state: int) -> str:
     return STATE_NAMES[state] if 0 <= state < len(STATE_NAMES) else str(state)
 
 
-def _made_again(kind: type[JobError], args: tuple[Any, ...]) -> JobError:
-    return kind.__new__(kind, *args)  # which keeps `args` as it is given them
+def _unpickle(error_type: type[JobError], args: tuple[Any, ...]) -> JobError:
+    return error_type.__new__(error_type, *args)  # sets `args` without running __init__
+
+
+shown = short_repr  # TEMPORARY

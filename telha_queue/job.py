@@ -1,97 +1,73 @@
-"""The values a job is described by: states, events, what to enqueue, and the token of a lease.
+"""Immutable value types that describe jobs: states, events, specs, leases, unique keys and dependencies.
 
-All are immutable. `JobRecord`, the job itself, is compiled (`_codec`) because it decodes its row only when asked.
-Times are integer microseconds since the Unix epoch, UTC.
-
-Jobs that are the only ones of their key: how it is asked for, and when a job holds its key.
-
-Knows no queue. docs/guides/uniqueness.md says what comes of it.
-
-Jobs that wait for others: what becomes of them when one of those dies, how that is asked for, and how it is stored.
-
-Knows no queue. docs/guides/dependencies.md says what comes of it.
+`JobRecord` is compiled (ext/_codec.pyx) and decodes its row lazily. Timestamps are integer microseconds since the Unix
+epoch.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from enum import IntEnum
-from itertools import islice
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue._codec import JobRecord
-from telha_queue.errors import InvalidArgument, InvalidType, shown
-from telha_queue.scope import Scope, exact_text, uuid_as_bytes
+from telha_queue._codec import JobRecord as JobRecord
+from telha_queue.errors import JobError
+from telha_queue.scope import Scope
 
-__all__ = [
-    "Cause",
-    "DeadJob",
-    "Exact",
-    "Failure",
-    "JobEvent",
-    "JobRecord",
-    "JobSpec",
-    "JobState",
-    "Lease",
-    "ReapReport",
-    "Unique",
-    "is_holding",
-    "CANCEL",
-    "EARLIER",
-    "HOLD",
-    "MAX_DEPENDENCIES",
-    "POLICIES",
-    "PROCEED",
-    "CallSpecs",
-    "in_a_row",
-    "one_by_one",
-]
-
-
+ID_BYTES = 16
 KEY_BYTES = 58
-"""Of a job's row: scope, state, priority, created_at, id."""
+"""Size of a job key: scope, state, priority, created_at and id."""
+
+JobRecords = list[JobRecord]  # for classes in which a `list` method shadows the builtin
+Outcomes = list[JobRecord | JobError]
+"""The result of a batch operation: a record or an error for each item."""
+KindArgument = str | Iterable[str] | None
+"""A kind filter: a prefix, an `Exact` kind, several of either, or None for all kinds."""
 
 
 class JobState(IntEnum):
-    """Where a job stands. The number is the state byte of its key, so Pending sorts first."""
+    """The state of a job. The value is the state byte of its key, so pending jobs sort first."""
 
     PENDING = 0
     """Waiting to be leased, once `not_before` has passed."""
     LEASED = 1
     """Held by a worker until `lease_deadline`."""
     COMPLETED = 2
-    """Finished."""
+    """Finished successfully."""
     FAILED = 3
-    """Reserved in the key space; never written: a retryable failure goes straight back to Pending."""
+    """Reserved and never written: a retryable failure returns the job directly to PENDING."""
     DEAD = 4
-    """Given up; see `dead_reason`. An operator may retry it."""
+    """Finished unsuccessfully; see `dead_reason`. An operator may retry it."""
 
     def __str__(self) -> str:
         return self.name.lower()
 
 
+FINISHED_STATES = (JobState.COMPLETED, JobState.DEAD)
+
+
 class Cause(IntEnum):
-    """How an attempt that fails came to its end. `fail` takes the name in small letters."""
+    """Why an attempt failed. `Queue.fail` takes the name in lower case."""
 
     ERROR = 0
-    """The handler said so."""
+    """The handler reported an error."""
     TIMEOUT = 1
-    """It ran out of the time that it had; a job that is dead by it has `timeout` as its reason."""
+    """The attempt exceeded its time limit. If the job dies as a result, its `dead_reason` is "timeout"."""
     CRASH = 2
-    """It took its process with it; counts as a crash, as an expired lease does."""
+    """The process running the job died. Counts as a crash, like an expired lease."""
 
 
 class JobEvent(NamedTuple):
-    """One step of a job's trail.
+    """An entry in a job's event trail.
 
-    Consecutive heartbeats are one event: `count` says how many, `at` when the first and `last_at` when the last was.
+    Consecutive heartbeats are merged into one event: `count` heartbeats, the first at `at` and the last at `last_at`.
     """
 
     at: int
     transition: str
     detail: str | None = None
-    count: int = 1  # type: ignore[assignment]  # hides tuple.count, which no trail needs
+    count: int = 1  # type: ignore[assignment]  # deliberately shadows tuple.count
     last_at: int | None = None
 
 
@@ -114,7 +90,7 @@ class JobSpec(NamedTuple):
 
 
 class Lease(NamedTuple):
-    """The token that fences a lease; small enough to travel. A leased `JobRecord` serves in its place."""
+    """The fencing token of a lease, small enough to send to another process. A leased `JobRecord` works too."""
 
     scope: Scope
     job_id: UUID
@@ -133,13 +109,13 @@ class Failure(NamedTuple):
 
 
 class Exact(str):
-    """A kind filter that matches the whole kind. A plain string in its place is a prefix."""
+    """A kind filter that matches the kind exactly. A plain string matches as a prefix."""
 
     __slots__ = ()
 
 
 class DeadJob(NamedTuple):
-    """What the reaper tells of a job it gave up: enough for an alert, and no payload."""
+    """Summary of a job that the reaper marked dead, suitable for an alert. It excludes the payload."""
 
     scope: Scope
     job_id: UUID
@@ -150,40 +126,46 @@ class DeadJob(NamedTuple):
 
 
 class ReapReport(NamedTuple):
-    """What one pass of the reaper did."""
+    """The result of one reaper pass."""
 
     reclaimed: int
-    """Jobs that went back to Pending."""
+    """Jobs whose lease expired and that are pending again."""
     dead: int
-    """Jobs that were out of attempts."""
+    """Jobs whose lease expired and that will not be retried."""
     dead_jobs: tuple[DeadJob, ...] = ()
-    """The dead ones, one by one."""
+    """Details of the jobs counted in `dead`."""
     corrupt: int = 0
-    """Leased rows that do not decode; they are left as they are."""
+    """Leased rows that could not be decoded and were left unchanged."""
     expired: int = 0
-    """Pending jobs whose `expires_at` has passed: they are dead now, as `expired`."""
+    """Pending jobs marked dead because their `expires_at` had passed."""
     archived: int = 0
-    """Finished jobs that were moved into the archive, by their age."""
+    """Finished jobs archived because of `archive_after_secs`."""
     purged: int = 0
-    """Finished jobs that were removed, by their age."""
+    """Finished jobs deleted because of `purge_after_secs`."""
 
 
 class Recovered(NamedTuple):
-    """What was missing when a queue was opened with `recover`."""
+    """The data loss found when a queue was opened with `recover`."""
 
     damage: tuple[str, ...]
-    """A sentence for each thing that is missing or damaged, with the file and what is known."""
+    """A description of each missing or damaged file."""
     lost_rows: int
-    """How many of the newest row versions, by their sequence numbers, are gone. Others may be missing too."""
+    """How many of the newest row versions were lost, counted by sequence number. Older ones may be missing too."""
 
 
 class Unique(NamedTuple):
-    """How a job is to be the only one of its scope that holds a key; for `Queue.enqueue` and `JobSpec`.
+    """A uniqueness constraint for `Queue.enqueue` and `JobSpec`: at most one job per scope holds `key`.
 
-    `until` says how long it holds the key: "done", until it is completed or dead; "leased", until a worker takes it; or
-    a number of seconds from now, whatever becomes of it. `on_conflict` says what becomes of a job that comes meanwhile:
-    "return", the holder is returned and nothing is stored; "raise", UniqueConflict; "replace", the holder is cancelled
-    and the new job stored in one write; "coalesce", a holder that waits takes payload and headers of the new one.
+    `until` sets how long the job holds the key:
+    - "done": until it is completed or dead;
+    - "leased": until a worker leases it;
+    - a number: for that many seconds from now, regardless of its state.
+
+    `on_conflict` sets what happens if another job already holds the key:
+    - "return": store nothing and return that job;
+    - "raise": raise UniqueConflict;
+    - "replace": cancel that job and store the new one, atomically;
+    - "coalesce": give that job, which must be pending and of the same kind, the new payload and headers.
     """
 
     key: str
@@ -192,102 +174,69 @@ class Unique(NamedTuple):
 
     @classmethod
     def one_waiting(cls, key: str) -> Unique:
-        """One that runs, and one that waits: what comes while one waits is done by that one."""
+        """Allow one pending job in addition to running ones. While it is pending, further enqueues return it."""
         return cls(key, until="leased")
 
 
+# Stored values of `Unique.until`. Any larger value is a timestamp.
 UNTIL_LEASED = 1
 UNTIL_DONE = 2
-"""Until when a job holds its key, as it is stored; any greater number is a moment in microseconds."""
 UNTIL = {"leased": UNTIL_LEASED, "done": UNTIL_DONE}
+
+# Values of `Unique.on_conflict` in the engine interface.
 RETURN, RAISE, REPLACE, COALESCE = range(4)
-"""What becomes of a job whose key another one holds."""
 CONFLICTS = {"return": RETURN, "raise": RAISE, "replace": REPLACE, "coalesce": COALESCE}
 
-
-def is_holding(state: int, until: int | None, now_us: int) -> bool:
-    """Whether a job that was given a unique key until then holds it. `ext/unique.pxd` says the same."""
-    if until == UNTIL_LEASED:
-        return state == JobState.PENDING
-    if until == UNTIL_DONE:
-        return state in (JobState.PENDING, JobState.LEASED)
-    return until is not None and until > now_us
-
+# Stored values of `dependency_policy`, which decides what happens to a job when one of its dependencies dies.
+HOLD, CANCEL, PROCEED = range(3)
+POLICIES = {"hold": HOLD, "cancel": CANCEL, "proceed": PROCEED}
 
 MAX_DEPENDENCIES = 1000
-"""Jobs that one job may wait for."""
-HOLD, CANCEL, PROCEED = range(3)
-"""What becomes of a job when one that it waits for dies, as it is stored."""
-POLICIES = {"hold": HOLD, "cancel": CANCEL, "proceed": PROCEED}
-EARLIER = b"\xff" * 12
-"""Begins what stands for an earlier job of the same call in place of its id; its number follows, in 4 bytes."""
-ID_BYTES = 16
+BATCH_REFERENCE_PREFIX = b"\xff" * 12
+"""Followed by a 4-byte index, this forms the placeholder id of an earlier job in the same batch."""
+
+# Users pass these strings to `JobFilter.error`, so rewording one changes which jobs their filters match.
+_DEAD_REASON_LABELS = {
+    "attempts": "out of attempts",
+    "poison": "no worker survived it",
+    "dependency": "a job died that it was waiting for",
+}
 
 
-def one_by_one(row: bytes | None) -> list[bytes]:
-    """The ids that stand in a row."""
-    return [row[at : at + ID_BYTES] for at in range(0, len(row), ID_BYTES)] if row else []
-
-
-def in_a_row(ids: Iterable[bytes]) -> bytes | None:
-    """Ids as they are stored; None for none."""
+def pack_ids(ids: Iterable[bytes]) -> bytes | None:
+    """Concatenate job ids into their stored form. Returns None if there are none."""
     return b"".join(ids) or None
 
 
-class CallSpecs:
-    """The jobs of one call that stores all or nothing: those that come later may depend on those before them.
-
-    `first` is the number of the first one, among all that the call stores in its scope.
-    """
-
-    def __init__(self, specs: Sequence[JobSpec], first: int = 0) -> None:
-        self._first = first
-        self._numbers: dict[int, list[int]] = {}
-        for number, spec in enumerate(specs):
-            self._numbers.setdefault(id(spec), []).append(number)
-
-    def before(self, number: int, spec: JobSpec) -> list[bytes]:
-        """What stands for the ids of a spec, which may be in the list many times, for the job of that number."""
-        found = self._numbers.get(id(spec))
-        if found is None:
-            raise InvalidArgument(f"depends_on names a JobSpec that is not in this call, of kind {shown(spec.kind)}")
-        earlier = [EARLIER + (self._first + place).to_bytes(4, "big") for place in found if place < number]
-        if not earlier:
-            raise InvalidArgument("depends_on names the job itself or a later one of the call: that would be a cycle")
-        return earlier
+def unpack_ids(packed: bytes | None) -> list[bytes]:
+    """Split the result of `pack_ids` into job ids."""
+    return [packed[start : start + ID_BYTES] for start in range(0, len(packed), ID_BYTES)] if packed else []
 
 
-def ids_of(
-    given: Iterable[UUID | JobRecord | JobSpec] | None, number: int = 0, call: CallSpecs | None = None
-) -> bytes | None:
-    """The ids of the jobs that one depends on, each once, in a row; the `number` is its own in the call."""
-    if given is None:
+def last_error(job: JobRecord) -> str | None:
+    """Return why the job last failed or was cancelled, or None if it has since been retried or completed."""
+    if job.state == JobState.COMPLETED:
         return None
-    if isinstance(given, (str, bytes, JobSpec)) or not isinstance(given, Iterable):
-        raise InvalidType(f"depends_on is an iterable of job ids or jobs, not {type(given).__name__}")
-    ids: dict[bytes, None] = {}
-    named = list(islice(given, MAX_DEPENDENCIES + 1))
-    for spec in {id(one): one for one in named if isinstance(one, JobSpec)}.values():
-        if call is None:
-            raise InvalidArgument("depends_on names a JobSpec: only a call that stores all or nothing may have that")
-        ids |= dict.fromkeys(call.before(number, spec))
-    for one in named:
-        if not isinstance(one, JobSpec):
-            as_bytes = uuid_as_bytes(one.job_id if type(one) is JobRecord else one)
-            if as_bytes is None:
-                raise InvalidType(f"depends_on holds job ids, jobs or JobSpecs, not {type(one).__name__}")
-            ids[as_bytes] = None
-    if max(len(named), len(ids)) > MAX_DEPENDENCIES:
-        raise InvalidArgument(f"depends_on holds more than {MAX_DEPENDENCIES} jobs")
-    return in_a_row(ids)
+    for event in reversed(job.events):
+        if event.transition == "retried":
+            return None
+        if event.transition == "reaped":
+            return f"lease of {event.detail} expired"
+        if event.transition in ("failed", "dead", "cancelled") and event.detail:
+            return event.detail
+    return None
 
 
-def policy_of(choice: str) -> int:
-    """What becomes of a job when one that it waits for dies."""
-    found = POLICIES.get(exact_text(choice) or "")
-    if found is None:
-        raise InvalidArgument(f"dependency_policy is one of {', '.join(POLICIES)}, not {shown(choice)}")
-    return found
+def dead_reason_label(dead_reason: str | None) -> str:
+    """Return the display text for a `dead_reason`, or "" for None."""
+    return _DEAD_REASON_LABELS.get(dead_reason or "", (dead_reason or "").replace("_", " "))
 
 
-KindArgument = str | Iterable[str] | None
+def has_error(job: JobRecord, substring: str) -> bool:
+    """Whether `substring` occurs in the job's last error, its `dead_reason` or that reason's label."""
+    texts = last_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
+    return any(substring in text for text in texts)
+
+
+EARLIER = BATCH_REFERENCE_PREFIX  # TEMPORARY
+one_by_one = unpack_ids  # TEMPORARY

@@ -1,156 +1,127 @@
-"""Heartbeats that nobody has to think of: leases are renewed for as long as their holders work.
+"""Automatic lease renewal.
 
-`LeaseKeeper` is what users see. It checks arguments and leaves the work to a thread: the native one of ext/keeper.hpp
-where the engine has it and the queue runs on the system's clock, and elsewhere that of keeper_thread.py, which means
-the same but needs the interpreter. It does not know what a job is about or who works on it.
+`LeaseKeeper` validates arguments and delegates to a backend thread. The native backend (ext/keeper/) is used if the
+engine supports it and the queue runs on the system clock. Otherwise model/keeper.py is used, which behaves the same but
+needs the GIL.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from telha_queue import _arguments as check
-from telha_queue._arguments import listed
 from telha_queue._clock import Clock
+from telha_queue._keeper import Keeper
+from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, StoreForked
-
-if TYPE_CHECKING:
-    from typing import Protocol
-
-    from telha_queue.engines.interface import Engine, Outcomes
-    from telha_queue.job import JobRecord, Lease
-else:
-    Protocol = object  # see named.py for why typing is not imported
+from telha_queue.job import JobRecord, Lease, Outcomes
+from telha_queue.model.keeper import Held as Held
+from telha_queue.model.keeper import ThreadKeeper, monotonic_us
 
 
-class Held(Protocol):
-    """One lease that is kept. Safe to use from any thread; one that nobody refers to is kept all the same."""
-
-    @property
-    def over(self) -> str | None:
-        """Why it is no longer renewed, or None while it is.
-
-        "lost": the store refused the renewal, because somebody else has ended the lease. "timeout": it was held for as
-        long as it might be. "stalled": it made no progress in time. "ended": `end` or `close` was called, or the job
-        was completed under this lease. What came first stays.
-        """
-
-    def progress(self) -> None:
-        """The holder is getting on: `progress_secs` count from now."""
-
-
-class Renewals(Protocol):
-    """What renews leases on behalf of a keeper. Spans are microseconds; arguments were checked."""
+class KeeperBackend(Protocol):
+    """Implements the `LeaseKeeper` methods of the same names. Durations are already validated."""
 
     def hold(
         self, leases: list[JobRecord | Lease] | tuple[JobRecord | Lease, ...], timeout_us: int, progress_us: int | None
-    ) -> list[Held]:
-        """Begin to renew; one hold for each lease, in order."""
+    ) -> list[Held]: ...
 
     def end(self, holds: Iterable[Held]) -> None:
-        """Stop to renew. Raises TypeError for what is no hold of this kind."""
+        """Raises TypeError for an item that is not this backend's type of hold."""
 
-    def wait(self, wait_us: int) -> list[Held]:
-        """The holds that are over and were not ended, each once; sleeps until there are some or the time is over."""
+    def wait(self, wait_us: int) -> list[Held]: ...
 
-    def close(self) -> None:
-        """End all holds, wake those who wait, and wait for the thread."""
+    def close(self) -> None: ...
 
 
 class LeaseKeeper:
-    """Renews leases in a thread of its own, a third of their ttl after they were taken or last renewed.
+    """Renews leases in a background thread each time a third of their TTL has elapsed. Thread-safe.
 
-    Made by `Queue.keeper`; the thread starts with the first hold. Safe to use from many threads. Closed with its queue,
-    or by `close`; then `hold` and `wait` raise StoreClosed.
+    Create one with `Queue.keeper`. The thread starts on the first `hold`. After the keeper or its queue is closed,
+    `hold` and `wait` raise StoreClosed.
 
-    A disk that fails costs a lease nothing at once: the renewal is tried again every tenth of the ttl. A lease whose
-    deadline has passed goes on being renewed, for it is in force until somebody takes it back.
+    A renewal that fails with a storage error is retried every tenth of the TTL. This continues past the deadline,
+    because a lease stays valid until it is reclaimed.
     """
 
-    def __init__(self, renewals: Renewals, forget: Callable[[LeaseKeeper], object]) -> None:
-        self._renewals = renewals
-        self._forget = forget
+    def __init__(self, backend: KeeperBackend, on_close: Callable[[LeaseKeeper], object]) -> None:
+        self._renewals = backend
+        self._on_close = on_close
 
     def hold(
         self, leases: Iterable[JobRecord | Lease], *, timeout_secs: float = 600, progress_secs: float | None = None
     ) -> list[Held]:
-        """Keep up to 1,000 leases from now on; one hold for each, in order.
+        """Start renewing up to 1,000 leases. Returns one hold (a `Held` handle) per lease, in order.
 
-        A lease is renewed for at most `timeout_secs`, and with `progress_secs` only while `Held.progress` is called at
-        least that often. A `Lease`, which does not say when it ends, is renewed at once.
+        Renewal stops after `timeout_secs`, or if `progress_secs` pass without a call to `Held.progress`. A `Lease`
+        token has no deadline, so it is renewed immediately.
         """
-        kept = leases if type(leases) is list or type(leases) is tuple else listed("leases", leases)
-        timeout_us = check.span_us("timeout_secs", timeout_secs)
-        progress_us = None if progress_secs is None else check.span_us("progress_secs", progress_secs)
-        return self._renewals.hold(kept, timeout_us, progress_us)
+        items = leases if type(leases) is list or type(leases) is tuple else check.bounded_list("leases", leases)
+        timeout_us = check.duration_us("timeout_secs", timeout_secs)
+        progress_us = None if progress_secs is None else check.duration_us("progress_secs", progress_secs)
+        return self._renewals.hold(items, timeout_us, progress_us)
 
     def end(self, holds: Iterable[Held]) -> None:
-        """Stop to renew: no renewal begins after this returns, and `wait` returns none of these any more.
+        """Stop renewing these holds. After this returns, no renewal starts for them and `wait` does not report them.
 
-        Call it before the job is failed or released, so that a renewal which comes too late is not taken for a loss;
-        before or after it is completed. Holds that are over already are left as they are.
+        Call it before failing or releasing the job, or a late renewal could be reported as a lost lease. For
+        `complete`, the order does not matter. A hold that has already stopped keeps its `over` value.
         """
         try:
             self._renewals.end(holds)
         except TypeError as error:
-            raise InvalidType(f"holds is a list of what this keeper's hold returned: {error}") from None
+            raise InvalidType(f"holds must be a list of values returned by this keeper's hold(): {error}") from None
 
     def wait(self, wait_secs: float) -> list[Held]:
-        """The holds that came to be over by loss, timeout or stall: each is returned once, to one caller.
+        """Return the holds that were lost, timed out or stalled. Each is reported once, to one caller.
 
-        Sleeps until there are some or the time is over; Ctrl-C ends the wait within 50 ms. Raises StoreClosed when the
-        keeper is closed and all have been returned.
+        Blocks for up to `wait_secs` until there is one. Ctrl-C interrupts the wait within 50 ms. Raises StoreClosed
+        once the keeper is closed and has nothing left to report.
         """
-        return self._renewals.wait(check.span_us("wait_secs", wait_secs))
+        return self._renewals.wait(check.duration_us("wait_secs", wait_secs))
 
     def close(self) -> None:
-        """End all holds, wake those who wait, and stop the thread. Again: does nothing."""
+        """End all holds, wake waiters and stop the thread. Idempotent."""
         self._renewals.close()
-        self._forget(self)
+        self._on_close(self)
 
     def abandon(self) -> None:
-        """In a forked child: refuse every call, and touch no lock that a thread of the parent may hold. Internal."""
-        self._renewals = ForkedRenewals()
+        """Internal. Disable the keeper in a forked child, without acquiring a lock that the parent may have held."""
+        self._renewals = ForkedBackend()
 
 
-class ForkedRenewals:
-    """What is left of a keeper in a forked child, which has not its thread."""
+class ForkedBackend:
+    """The backend in a forked child, where the keeper's thread does not exist."""
 
     def hold(self, *_: object) -> list[Held]:
-        """Refused."""
         raise StoreForked
 
     def end(self, holds: Iterable[Held]) -> None:
-        """Nothing is renewed here."""
+        pass
 
     def wait(self, wait_us: int) -> list[Held]:
-        """Refused."""
         raise StoreForked
 
     def close(self) -> None:
-        """Nothing to wait for."""
+        pass
 
 
-def renewals_of(
+def create_backend(
     engine: Engine,
     clock: Clock | None,
     now_us: Clock,
     extend_many: Callable[[list[JobRecord | Lease]], Outcomes],
     default_ttl_us: int,
-) -> Renewals:
-    """What renews the leases of a queue. `clock` is the one that it was given, `now_us` the one it goes by.
+) -> KeeperBackend:
+    """Choose the backend for a queue. `clock` is the injected clock, if any, and `now_us` is the queue's clock.
 
-    Bounds are measured on a clock that was given, so that a test can turn it, and else on one that is never set.
+    Timeouts use an injected clock so that tests can control them, and the monotonic clock otherwise.
     """
     if engine.capabilities.native_keeper and clock is None:
-        from telha_queue._keeper import Keeper
-
         return Keeper(engine.renewer(), now_us(), default_ttl_us)
-    from telha_queue.keeper_thread import ThreadKeeper, monotonic_us
-
     keeper = ThreadKeeper(extend_many, now_us, monotonic_us if clock is None else now_us, default_ttl_us)
     subscribe = getattr(clock, "subscribe", None)
     if subscribe is not None:
-        subscribe(keeper.look_again)
+        subscribe(keeper.wake)
     return keeper

@@ -1,4 +1,4 @@
-"""The reaper: a thread that takes back what dead workers held."""
+"""The reaper: a background thread that reclaims expired leases and applies the retention settings."""
 
 from __future__ import annotations
 
@@ -13,24 +13,24 @@ from telha_queue.job import ReapReport
 
 log = logging.getLogger("telha_queue.reaper")
 BUSY_JOBS = 1_000
-"""A pass that archived or purged so many has probably left some."""
+"""A pass that archives or purges this many jobs has probably left a backlog."""
 
 
 class Reapable(Protocol):
-    """What the reaper needs of a queue."""
+    """The part of `Queue` that the reaper uses."""
 
-    def reap_expired(self, now_us: int | None = None) -> ReapReport:
-        """Take back every expired lease."""
-        ...
+    def reap_expired(self, now_us: int | None = None) -> ReapReport: ...
 
 
 class Reaper:
-    """Runs `reap_expired` once per interval, over all scopes, until stopped or the queue is closed.
+    """Runs `reap_expired` on all scopes once per interval, until it is stopped or the queue is closed.
 
-    A pass is bounded in what it archives and purges. After one that was busy with that the next comes sooner, when as
-    much time has passed as the pass took.
-    Logs a warning for each job it gives up. An error in a pass is logged and the next pass comes at its time. Tests
-    and tools need not sleep: `run_now()` asks for a pass, `wait_pass()` waits for one, `on_pass` is called after each.
+    A pass archives and purges a bounded number of jobs. If it probably left a backlog, the reaper pauses only for as
+    long as that pass took. Each job marked dead is logged as a warning. A failed pass is logged, and the next one runs
+    on schedule.
+
+    To avoid sleeping in tests, request a pass with `run_now` and wait for it with `wait_pass`. `on_pass` is called with
+    the report or exception of each pass.
     """
 
     def __init__(
@@ -42,47 +42,47 @@ class Reaper:
         self._queue = queue
         self._interval_secs = interval_secs
         self._on_pass = on_pass
-        self._state = threading.Condition()
+        self._condition = threading.Condition()
         self._passes = 0
-        self._under_way = False
-        self._asked = False
+        self._is_in_pass = False
+        self._is_requested = False
         self._stopping = False
         self._thread = threading.Thread(target=self._run, name="telha-reaper", daemon=True)
 
     def start(self) -> None:
-        """Start the thread; the first pass comes at once, for leases that ran out while nobody was there."""
-        self._asked = True
+        """Start the thread. The first pass runs immediately, for leases that expired while no reaper was running."""
+        self._is_requested = True
         try:
             self._thread.start()
         except BaseException:
-            self._end()
+            self._mark_stopped()
             raise
 
     @property
     def passes(self) -> int:
-        """How many passes have ended, failed ones included."""
+        """The number of finished passes, including failed ones."""
         return self._passes
 
     def run_now(self) -> int:
-        """Ask for a pass without waiting for the interval; returns the number for `wait_pass` to wait beyond."""
-        with self._state:
-            self._asked = True
-            self._state.notify_all()
-            # A pass under way may have looked already: the one that was asked for comes after it.
-            return self._passes + self._under_way
+        """Request an immediate pass. To wait for it, give the return value to `wait_pass`."""
+        with self._condition:
+            self._is_requested = True
+            self._condition.notify_all()
+            # A running pass may have missed the caller's changes, so it does not count.
+            return self._passes + self._is_in_pass
 
     def wait_pass(self, beyond: int, timeout_secs: float | None = None) -> bool:
-        """Wait until more than `beyond` passes have ended; False when the time is over or the reaper does not run."""
-        with self._state:
-            if self._thread.is_alive():  # in a forked child, for one, it is not
-                self._state.wait_for(lambda: self._passes > beyond or self._stopping, timeout_secs)
+        """Wait until more than `beyond` passes have finished. Returns False on timeout or if the reaper is stopped."""
+        with self._condition:
+            if self._thread.is_alive():  # false in a forked child, for example
+                self._condition.wait_for(lambda: self._passes > beyond or self._stopping, timeout_secs)
             return self._passes > beyond
 
     def stop(self) -> None:
-        """End the thread after the pass under way, and wait for it."""
-        with self._state:
+        """Stop the thread after the current pass and wait for it to exit."""
+        with self._condition:
             self._stopping = True
-            self._state.notify_all()
+            self._condition.notify_all()
         if self._thread.is_alive() and self._thread is not threading.current_thread():
             self._thread.join()
 
@@ -90,40 +90,40 @@ class Reaper:
         try:
             self._run_passes()
         finally:
-            self._end()  # whatever ended it: nobody waits for a pass that will not come
+            self._mark_stopped()  # unblock wait_pass, however the thread exits
 
     def _run_passes(self) -> None:
-        rest_secs = self._interval_secs
+        pause_secs = self._interval_secs
         while True:
-            with self._state:
-                self._state.wait_for(lambda: self._asked or self._stopping, rest_secs)
+            with self._condition:
+                self._condition.wait_for(lambda: self._is_requested or self._stopping, pause_secs)
                 if self._stopping:
                     return
-                self._asked = False
-                self._under_way = True
-            began = time.monotonic()
+                self._is_requested = False
+                self._is_in_pass = True
+            start_time = time.monotonic()
             outcome = self._reap()
             if isinstance(outcome, StoreClosed):
                 return
-            rest_secs = self._interval_secs
+            pause_secs = self._interval_secs
             if isinstance(outcome, ReapReport) and outcome.archived + outcome.purged >= BUSY_JOBS:
-                rest_secs = min(rest_secs, time.monotonic() - began)
+                pause_secs = min(pause_secs, time.monotonic() - start_time)
             if self._on_pass is not None:
                 try:
                     self._on_pass(outcome)
-                except Exception:  # it is not the reaper's: leases are taken back whatever becomes of it
-                    log.exception("on_pass failed; the reaper goes on")
-            with self._state:
+                except Exception:  # a faulty callback must not stop leases from being reclaimed
+                    log.exception("on_pass failed; the reaper continues")
+            with self._condition:
                 self._passes += 1
-                self._under_way = False
-                self._state.notify_all()
+                self._is_in_pass = False
+                self._condition.notify_all()
 
     def _reap(self) -> ReapReport | Exception:
         try:
             report = self._queue.reap_expired()
         except StoreClosed as closed:
             return closed
-        except Exception as error:  # the reaper outlives a full disk or a failing write; the next pass may succeed
+        except Exception as error:  # for example a full disk; the next pass may succeed
             log.exception("reaper pass failed; the next one is in %s s", self._interval_secs)
             return error
         for job in report.dead_jobs:
@@ -136,10 +136,10 @@ class Reaper:
         if report.archived or report.purged:
             log.info("%d finished jobs were archived, %d purged", report.archived, report.purged)
         if report.corrupt:
-            log.warning("%d leased rows do not decode and were left as they are", report.corrupt)
+            log.warning("skipped %d leased rows that cannot be decoded", report.corrupt)
         return report
 
-    def _end(self) -> None:
-        with self._state:
+    def _mark_stopped(self) -> None:
+        with self._condition:
             self._stopping = True
-            self._state.notify_all()
+            self._condition.notify_all()

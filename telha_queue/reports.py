@@ -1,192 +1,176 @@
-"""What maintenance tells: findings of a check of a store, and the reports of check, snapshot and restore.
-
-What a feed of changes tells: values for those who follow a queue. Knows nothing of where they are kept.
-
-What is paused, as a value, and how much of it there may be. Knows no queue and no engine.
-"""
+"""Result types of fsck, snapshot, restore, the change feed and the pause list."""
 
 from __future__ import annotations
 
 from enum import StrEnum
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
+from telha_queue.job import JobState
 from telha_queue.scope import Scope
 
-if TYPE_CHECKING:
-    from uuid import UUID
-
-    from telha_queue.job import JobState
-    from telha_queue.scope import Scope
-
-__all__ = ["Finding", "FindingKind", "FsckReport", "RestoreReport", "SnapshotReport", "Changes", "JobChange"]
+MAX_PAUSES = 4096
+"""Per queue. Must match ext/cache/pauses.hpp."""
+MAX_ACTOR_BYTES = 128
 
 
 class FindingKind(StrEnum):
-    """What can be wrong, each the breach of one invariant of docs/internals/format.md. In the order of `ext/findings.hpp`."""
+    """A violated invariant of docs/internals/format.md. The order must match ext/fsck/findings.hpp."""
 
     JOB_KEY = "job_key"
-    """A row of the jobs family stands under a key that no job can have."""
+    """A row in the `jobs` column family has a malformed key."""
     JOB_RECORD = "job_record"
-    """A job's row does not decode, or its record and its key disagree."""
+    """A job's record cannot be decoded or does not match its key."""
     JOB_VERSION = "job_version"
-    """A job's row was written in a format of a newer release."""
+    """A job's record uses the format of a newer release."""
     JOB_TWICE = "job_twice"
     """A job has more than one row."""
     JOB_TIME = "job_time"
-    """A job's id is not made of its created_at."""
+    """The timestamp in a job's id does not match its `created_at`."""
     ID_MISSING = "id_missing"
-    """A job has no row in the ids family."""
+    """A job has no row in the id index."""
     ID_WRONG = "id_wrong"
-    """A job's row in the ids family leads elsewhere, where no job is."""
+    """A job's row in the id index points to a key that does not exist."""
     ID_ORPHAN = "id_orphan"
-    """A row of the ids family belongs to no job."""
+    """A row in the id index belongs to no job."""
     KEY_MISSING = "key_missing"
-    """A job's idempotency key has no row."""
+    """A job's idempotency key has no index row."""
     KEY_WRONG = "key_wrong"
-    """The row of a job's idempotency key leads to no job that has it."""
+    """The index row for a job's idempotency key does not point to a job with that key."""
     KEY_SHARED = "key_shared"
-    """Two jobs of a scope have one idempotency key; the row leads to the other."""
+    """Two jobs in a scope have the same idempotency key, and the index row points to the other one."""
     KEY_ORPHAN = "key_orphan"
-    """A row of the idempotency family belongs to no job."""
+    """A row in the idempotency index belongs to no job."""
     PAYLOAD_MISSING = "payload_missing"
-    """A job's payload is neither in its record nor in a row."""
+    """A job's payload is neither inline nor in a separate row."""
     PAYLOAD_WRONG = "payload_wrong"
-    """A job's payload row has another length than the record says."""
+    """The length of a payload row does not match the job's record."""
     PAYLOAD_ORPHAN = "payload_orphan"
-    """A payload row belongs to no job, or to one whose payload is in its record."""
+    """A payload row belongs to no job, or to a job whose payload is inline."""
     EXPIRY_MISSING = "expiry_missing"
-    """A pending or leased job that expires has no row in the expiries family."""
+    """A pending or leased job with `expires_at` has no row in the expiry index."""
     EXPIRY_ORPHAN = "expiry_orphan"
-    """A row of the expiries family belongs to no job that expires then."""
+    """A row in the expiry index matches no job that expires at that time."""
     RESULT_MISSING = "result_missing"
-    """A job's result is neither in its record nor in a row."""
+    """A job's result is neither inline nor in a separate row."""
     RESULT_WRONG = "result_wrong"
-    """A job's result row has another length than the record says."""
+    """The length of a result row does not match the job's record."""
     RESULT_ORPHAN = "result_orphan"
-    """A result row belongs to no job, or to one whose record does not say that its result stands there."""
+    """A result row belongs to no job, or to a job whose record does not refer to it."""
     UNIQUE_MISSING = "unique_missing"
-    """The unique key of a job that holds it since it was stored has no row."""
+    """A job has held its unique key since it was enqueued, but the key has no index row."""
     UNIQUE_WRONG = "unique_wrong"
-    """The row of such a key leads elsewhere, and to no later job that has the key."""
+    """The index row for such a key points neither to that job nor to a later job with the same key."""
     UNIQUE_ORPHAN = "unique_orphan"
-    """A row of the unique family leads to no job that has its key."""
+    """A row in the unique key index does not point to a job with that key."""
     LINK_MISSING = "link_missing"
-    """A job depends on another one that has no row which leads to it."""
+    """The link row from a dependency to its dependent is missing."""
     LINK_ORPHAN = "link_orphan"
-    """A row of the links family belongs to no job that depends on the other one."""
+    """A link row matches no job's `depends_on`."""
     WAIT_LOST = "wait_lost"
-    """A job waits for one that is gone, has ended, or does not know of it, and nothing will tell it."""
+    """A job is blocked forever: its dependency is missing, already finished, or not marked as having dependents."""
     NAME_WRONG = "name_wrong"
-    """A scope's name is not the one that the scope is made of."""
+    """A stored scope name does not hash to the scope's key."""
     CLOCK_WRONG = "clock_wrong"
-    """The clock row is no time."""
+    """The clock row is not a valid timestamp."""
     FLOOR_WRONG = "floor_wrong"
-    """The row of the generation floor is no generation."""
+    """The generation floor row is not a valid lease generation."""
     PAUSE_WRONG = "pause_wrong"
-    """A row of a pause names nothing that can be paused, or says not since when or by whom."""
+    """A pause row has an invalid scope, kind, timestamp or actor."""
 
 
 class Finding(NamedTuple):
-    """One row that is wrong, missing or too many."""
+    """A row that fsck found to be corrupt, missing or orphaned."""
 
     kind: FindingKind
     scope: bytes | None
-    """The key of its scope, where that is known."""
+    """The scope key, if known."""
     job_id: UUID | None
-    """The job concerned, where there is one."""
+    """The affected job, if any."""
     row: bytes
-    """The key of the row, in the column family that the kind is about."""
+    """The row's key, in the column family implied by `kind`."""
     detail: str = ""
-    """Why, where the kind alone does not say."""
+    """Further explanation, if needed."""
 
 
 class FsckReport(NamedTuple):
-    """What a check has read, found and put right. Kinds of which nothing was found are left out."""
+    """The result of `Queue.fsck`. Kinds without findings are omitted."""
 
     jobs: int
-    """Jobs that were checked, damaged ones included."""
+    """The number of jobs checked, including damaged ones."""
     found: dict[FindingKind, int]
-    """How many findings of each kind; exact."""
+    """The exact number of findings per kind."""
     repaired: dict[FindingKind, int]
-    """How many of them were put right."""
+    """The number of repaired findings per kind."""
     findings: tuple[Finding, ...] = ()
-    """The findings one by one, the first 1,000 of each kind."""
+    """The first 1,000 findings of each kind."""
     is_partial: bool = False
-    """More was wrong than can be told apart, so orphans were not looked for: repair, and check again."""
+    """True if there was too much damage to track, so the search for orphans was skipped. Repair and check again."""
 
     @property
     def is_clean(self) -> bool:
-        """Whether nothing is wrong that was not put right."""
+        """Whether the check was complete and left no finding unrepaired."""
         return self.found == self.repaired and not self.is_partial
 
 
 class SnapshotReport(NamedTuple):
-    """What a snapshot holds."""
+    """The result of `Queue.snapshot`."""
 
     directory: Path
     seen_us: int
-    """The latest time that it knows of: the clock of whatever is restored from it starts there."""
+    """The latest time recorded in the snapshot. The clock of a restored queue starts no earlier."""
     size_bytes: int
-    """What its files take, those that it shares with the store included."""
+    """The total size of its files, including those hard-linked with the queue."""
 
 
 class RestoreReport(NamedTuple):
-    """What a restore has made of a snapshot."""
+    """The result of `telha_queue.restore`."""
 
     directory: Path
     jobs: int
     leases_ended: int
-    """Jobs that were leased in the snapshot and are pending again."""
+    """Jobs that were leased in the snapshot and are now pending."""
     corrupt: int
-    """Rows that do not decode; they were left as they are."""
+    """Rows that could not be decoded and were left unchanged."""
     generation_floor: int
-    """The least lease generation that the restored store gives out, greater than any that was given out before."""
-
-
-JobChanges = list["JobChange"]
+    """The lowest lease generation that the restored queue issues. It exceeds every generation issued before."""
 
 
 class JobChange(NamedTuple):
-    """One change of a job, as it was right after it."""
+    """An entry in the change feed. It describes the job immediately after the change."""
 
     seq: int
-    """Its number: greater than those of all changes before it."""
+    """The sequence number, which is strictly increasing."""
     scope: Scope
     job_id: UUID
     kind: str
-    """Empty for a job that was removed."""
+    """Empty if the job was purged."""
     state: JobState
     at_us: int
-    """When, in µs since 1970."""
+    """The time of the change, in microseconds since the Unix epoch."""
     transition: str
-    """The event of it: `enqueued`, `leased`, `completed` and so on, or `removed`."""
+    """The event name, such as "enqueued", "leased" or "completed", or "removed" for a purge."""
 
 
 class Changes(NamedTuple):
-    """A page of changes, in the order in which they were made."""
+    """A page of the change feed, oldest first."""
 
-    changes: JobChanges
+    changes: list[JobChange]
     after: int
-    """What to ask for next: the number of the last change that was looked at, of another scope maybe."""
+    """The cursor for the next call: the number of the last change scanned, which may be in another scope."""
     lag: int
-    """How many numbers there are behind that one: 0 when all is told."""
-
-
-MAX_PAUSES = 4096
-"""Of one queue; `ext/pauses.hpp` has the same number."""
-MAX_ACTOR_BYTES = 128
+    """How many sequence numbers follow `after`. 0 means that the reader has caught up."""
 
 
 class Pause(NamedTuple):
-    """A scope, a kind in every scope, or a kind in one scope, whose jobs are not leased."""
+    """An active pause. Matching jobs are not leased."""
 
     scope: Scope | None
-    """None: every scope."""
+    """None matches every scope."""
     kind: str | None
-    """None: every kind of the scope."""
+    """None matches every kind."""
     at: int
-    """Since when, in µs since the epoch; 0 if that is not known any more."""
+    """When the pause began, in microseconds since the Unix epoch, or 0 if the stored time is corrupt."""
     actor: str = ""
-    """Who paused it, if they said so."""
+    """Who requested the pause, if specified."""

@@ -1,28 +1,25 @@
-"""Whose jobs: the 32 bytes that every key starts with."""
+"""Scopes, which isolate tenants. A scope is the 32-byte prefix of every job key."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-from uuid import UUID
+from typing import TYPE_CHECKING, Any, Self
+from uuid import UUID, uuid5
 
 from telha_queue.errors import InvalidScope
-
-if TYPE_CHECKING:
-    from typing import Any, Self
 
 NIL = UUID(int=0)
 SCOPE_BYTES = 32
 
-# Names become tenant ids by hashing, in a namespace of our own so that they never meet another system's ids.
-_NAMES = UUID("6f1d0c5e-7d5b-5c39-9a0e-3d1f4c3c7a51")
+# Names are hashed to tenant ids in a private UUIDv5 namespace, so they cannot collide with another system's ids.
+_NAMESPACE = UUID("6f1d0c5e-7d5b-5c39-9a0e-3d1f4c3c7a51")
 _MAX_NAME_BYTES = 255
 
 
 class Scope:
-    """A tenant and a space within it, or the system. Immutable; equal when the keys are equal.
+    """A space within a tenant, or the system scope. Immutable; two scopes are equal if their keys are.
 
-    Build one with `Scope.tenant`, `Scope.named` or `Scope.SYSTEM`. `key` is the 32-byte prefix of its rows. `name` is
-    the text it was named by, None for any other. The scope of a job has it when the store does.
+    Use `Scope.tenant`, `Scope.named` or `Scope.SYSTEM`. `key` is the 32-byte prefix of the scope's rows. `name` is the
+    string passed to `Scope.named`, or None. A job's scope includes the name if the store has recorded it.
     """
 
     __slots__ = ("key", "name")
@@ -33,16 +30,16 @@ class Scope:
     def __new__(cls, key: bytes, name: str | None = None) -> Self:
         if type(key) is not bytes:
             raise InvalidScope(
-                f"a scope key is {SCOPE_BYTES} bytes, not {type(key).__name__}; use Scope.named or Scope.tenant"
+                f"a scope key must be {SCOPE_BYTES} bytes, not {type(key).__name__}; use Scope.named or Scope.tenant"
             )
         if len(key) != SCOPE_BYTES:
-            raise InvalidScope(f"a scope key is {SCOPE_BYTES} bytes, not {len(key)}")
+            raise InvalidScope(f"a scope key must be {SCOPE_BYTES} bytes, not {len(key)}")
         if key[:16] == NIL.bytes and key[16:] != NIL.bytes:
             raise InvalidScope("the nil tenant has no spaces: it is the system scope")
         if name is not None:
-            name = _checked(name)
+            name = _validate_name(name)
             if key != _key_of(name):
-                raise InvalidScope("a scope's name is the one that its key is made of")
+                raise InvalidScope("the scope name does not match the key; use Scope.named")
         scope = super().__new__(cls)
         object.__setattr__(scope, "key", key)
         object.__setattr__(scope, "name", name)
@@ -50,29 +47,29 @@ class Scope:
 
     @classmethod
     def tenant(cls, tenant_id: UUID, space_id: UUID = NIL) -> Scope:
-        """The scope of one space of one tenant. Raises InvalidScope for the nil tenant, which is the system."""
+        """Return the scope for a tenant and space. Raises InvalidScope for the nil tenant, which is reserved."""
         tenant, space = uuid_as_bytes(tenant_id), uuid_as_bytes(space_id)
         if tenant is None or space is None:
-            wrong = tenant_id if tenant is None else space_id
-            raise InvalidScope(f"tenant_id and space_id are uuid.UUID values, not {type(wrong).__name__}")
+            invalid = tenant_id if tenant is None else space_id
+            raise InvalidScope(f"tenant_id and space_id must be uuid.UUID values, not {type(invalid).__name__}")
         if tenant == NIL.bytes:
             raise InvalidScope("the nil UUID is the system scope, not a tenant")
         return cls(tenant + space)
 
     @classmethod
     def named(cls, name: str) -> Scope:
-        """The tenant scope that a short name stands for: 1 to 255 bytes of printable text, the same id every time.
+        """Derive a tenant scope from a name of 1 to 255 printable bytes. The same name always gives the same scope.
 
-        A store remembers the name from the first job that is enqueued with it; `Queue.scopes` tells it.
+        The store records the name when the first job is enqueued with it, and `Queue.scopes` returns it.
         """
-        checked = _checked(name)
+        checked = _validate_name(name)
         scope = cls(_key_of(checked))
         object.__setattr__(scope, "name", checked)
         return scope
 
     @property
     def is_system(self) -> bool:
-        """Whether this is the reserved scope of deployment-wide work."""
+        """Whether this is the scope reserved for deployment-wide work."""
         return self.key == bytes(SCOPE_BYTES)
 
     @property
@@ -85,12 +82,12 @@ class Scope:
         """The space; nil when the tenant has only one."""
         return UUID(bytes=self.key[16:])
 
-    if not TYPE_CHECKING:
+    if not TYPE_CHECKING:  # with __getattr__, type checkers would accept any attribute
 
         def __getattr__(self, name: str) -> Any:
-            """What is not there; of a key or a name, because `object.__new__` made a scope without them."""
+            """Raise InvalidScope for an uninitialized instance created with `object.__new__`."""
             if name in Scope.__slots__:
-                raise InvalidScope("a scope is made by Scope.named, Scope.tenant or Scope itself")
+                raise InvalidScope("uninitialized Scope; create it with Scope.named, Scope.tenant or Scope(key)")
             raise AttributeError(f"a Scope has no attribute {name!r}", name=name, obj=self)
 
     def __setattr__(self, name: str, value: object) -> None:
@@ -117,46 +114,44 @@ class Scope:
 
 
 def scope_as_stored(key: bytes, name: str | None) -> Scope:
-    """The scope of a key and of the name that a store has for it, which is left out when it is damaged."""
+    """Build a scope from a stored key and name, dropping the name if it is corrupt."""
     try:
         return Scope(key, name)
     except InvalidScope:
         return Scope(key)
 
 
-_number_of = vars(UUID)["int"].__get__
+_uuid_int = vars(UUID)["int"].__get__
 
 
 def uuid_as_bytes(value: UUID) -> bytes | None:
-    """The 16 bytes of a UUID, or None for what is none. By its number: what else a subclass says is its own affair."""
+    """Return the 16 bytes of a UUID, or None if it is invalid. Reads the slot directly to bypass subclass overrides."""
     try:
-        return int.to_bytes(_number_of(value, UUID), 16, "big")
-    except (TypeError, AttributeError, OverflowError):  # no UUID, one that was never given its number, or a huge one
+        return int.to_bytes(_uuid_int(value, UUID), 16, "big")
+    except (TypeError, AttributeError, OverflowError):  # not a UUID, uninitialized, or wider than 128 bits
         return None
 
 
 def exact_text(value: str) -> str | None:
-    """A str as nothing but its text, so that what is checked is what is stored; None for what is no str."""
+    """Convert to a plain str, so that a subclass cannot bypass validation. Returns None for other types."""
     try:
         return str.__str__(value)
     except TypeError:
         return None
 
 
-def _checked(name: str) -> str:
+def _validate_name(name: str) -> str:
     text = exact_text(name)
     if text is None:
-        raise InvalidScope(f"a scope name is a str, not {type(name).__name__}")
-    # Printable comes first: it refuses lone surrogates too, which cannot be encoded.
+        raise InvalidScope(f"a scope name must be a str, not {type(name).__name__}")
+    # isprintable() must come first: it rejects lone surrogates, which cannot be encoded.
     if not text.isprintable() or not 0 < len(text.encode()) <= _MAX_NAME_BYTES:
-        raise InvalidScope(f"a scope name is printable text of 1 to {_MAX_NAME_BYTES} bytes")
+        raise InvalidScope(f"a scope name must be printable text of 1 to {_MAX_NAME_BYTES} bytes")
     return text
 
 
 def _key_of(name: str) -> bytes:
-    from uuid import uuid5  # hashing is only needed here
-
-    return uuid5(_NAMES, name).bytes + NIL.bytes
+    return uuid5(_NAMESPACE, name).bytes + NIL.bytes
 
 
 Scope.SYSTEM = Scope(bytes(SCOPE_BYTES))

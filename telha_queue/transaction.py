@@ -1,103 +1,104 @@
-"""A transaction: verbs on jobs and rows of the program's own, gathered, and committed as one write or not at all."""
+"""Transactions: job operations and application data writes, buffered and committed in one atomic write."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import Any, NamedTuple, Self
 from uuid import UUID
 
 from telha_queue import _arguments as check
 from telha_queue._facade import new_job, new_jobs, scope_key, token
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import row_key
-from telha_queue.engines.interface import Change, Committed, Group, JobRecords, NewJob, Put
+from telha_queue.engines.interface import DataWrite, JobGroup, JobRecords, JobUpdate, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, PayloadTooLarge
 from telha_queue.job import JobRecord, JobSpec, Lease
-from telha_queue.model.transitions import Command, Verb
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import Scope
 
-if TYPE_CHECKING:
-    from typing import Self
 
+class WriteSet(NamedTuple):
+    """The buffered operations of a transaction."""
 
-class Work(NamedTuple):
-    """What is to be done together."""
-
-    changes: list[Change]
+    changes: list[JobUpdate]
     groups: dict[Scope, list[NewJob]]
-    puts: list[Put]
+    puts: list[DataWrite]
 
-    def engine_groups(self) -> list[Group]:
-        """The new jobs as an engine takes them."""
-        return [Group(scope.key, jobs) for scope, jobs in self.groups.items()]
+    def engine_groups(self) -> list[JobGroup]:
+        """Return the new jobs in the form that `Engine.transact` takes."""
+        return [JobGroup(scope.key, jobs) for scope, jobs in self.groups.items()]
 
 
 class Transaction:
-    """What is to be done together. Made by `Queue.transaction`, for one thread and one `with` block.
+    """An atomic batch of operations. Use it from one thread, in one `with` block.
 
-    Each call checks its arguments and gathers; nothing is read or written. Leaving the block commits: all is done in
-    one write, or, when one lease is lost or one job is in the wrong state, nothing, and the first such error is raised.
-    An exception inside of the block drops all that was gathered. Up to 1,000 verbs on jobs, 1,000 rows, and 16 MiB of
-    payloads, checkpoints, keys and values; what does not fit any more raises InvalidArgument.
+    Each method validates its arguments and buffers the operation; nothing is read or written until the block ends. The
+    commit applies everything in one write. If a lease is lost or a job is in the wrong state, it applies nothing and
+    raises the first error. An exception inside the block discards the transaction.
+
+    The limits are 1,000 job operations, 1,000 data rows, and 16 MiB of payloads, checkpoints, keys and values. The call
+    that would exceed a limit raises InvalidArgument.
     """
 
-    def __init__(self, commit: Callable[[Work], Committed], now_us: Callable[[], int], max_payload_bytes: int) -> None:
-        """Made by `Queue.transaction`."""
+    def __init__(
+        self, commit: Callable[[WriteSet], TransactionResult], now_us: Callable[[], int], max_payload_bytes: int
+    ) -> None:
+        """Use `Queue.transaction` instead of calling this directly."""
         self._commit = commit
         self._now_us = now_us
         self._max_payload_bytes = max_payload_bytes
-        self._work = Work([], {}, [])
+        self._work = WriteSet([], {}, [])
         self._order: list[tuple[Scope | None, int]] = []
-        """Of each verb on a job: the scope of a new one, or None, and which of those it is."""
+        """Where to find each operation's result: (scope, index) for a new job, (None, index) for an update."""
         self._size_bytes = 0
-        self._is_open = self._is_over = False
+        self._is_open = self._is_finished = False
         self._jobs: JobRecords | None = None
 
     @property
     def jobs(self) -> JobRecords:
-        """The jobs as they are afterwards, one for each verb on a job, in the order of the calls.
+        """The resulting records, one per job operation, in call order.
 
-        Raises InvalidArgument while the transaction is not committed.
+        Raises InvalidArgument unless the transaction has committed.
         """
         if self._jobs is None:
             raise InvalidArgument("the transaction is not committed")
         return self._jobs
 
     def __enter__(self) -> Self:
-        if self._is_open or self._is_over:
-            raise InvalidArgument("a transaction is entered once")
+        if self._is_open or self._is_finished:
+            raise InvalidArgument("a transaction can be entered only once")
         self._is_open = True
         return self
 
-    def __exit__(self, kind: object, *error: object) -> None:
-        self._is_open, self._is_over = False, True
-        if kind is not None:
+    def __exit__(self, exc_type: object, *exc_info: object) -> None:
+        self._is_open, self._is_finished = False, True
+        if exc_type is not None:
             return
         changed, stored = self._commit(self._work)
         by_scope = dict(zip(self._work.groups, stored, strict=True))
-        self._jobs = [(changed if scope is None else by_scope[scope])[number] for scope, number in self._order]
+        self._jobs = [(changed if scope is None else by_scope[scope])[index] for scope, index in self._order]
 
-    # Verbs on jobs. Each means what the verb of the queue means.
+    # Job operations. See the `Queue` methods of the same names.
 
     def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> None:
-        """Store a job; options are the fields of `JobSpec`. A key that is taken yields the job that has it.
+        """Enqueue a job. `options` are the fields of `JobSpec`; duplicate keys work as in `Queue.enqueue`.
 
-        New jobs are judged after the verbs on other jobs, wherever they stand in the block.
+        New jobs are applied after all operations on existing jobs, regardless of call order.
         """
         spec = JobSpec(kind, payload, **options)
         self._add_jobs(scope, [new_job(*spec, self._max_payload_bytes, self._now_us())])
 
     def enqueue_many(self, scope: Scope, jobs: Iterable[JobSpec]) -> None:
-        """Store jobs, of which each may depend on those before it in the list."""
+        """Enqueue several jobs. Each may depend on earlier jobs in the list."""
         scope_key(scope)
-        first = len(self._work.groups.get(scope, ()))
-        checked = new_jobs(jobs, self._max_payload_bytes, self._now_us(), True, first)
+        offset = len(self._work.groups.get(scope, ()))
+        checked = new_jobs(jobs, self._max_payload_bytes, self._now_us(), True, offset)
         self._add_jobs(scope, checked)  # type: ignore[arg-type]
 
     def complete(self, lease: JobRecord | Lease, *, result: bytes | None = None, late: str = "refuse") -> None:
-        """Finish a job, and keep a result with it."""
-        kept = None if result is None else check.blob("result", result, self._max_payload_bytes)
-        self._add_fenced(lease, Command(Verb.COMPLETE, accept_late=check.late(late)), kept)
+        """Complete a job, optionally storing a result."""
+        value = None if result is None else check.blob("result", result, self._max_payload_bytes)
+        self._add_fenced(lease, Command(Operation.COMPLETE, accept_late=check.late(late)), value)
 
     def fail(
         self,
@@ -108,13 +109,13 @@ class Transaction:
         delay_secs: float | None = None,
         cause: str = "error",
     ) -> None:
-        """Count a failed attempt."""
-        lost = check.loss(error, retryable, delay_secs, cause)
-        self._add_fenced(lease, Command(Verb.FAIL, **lost._asdict()))
+        """Record a failed attempt."""
+        failure = check.failure_info(error, retryable, delay_secs, cause)
+        self._add_fenced(lease, Command(Operation.FAIL, **failure._asdict()))
 
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> None:
-        """Give a job back unspent."""
-        self._add_fenced(lease, Command(Verb.RELEASE, delay_us=check.span_us("delay_secs", delay_secs)))
+        """Return a leased job to the queue without counting an attempt."""
+        self._add_fenced(lease, Command(Operation.RELEASE, delay_us=check.duration_us("delay_secs", delay_secs)))
 
     def checkpoint(
         self,
@@ -124,75 +125,78 @@ class Transaction:
         durable: bool = False,
         lease_ttl_secs: float | None = None,
     ) -> None:
-        """Keep a continuation, and extend the lease."""
-        kept = check.continuation(continuation, self._max_payload_bytes)
-        ttl_us, lasts = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
-        self._add_fenced(lease, Command(Verb.CHECKPOINT, continuation=kept, durable=lasts, ttl_us=ttl_us))
+        """Save a continuation and extend the lease."""
+        value = check.continuation(continuation, self._max_payload_bytes)
+        ttl_us, is_durable = check.heartbeat_us(lease_ttl_secs), check.flag("durable", durable)
+        self._add_fenced(lease, Command(Operation.CHECKPOINT, continuation=value, durable=is_durable, ttl_us=ttl_us))
 
     def retry(self, scope: Scope, job_id: UUID, *, actor: str = "") -> None:
-        """Put a dead job back to Pending."""
-        told = check.told_by(actor) if actor else None
-        self._add_change(Change(scope_key(scope), check.uuid_bytes(job_id), Command(Verb.RETRY, detail=told)))
+        """Make a dead job pending again."""
+        detail = check.optional_audit_detail(actor)
+        self._add_change(JobUpdate(scope_key(scope), check.uuid_bytes(job_id), Command(Operation.RETRY, detail=detail)))
 
     def cancel(self, scope: Scope, job_id: UUID, reason: str = "", *, actor: str = "") -> None:
-        """End a pending or leased job."""
-        why = check.told_by(actor, reason) if actor else check.error_text(reason, "reason") or None
-        self._add_change(Change(scope_key(scope), check.uuid_bytes(job_id), Command(Verb.CANCEL, detail=why)))
-
-    # Rows of the program's own.
-
-    def put(self, family: str, key: bytes, value: bytes) -> None:
-        """Set the value of a key, up to 1 KiB, in a family of rows, named by up to 64 bytes of printable text.
-
-        The value is up to `max_payload_bytes` long. `Queue.data` reads it.
-        """
-        self._add_put(Put(row_key(family, key), check.blob("value", value, self._max_payload_bytes)))
-
-    def delete(self, family: str, key: bytes) -> None:
-        """Remove a key and its value, if they are there."""
-        self._add_put(Put(row_key(family, key), None))
-
-    def _add_fenced(self, lease: JobRecord | Lease, command: Command, result: bytes | None = None) -> None:
-        held = token(lease)
-        fenced = command._replace(worker_id=held.worker_id, lease_generation=held.lease_generation)
+        """Cancel a pending or leased job."""
+        detail = check.optional_audit_detail(actor, reason)
         self._add_change(
-            Change(held.scope, held.job_id, fenced, result), len(command.continuation) + len(result or b"")
+            JobUpdate(scope_key(scope), check.uuid_bytes(job_id), Command(Operation.CANCEL, detail=detail))
         )
 
-    def _add_change(self, change: Change, size_bytes: int = 0) -> None:
-        self._require_room(1)
-        self._weigh(size_bytes)
+    # Application data
+
+    def put(self, family: str, key: bytes, value: bytes) -> None:
+        """Set a key in a family of application data. Read it with `Queue.data`.
+
+        The limits are 64 bytes of printable text for `family`, 1 KiB for `key` and `max_payload_bytes` for `value`.
+        """
+        self._add_put(DataWrite(row_key(family, key), check.blob("value", value, self._max_payload_bytes)))
+
+    def delete(self, family: str, key: bytes) -> None:
+        """Delete a key if it exists."""
+        self._add_put(DataWrite(row_key(family, key), None))
+
+    def _add_fenced(self, lease: JobRecord | Lease, command: Command, result: bytes | None = None) -> None:
+        lease_token = token(lease)
+        fenced = command._replace(worker_id=lease_token.worker_id, lease_generation=lease_token.lease_generation)
+        self._add_change(
+            JobUpdate(lease_token.scope, lease_token.job_id, fenced, result),
+            len(command.continuation) + len(result or b""),
+        )
+
+    def _add_change(self, change: JobUpdate, size_bytes: int = 0) -> None:
+        self._require_capacity(1)
+        self._reserve_bytes(size_bytes)
         self._order.append((None, len(self._work.changes)))
         self._work.changes.append(change)
 
     def _add_jobs(self, scope: Scope, jobs: list[NewJob]) -> None:
         scope_key(scope)
-        self._require_room(len(jobs))
-        self._weigh(sum(len(job.payload) for job in jobs))
+        self._require_capacity(len(jobs))
+        self._reserve_bytes(sum(len(job.payload) for job in jobs))
         group = self._work.groups.setdefault(scope, [])
         self._order += [(scope, len(group) + n) for n in range(len(jobs))]
         group += jobs
 
-    def _add_put(self, put: Put) -> None:
+    def _add_put(self, put: DataWrite) -> None:
         self._require_open()
         if len(self._work.puts) == MAX_BATCH_JOBS:
-            raise InvalidArgument(f"a transaction holds at most {MAX_BATCH_JOBS} rows")
-        self._weigh(len(put.key) + len(put.value or b""))
+            raise InvalidArgument(f"a transaction can write at most {MAX_BATCH_JOBS} rows")
+        self._reserve_bytes(len(put.key) + len(put.value or b""))
         self._work.puts.append(put)
 
-    def _require_room(self, more: int) -> None:
+    def _require_capacity(self, count: int) -> None:
         self._require_open()
-        if len(self._order) + more > MAX_BATCH_JOBS:
-            raise InvalidArgument(f"a transaction holds at most {MAX_BATCH_JOBS} verbs on jobs")
+        if len(self._order) + count > MAX_BATCH_JOBS:
+            raise InvalidArgument(f"a transaction can contain at most {MAX_BATCH_JOBS} job operations")
 
-    def _weigh(self, more_bytes: int) -> None:
+    def _reserve_bytes(self, size_bytes: int) -> None:
         self._require_open()
-        if self._size_bytes + more_bytes > MAX_BATCH_BYTES:
+        if self._size_bytes + size_bytes > MAX_BATCH_BYTES:
             raise PayloadTooLarge(
-                "the transaction", size_bytes=self._size_bytes + more_bytes, limit_bytes=MAX_BATCH_BYTES
+                "the transaction", size_bytes=self._size_bytes + size_bytes, limit_bytes=MAX_BATCH_BYTES
             )
-        self._size_bytes += more_bytes
+        self._size_bytes += size_bytes
 
     def _require_open(self) -> None:
         if not self._is_open:
-            raise InvalidArgument("a transaction is used inside of its `with` block")
+            raise InvalidArgument("a transaction can be used only inside its `with` block")

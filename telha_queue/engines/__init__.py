@@ -1,1 +1,1 @@
-"""What stores the jobs. Only `Queue` and the test kit import from here; everything else talks to the queue."""
+"""Storage engines and their interface. Code above `Queue` accesses jobs through the queue, not through an engine."""

@@ -1,328 +1,205 @@
-"""The seam: what a queue asks of whatever stores its jobs.
+"""The interface between `Queue` and a storage engine. It is internal and may change in any release.
 
-An engine offers queue verbs, not storage primitives. Each verb is one atomic transition or one bounded read, and means
-the same on every engine: tests/engine/ is the definition, and a new engine lands by adding a fixture there.
+An engine provides queue operations, not storage primitives. Each is one atomic write or one bounded read and behaves
+the same on every engine. tests/engine/ is the conformance suite; add a fixture there for a new engine.
 
-Conventions, so that an engine need check nothing that the face (`queue.py`) has checked already:
-- a scope is its 32-byte key, a job id its 16 bytes, a kind filter a tuple of (text, is_exact), None meaning all kinds;
-- times are integer microseconds; `now_us` is always an argument, because an engine owns no clock;
-- an optional time or ceiling that is absent is None;
-- fenced verbs take a scope of None when the caller knows only the id (`extend_any`).
-
-The seam is internal: it may change in any release.
-
-The part of the seam about what a store keeps of every write beside the jobs: numbers, scopes, changes.
-
-The conventions are those of telha_queue/engines/interface.py.
-
-The seam, a part of `engine.py`: what is asked of an engine about jobs that have ended.
+`Queue` validates all arguments, so engines need not. The conventions are:
+- A scope is its 32-byte key and a job id is 16 bytes. A scope of None, where allowed, means any scope.
+- Times are integer microseconds. Engines have no clock, so `now_us` is always an argument.
+- An optional time or limit that is not set is None.
 """
 
 from __future__ import annotations
 
+import builtins
+import os
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import NamedTuple, Protocol
 
-from telha_queue._facade import NewJob, Token
-from telha_queue.errors import JobError
+from telha_queue._facade import NewJob as NewJob
+from telha_queue._facade import Token as Token
+from telha_queue._keeper import Renewer
 from telha_queue.job import Cause, JobRecord, JobState, ReapReport, Recovered
+from telha_queue.job import JobRecords as JobRecords
+from telha_queue.job import Outcomes as Outcomes
+from telha_queue.model.transitions import Command
+from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope
 
-if TYPE_CHECKING:
-    import os
-
-    from telha_queue._keeper import Renewer
-    from telha_queue.job import JobState
-    from telha_queue.model.transitions import Command
-    from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport
-
-__all__ = [
-    "ArchivingEngine",
-    "Capabilities",
-    "Change",
-    "Committed",
-    "Engine",
-    "Group",
-    "JobRecords",
-    "Kinds",
-    "Loss",
-    "NewJob",
-    "Outcomes",
-    "Put",
-    "ScopeNames",
-    "Token",
-]
-
-
-class Books(Protocol):
-    """What an engine tells without reading its jobs."""
-
-    def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
-        """Exact number of jobs per state, every state present: every live job of which a call has returned.
-
-        No other counts, and no archived one. A row that does not decode counts in the state of its key, while no kind
-        is asked for.
-        """
-
-    def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
-        """The same for each kind that has jobs, in the order of their UTF-8; an empty kind for rows of none."""
-
-    def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        """Since when the job has been ready that has been for longest: the least max(created_at, not_before).
-
-        Of all jobs that `lease_next` might take now. None when there is none.
-        """
-
-    def keep_changes(self, kept: int) -> int:
-        """Keep at least the newest `kept` changes from now on, across restarts; 0 keeps none and drops those there are.
-
-        Returns the least number that `changes` takes then: all that changed before can be read from the jobs.
-        """
-
-    def changes(self, scope: bytes | None, after: int, limit: int) -> Changes:
-        """The first changes behind a number that are on disk, in order. ChangesLost, ChangesNotKept."""
-
-    def scopes(self) -> ScopeNames:
-        """The scopes that have at least one job, in key order, and their names as they are stored: maybe damaged.
-
-        One in the archive is a job.
-        """
-
-
-class ArchivingEngine(Protocol):
-    """The archive of an engine. One in it is a job as any other: found by its id, moved by the verbs that may."""
-
-    def archive_many(
-        self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
-    ) -> list[JobRecord | JobError]:
-        """Move finished jobs of a scope, of any for None, into the archive, in one write; one outcome each, in order.
-
-        The record, as it is stored there, also of a job that was there already; InvalidTransition for one that is not
-        finished; JobNotFound; CorruptRecord. A job is named by its id, or as it was seen: then it is not found either
-        when it has moved since. `detail` says for the trail who asked for it; None leaves the trail as it is.
-        """
-
-    def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> list[JobRecord | JobError]:
-        """Remove finished jobs of a scope, archived or not, with all that belongs to them, in one write.
-
-        As archive_many; the outcome is the record as it was. An id that is given twice has the same outcome twice.
-        """
-
-    def archived_estimate(self) -> int:
-        """About how many jobs are in the archive: what the store knows without counting."""
-
-
-JobRecords = list[JobRecord]  # the verb `list` hides the class inside Engine and Queue
-Outcomes = list[JobRecord | JobError]
-"""What verbs on many jobs return."""
-Committed = tuple[JobRecords, list[JobRecords]]
-"""What a transaction returns: the changed jobs, and those of each group."""
-ScopeNames = list[tuple[bytes, str | None]]
-
 Kinds = tuple[tuple[str, bool], ...] | None
+"""A kind filter: (text, is_exact) pairs, or None for all kinds."""
+TransactionResult = tuple[JobRecords, list[JobRecords]]
+"""The updated jobs, and the new jobs of each group."""
+ScopeNames = list[tuple[bytes, str | None]]
 
 
 class Capabilities(NamedTuple):
-    """What an engine can do beyond the verbs; the suite skips by these, never by an engine's name."""
+    """Optional engine features. The conformance suite skips tests based on these, never on an engine's name."""
 
     durable: bool
-    """Jobs survive the process."""
+    """Jobs survive a restart."""
     single_owner: bool
-    """One process at a time; a second opener is refused."""
+    """Only one process can open the store at a time."""
     native_keeper: bool = False
-    """It has `renewer`, by which a thread that needs no interpreter renews leases, on the system's clock."""
+    """`renewer` is supported, so a native thread can renew leases on the system clock without the GIL."""
     sees_gates_open: bool = False
-    """`wait_ready` ends by itself when a gate opens that was closed when the ticket was taken."""
+    """`wait_ready` returns by itself when a job that was delayed at the time of the ticket becomes due."""
 
 
-class Loss(NamedTuple):
-    """How an attempt was lost: the arguments of `Queue.fail`, checked."""
+class FailureInfo(NamedTuple):
+    """The validated arguments of `Queue.fail`."""
 
     detail: str
-    """The error, for the trail."""
+    """The error message for the event trail."""
     retryable: bool
     delay_us: int | None
-    """In place of the backoff."""
+    """Overrides the backoff."""
     cause: Cause
 
 
-class Change(NamedTuple):
-    """A verb on a job that there is, as part of a transaction."""
+class JobUpdate(NamedTuple):
+    """An operation on an existing job within a transaction."""
 
     scope: bytes | None
     job_id: bytes
     command: Command
     result: bytes | None = None
-    """Of a completion."""
+    """Only for COMPLETE."""
 
 
-class Group(NamedTuple):
-    """New jobs of one scope, as part of a transaction."""
+class JobGroup(NamedTuple):
+    """The new jobs of one scope within a transaction."""
 
     scope: bytes
     jobs: list[NewJob]
 
 
-class Put(NamedTuple):
-    """A row of the program's own, as part of a transaction; a value of None deletes it."""
+class DataWrite(NamedTuple):
+    """An application data write within a transaction. A value of None deletes the key."""
 
     key: bytes
     value: bytes | None
 
 
-class Engine(Books, ArchivingEngine, Protocol):
-    """Stores jobs. Safe to call from many threads; after close() every verb raises StoreClosed.
+class Engine(Protocol):
+    """A thread-safe job store. After `close`, operations raise StoreClosed.
 
-    Fenced verbs raise LeaseConflict unless the token is the lease in force, and then change not one byte. Every verb
-    that names a job raises JobNotFound when the scope has no such job.
+    An operation on a specific job raises JobNotFound if the scope has no such job. Archived jobs are found and updated
+    like live ones.
+
+    An operation that takes a token is fenced: unless the token is the current lease, it raises LeaseConflict and writes
+    nothing. Its batch version applies the tokens in order and returns one outcome each. A rejection does not affect the
+    other tokens, unless `atomic` is set; then the first one is raised and nothing is written.
     """
 
     capabilities: Capabilities
 
+    # Enqueueing and leasing
+
     def name_scope(self, scope: bytes, name: str) -> None:
-        """Keep the name of a scope, which is what its key is made of, for `scopes`. Writes nothing when it is kept."""
+        """Store the name from which a scope's key was derived. Writes nothing if it is already stored."""
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
-        """Store one Pending job, or return the one of this scope that has its idempotency key or holds its unique key.
+        """Store a pending job, or return the job in this scope that owns its idempotency key or unique key.
 
-        IdempotencyConflict when that one has another kind or payload, while its key is not too old by the settings. Of
-        a unique key `job.unique` says until when it is held, and whether its holder is returned, raises UniqueConflict,
-        is cancelled in the same write, or takes payload and headers of the new job, if it is Pending and of its kind.
+        Raises IdempotencyConflict if the owner of an unexpired idempotency key has a different kind or payload. A
+        conflict on the unique key is resolved in the same write, as `Unique` describes.
         """
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
-        """Store many in one write, in order; a key that repeats, here or in the store, yields the first job.
+        """Enqueue jobs in order in one write. Keys are also compared with earlier jobs in the batch.
 
-        The outcome of one that `enqueue` would raise an error for is that error; `atomic` raises it. So is that of one
-        whose key leads to a row that does not decode.
+        An error that `enqueue` would raise becomes that job's outcome, including the error for a key that points to a
+        corrupt row. With `atomic`, it is raised instead.
         """
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecord | None:
-        """Lease the first job in order that is due, not expired and of a wanted kind; None when there is none.
+        """Lease the first job that is due, unexpired and matches `kinds`, or return None.
 
-        Order is (priority, created_at, job_id) within a scope; over all scopes (None) it is the same three.
+        Jobs are ordered by (priority, created_at, job_id), both within a scope and across scopes.
         """
 
     def lease_many(
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
-        """Lease up to n jobs as n calls of lease_next would, in one write.
+        """Lease up to `n` jobs in one write, in the order of `lease_next`.
 
-        The payloads of all but the first come to `max_bytes` at most.
+        Stops before the total payload size exceeds `max_bytes`, but leases the first job regardless of its size.
         """
 
-    def complete_and_lease(self, token: Token, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
-        """Finish a job, and lease the next of its scope for the same worker, in one write if there is one.
-
-        Raises if the job was not finished, or that is unknown; not for what became of the next alone.
-        """
+    # Fenced operations
 
     def extend(self, token: Token, ttl_us: int, now_us: int) -> JobRecord:
-        """Move the deadline to now + ttl, never earlier than it is; a ttl of 0 is the one of the lease."""
+        """Move the deadline to now + TTL unless it is already later. A TTL of 0 selects the lease's original TTL."""
 
     def extend_many(self, tokens: Sequence[Token], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
-        """Heartbeats for many in one write.
-
-        This and the other fenced verbs on many: one outcome per token, in order, each judged after those before it,
-        and a refused one harms no other; `atomic` raises the first refusal and leaves everything as it is.
-        """
+        """Extend several leases in one write."""
 
     def checkpoint(self, token: Token, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
-        """Keep a continuation for as long as this lease lasts, and extend it in the same write.
+        """Save a continuation for the duration of the lease, and extend the lease in the same write.
 
-        A `durable` one is kept beside it, until the job is completed.
+        A `durable` continuation is stored in a separate field until the job is completed.
         """
 
     def progress(self, token: Token, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
-        """Say how much of the work is done, until the next lease, and extend this one in the same write."""
+        """Record progress, which the next lease clears, and extend the lease in the same write."""
 
     def stats(self, token: Token, detail: str, now_us: int) -> JobRecord:
-        """Add a line to the job's trail."""
+        """Append a "stats" event to the job's event trail."""
 
     def complete(self, token: Token, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
-        """Finish the job. `accept_late` also accepts it after a reap, while nobody has leased the job since.
+        """Complete a job and store its result in one write.
 
-        A result is kept with it for good, in the same write.
+        `accept_late` also accepts a lease that was reaped, provided that the job has not been leased since.
         """
 
     def complete_many(self, tokens: Sequence[Token], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
-        """Finish many in one write."""
+        """Complete several jobs in one write."""
 
-    def fail(self, token: Token, loss: Loss, now_us: int) -> JobRecord:
-        """Count an attempt; back to Pending behind a gate, or Dead when it is not retryable or out of attempts."""
+    def complete_and_lease(self, token: Token, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
+        """Complete a job and lease the next one in its scope, if any, for the same worker in one write.
 
-    def fail_many(self, tokens: Sequence[Token], losses: list[Loss], atomic: bool, now_us: int) -> Outcomes:
-        """Count an attempt of many in one write; one loss per token."""
+        Raises only if the completion failed or its outcome is unknown, not if only the lease failed.
+        """
+
+    def fail(self, token: Token, failure: FailureInfo, now_us: int, /) -> JobRecord:
+        """Record a failed attempt. The job is delayed, or dies if it is not retryable or has no attempts left."""
+
+    def fail_many(self, tokens: Sequence[Token], failures: list[FailureInfo], atomic: bool, now_us: int, /) -> Outcomes:
+        """Fail several jobs in one write, with one failure per token."""
 
     def release(self, token: Token, delay_us: int, now_us: int) -> JobRecord:
-        """Give the job back unspent: no attempt counted, due after the delay."""
+        """Make the job pending and due after the delay, without counting an attempt."""
 
-    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
-        """Put a Dead job back to Pending with its attempts at 0; InvalidTransition for any other state.
-
-        It has its unique key again; UniqueConflict while another job holds that. `detail` says for the trail who asked.
-        """
-
-    def operate_many(self, seen: JobRecords, verb: int, detail: str | None, now_us: int) -> JobRecords:
-        """Do a `command.Verb` that needs no lease to many jobs in one write; returns those that were moved, in order.
-
-        Each is given as it was listed, none of them twice. A job that has moved since, be it back to the same end, or
-        is in a state that does not allow it, is left as it is; a lease that was extended is no move.
-        """
+    # Transactions and application data
 
     def transact(
-        self, changes: Sequence[Change], groups: Sequence[Group], puts: Sequence[Put], now_us: int
-    ) -> Committed:
-        """Do all of it in one write: the changed jobs, then the jobs of each group, as they are afterwards.
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        """Apply everything in one write, or raise the first error and apply nothing.
 
-        Changes of one job are judged one after the other. The first that is refused is raised, and nothing is done.
-        New jobs are judged after the changes, and one after the other. One whose key is taken yields the job that has
-        it, or raises what `enqueue` does; then nothing is done.
+        Updates are applied in order, each seeing the effect of earlier ones. New jobs follow, also in order; duplicate
+        keys work as in `enqueue`.
         """
 
     def data_get(self, key: bytes) -> bytes | None:
-        """The value of a row of the program's own, or None."""
+        """Return the value of an application data row, or None."""
 
     def data_scan(self, prefix: bytes, after: bytes, limit: int, max_bytes: int) -> list[tuple[bytes, bytes]]:
-        """Up to `limit` of these rows, in key order: those that begin with a prefix and stand behind a key.
+        """Return up to `limit` rows whose key starts with `prefix` and is greater than `after`, in key order.
 
-        Stops before they come to more than `max_bytes`, but not before it has one.
+        Stops before the total size exceeds `max_bytes`, but returns the first row regardless of its size.
         """
 
-    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
-        """End a Pending or Leased job: Dead, and its lease refused from then on; InvalidTransition for other states."""
-
-    def reschedule(
-        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
-    ) -> JobRecord:
-        """Give a Pending job another priority or due time; InvalidTransition for any other state.
-
-        None keeps what there is; a `not_before` of 0 is due now; `detail` says for the trail what changes. It stands at
-        its priority by its created_at, as if it had been enqueued with that priority.
-        """
-
-    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
-        """Lease no jobs of that scope and kind, None being every one, until `resume`; False without room for it.
-
-        A lease that begins afterwards gets none. What is paused already stays as it is. At most `pause.MAX_PAUSES`.
-        """
-
-    def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
-        """End that pause, and wake those who wait; whether there was one."""
-
-    def paused(self) -> list[Pause]:
-        """What is paused, by scope and kind, None first."""
+    # Reading jobs
 
     def get(self, scope: bytes, job_id: bytes) -> JobRecord:
-        """The job of that id in that scope."""
+        """Look up a job in a scope."""
 
     def find(self, job_id: bytes) -> JobRecord:
-        """The job of that id in whatever scope."""
-
-    def scope_of(self, scope: bytes) -> Scope:
-        """The scope of a key, with its name if that is kept."""
+        """Look up a job in any scope."""
 
     def list(
         self,
@@ -333,76 +210,174 @@ class Engine(Books, ArchivingEngine, Protocol):
         after: bytes | None,
         archived: bool = False,
     ) -> JobRecords:
-        """Jobs, live or archived, in key order (scope, state, priority, created_at, id), behind the key `after`.
+        """Return live or archived jobs after the key `after`, ordered by (scope, state, priority, created_at, id).
 
-        Rows that do not decode are left out; `corrupt_rows` counts them.
+        Corrupt rows are skipped; the RocksDB engine counts them in `corrupt_rows`.
         """
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
-        """The jobs that depend on one, live or archived, in the order of their ids, behind the id `after`."""
+        """Return the live and archived dependents of a job in id order, starting after the id `after`."""
 
-    def reap_expired(self, now_us: int) -> ReapReport:
-        """Take back every lease whose deadline, grace included, has passed; then bury Pending jobs that have expired.
+    def scopes(self) -> ScopeNames:
+        """Return the scopes with live or archived jobs, in key order, with their stored (possibly corrupt) names."""
 
-        Then archive and purge finished jobs that are old enough, up to a bound. Reads no row of any other job.
+    def scope_of(self, scope: bytes) -> Scope:
+        """Return the `Scope` for a key, including its name if one is stored."""
+
+    # Statistics and the change feed
+
+    def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
+        """Return the exact number of live jobs in every state, reflecting every write that has returned.
+
+        A corrupt row is counted under the state in its key, but only if `kinds` is None.
         """
+
+    def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
+        """Return `counts` for each kind that has jobs, in UTF-8 byte order. Corrupt rows have the kind ""."""
+
+    def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        """Return the minimum of max(created_at, not_before) over all jobs that can be leased now, or None."""
+
+    def keep_changes(self, kept: int) -> int:
+        """Retain at least the newest `kept` changes, also after a restart. 0 disables and clears the feed.
+
+        Returns the smallest `after` that `changes` accepts. All earlier changes are reflected in the jobs.
+        """
+
+    def changes(self, scope: bytes | None, after: int, limit: int) -> Changes:
+        """Return the durable changes after a sequence number, in order. Raises ChangesLost or ChangesNotKept."""
+
+    # Waiting and time
 
     def ready_ticket(self, scope: bytes | None) -> int:
-        """A number that grows whenever a job of the scope may have become ready to lease; for wait_ready."""
-
-    def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        """When the next job of a wanted kind that was gated at `now_us` is due; None when none was.
-
-        It may be due by now: a gate that opened since is not forgotten, whoever saw it open.
-        """
+        """Return a counter for `wait_ready` that increases whenever a job in the scope may have become ready."""
 
     def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
-        """Sleep until a wanted job may have become ready since the ticket was taken, or the time is over.
+        """Block until a matching job may have become ready since the ticket was issued, or until the timeout.
 
-        Returns at once when that has happened already, so nothing can slip in between. May return early, as it does
-        when the engine is closed meanwhile; lets KeyboardInterrupt through within 50 ms.
+        Returns immediately if that has already happened, so no wakeup is lost. May return early, for example when the
+        engine is closed. Must let KeyboardInterrupt through within 50 ms.
+        """
+
+    def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        """Return the earliest due time of the matching jobs that were delayed at `now_us`, or None.
+
+        This must include jobs that have become due since `now_us`, even if another call has already noticed them.
         """
 
     def ended_ticket(self, job_id: bytes) -> int:
-        """A number that grows whenever that job is completed or dead; for wait_ended. It may grow for others too."""
+        """Return a counter that increases when this job finishes, and possibly when others do."""
 
     def wait_ended(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
-        """Sleep until that job may have been completed or dead since the ticket was taken, or the time is over.
-
-        As wait_ready: nothing can slip in between, and it may return early.
-        """
-
-    def renewer(self) -> Renewer:
-        """How a native keeper reaches it; for engines that have one."""
+        """Like `wait_ready`, but block until the job may have finished."""
 
     def wake(self) -> None:
-        """Make every waiter look again: for clocks that are moved by hand."""
+        """Wake all waiters, for example after a manual clock has moved."""
 
     def last_seen_us(self) -> int:
-        """The latest time the stored jobs bear witness to (0 for an empty store): the clock starts from it."""
+        """Return the latest time recorded in the store, or 0 if it is empty. The queue's clock starts from it."""
 
-    @property
-    def recovered(self) -> Recovered | None:
-        """What was missing when it was opened, if it was to be opened nevertheless."""
+    # Operator actions
+
+    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
+        """Make a dead job pending and reset its attempts. Raises InvalidTransition for any other state.
+
+        The job reacquires its unique key; raises UniqueConflict if another job holds it. `detail` is for the event.
+        """
+
+    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
+        """Mark a pending or leased job dead and revoke its lease. Raises InvalidTransition for any other state."""
+
+    def reschedule(
+        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
+    ) -> JobRecord:
+        """Change the priority or due time of a pending job. Raises InvalidTransition for any other state.
+
+        None keeps the current value, and a `not_before` of 0 makes the job due now. `detail` is for the event. Within
+        its new priority, the job is ordered by its original `created_at`.
+        """
+
+    def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int, /) -> JobRecords:
+        """Apply an unfenced `Operation` to several jobs in one write, and return the updated jobs in order.
+
+        `jobs` are distinct, previously read records. A job is skipped if its state does not allow the operation or has
+        changed since it was read, even back to the same finished state. Extending a lease does not count as a change.
+        """
+
+    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
+        """Exclude a scope and kind from all lease calls that start afterwards. None matches any scope or kind.
+
+        An existing pause is left unchanged. Returns False if a new pause would exceed `MAX_PAUSES`.
+        """
+
+    def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
+        """Remove a pause and wake waiters. Returns whether the pause existed."""
+
+    def paused(self) -> builtins.list[Pause]:
+        """Return all pauses, sorted by scope and kind with None first."""
+
+    # Reaping and retention
+
+    def reap_expired(self, now_us: int) -> ReapReport:
+        """Reclaim all leases past their deadline and grace period, then mark expired pending jobs dead.
+
+        Finally, archive and purge a bounded number of old finished jobs. Does not read the rows of other jobs.
+        """
+
+    def archive_many(
+        self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
+    ) -> Outcomes:
+        """Archive finished jobs in one write and return one outcome each, in order.
+
+        The outcome is the archived record (also if it was archived already), InvalidTransition for an unfinished job,
+        JobNotFound or CorruptRecord. A job is given by id or as a previously read record; a record that is out of date
+        yields JobNotFound. Unless `detail` is None, an event with it is appended to the trail.
+        """
+
+    def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
+        """Delete finished jobs, archived or not, and all their related rows in one write.
+
+        Arguments and errors are as for `archive_many`, plus JobAwaited. The outcome is the record before deletion. A
+        repeated id gets the same outcome each time.
+        """
+
+    def archived_estimate(self) -> int:
+        """Estimate the number of archived jobs without scanning."""
+
+    # Storage maintenance
+
+    def flush(self) -> None:
+        """Make all acknowledged writes durable."""
 
     @property
     def failure(self) -> str | None:
-        """Why it takes no writes now: the first that failed, or the latest reopening; None while it takes them."""
-
-    def flush(self) -> None:
-        """Take to disk what was acknowledged so far."""
+        """Why writes are rejected (the first failed write or the latest failed reopen), or None if they are not."""
 
     def reopen(self) -> None:
-        """Close the store beneath and open it again, while calls wait; the directory is owned all the time."""
+        """Close and reopen the underlying store. Other calls block, and the directory stays locked."""
+
+    @property
+    def recovered(self) -> Recovered | None:
+        """The data loss found when the store was opened in recovery mode, or None."""
 
     def fsck(self, repair: bool) -> FsckReport:
-        """Check every row against those that belong to it, as of one moment; put right what can be, if asked to.
+        """Check the consistency of all rows as of one point in time, and optionally repair them.
 
-        A job's row is never changed and never removed. Callers are not held up.
+        Never changes or deletes a job row, and does not block other calls.
         """
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
-        """Make a directory that holds all of the store as of one moment. UnsupportedByEngine without a disk."""
+        """Write a consistent copy of the store to a new directory. Raises UnsupportedByEngine if it has no files."""
+
+    def renewer(self) -> Renewer:
+        """Return the handle through which a native keeper renews leases. Requires `Capabilities.native_keeper`."""
 
     def close(self) -> None:
-        """Wait for calls under way, wake waiters, release everything. Calling it again does nothing."""
+        """Wake waiters, wait for running calls and release all resources. Idempotent."""
+
+
+Loss = FailureInfo  # TEMPORARY
+Change = JobUpdate  # TEMPORARY
+Group = JobGroup  # TEMPORARY
+Put = DataWrite  # TEMPORARY
+Committed = TransactionResult  # TEMPORARY

@@ -1,1 +1,1 @@
-"""Python reference implementations of the state machine and the record codec."""
+"""Python reference implementations of the compiled state machine, record codec and lease keeper."""

@@ -1,8 +1,7 @@
-"""The stored form of a job, written to be read: what docs/internals/format.md says, in msgpack.
+"""Python reference implementation of the msgpack record format in docs/internals/format.md.
 
-This is the twin that the compiled codec (`ext/record.hpp`) is held to, byte for byte. It is for tests and tools: no
-verb runs through it, and only `encode` and `decode` need msgpack. It knows bytes; it knows nothing of time, of
-transitions or of RocksDB.
+Tests require the compiled codec (ext/record/record.hpp) to match it byte for byte. No queue operation calls `encode` or
+`decode`; they are for tests and tools, and only they need the optional msgpack package.
 """
 
 from __future__ import annotations
@@ -18,18 +17,17 @@ JOB_ID_BYTES = 16
 MAX_KIND_BYTES = 128
 MAX_DEPTH = 8
 REQUIRED_FIELDS = 15
-"""The fields that every record has; those behind them read as their empty value when absent."""
+"""Every record has at least this many fields. Later fields take their default value if absent."""
 WRITTEN_FIELDS = 22
-"""The fields that are always written; those behind them are, as far as the last that is not nil."""
-WHOLE_PROGRESS = 1_000_000
+"""This many fields are always written. After them, trailing nil fields are omitted."""
+PROGRESS_SCALE = 1_000_000
 
 
 class RecordFields(NamedTuple):
-    """A job record taken apart, in the order in which it is stored.
+    """The fields of a job record, in storage order.
 
-    Strings are str, times are integer microseconds, `payload` is None when the bytes stand in their own row. `headers`
-    are names and values in turn, `depends_on` and `waits_for` ids in a row. `extra` holds a newer writer's fields,
-    untouched.
+    Times are integer microseconds. `payload` is None if it is stored in a separate row. `headers` alternates names and
+    values. `depends_on` and `waits_for` are concatenated job ids. `extra` preserves fields added by a newer release.
     """
 
     job_id: bytes
@@ -71,13 +69,13 @@ class RecordFields(NamedTuple):
 
 
 class WiderEvent(JobEvent):
-    """An event to which a newer writer gave more fields; `extra` holds them through every rewrite."""
+    """An event with fields added by a newer release. `extra` preserves them when the record is rewritten."""
 
     extra: tuple[Any, ...] = ()
 
     @classmethod
     def of(cls, values: tuple[Any, ...]) -> WiderEvent:
-        """Make one of all its stored values."""
+        """Build an event from all of its stored values."""
         event = cls(*values[:5])
         event.extra = values[5:]
         return event
@@ -87,13 +85,13 @@ class WiderEvent(JobEvent):
 
 
 def encode(fields: RecordFields) -> bytes:
-    """Write a record in its canonical form. Raises InvalidArgument for fields that no reader would accept."""
+    """Encode a record in canonical form. Raises InvalidArgument if the result would not decode."""
     import msgpack  # type: ignore[import-untyped]
 
     known: list[Any] = list(fields[:-1])
     while not fields.extra and len(known) > WRITTEN_FIELDS and known[-1] is None:
         known.pop()
-    known[_EVENTS_AT] = [_event_values(event) for event in fields.events]
+    known[_EVENTS_INDEX] = [_event_values(event) for event in fields.events]
     try:
         value: bytes = bytes([VALUE_VERSION]) + msgpack.packb([*known, *fields.extra])
         decode(value)
@@ -103,17 +101,17 @@ def encode(fields: RecordFields) -> bytes:
 
 
 def decode(value: bytes) -> RecordFields:
-    """Read and check a record. Raises CorruptRecord, or UnsupportedVersion for a newer release's format."""
+    """Decode and validate a record. Raises CorruptRecord, or UnsupportedVersion for a newer release's format."""
     import msgpack
 
     if not value:
         raise CorruptRecord("record: empty")
     if value[0] != VALUE_VERSION:
-        raise UnsupportedVersion("record: a format version of a newer release")
+        raise UnsupportedVersion("record: written in a newer format version")
     try:
         values = msgpack.unpackb(value[1:], use_list=False)
     except (msgpack.UnpackException, ValueError, TypeError, RecursionError):
-        # The reason would quote the record.
+        # Drop the original exception, which could leak the record's contents.
         raise CorruptRecord("record: not msgpack") from None
     if type(values) is not tuple or len(values) < REQUIRED_FIELDS or not _is_plain(values, depth=0):
         raise CorruptRecord("record: not an array of fields")
@@ -121,19 +119,19 @@ def decode(value: bytes) -> RecordFields:
         if not is_valid(field):
             raise CorruptRecord(f"record: {name}")
     known = list(values[: len(_FIELDS)])
-    known[_EVENTS_AT] = tuple(map(_event, known[_EVENTS_AT]))
+    known[_EVENTS_INDEX] = tuple(map(_event, known[_EVENTS_INDEX]))
     fields = RecordFields(*known)._replace(extra=values[len(_FIELDS) :])
     _check_state(fields)
     return fields
 
 
 def _check_state(fields: RecordFields) -> None:
-    """What must hold between fields, so that no verb has to ask."""
+    """Check the cross-field invariants that the state machine relies on."""
     is_leased = fields.state == JobState.LEASED
     if is_leased != (fields.worker_id is not None) or is_leased != (fields.lease_deadline is not None):
-        raise CorruptRecord("record: worker_id or lease_deadline does not fit the state")
+        raise CorruptRecord("record: worker_id or lease_deadline does not match the state")
     if fields.dead_reason is not None and fields.state != JobState.DEAD:
-        raise CorruptRecord("record: dead_reason does not fit the state")
+        raise CorruptRecord("record: dead_reason does not match the state")
 
 
 def _event(values: tuple[Any, ...]) -> JobEvent:
@@ -141,7 +139,7 @@ def _event(values: tuple[Any, ...]) -> JobEvent:
 
 
 def _event_values(event: JobEvent) -> tuple[Any, ...]:
-    """Only merged heartbeats are written with a count."""
+    """Return the values to store. `count` and `last_at` are stored only for merged heartbeats."""
     values = tuple(event)
     if isinstance(event, WiderEvent):
         return values + event.extra
@@ -180,8 +178,7 @@ def _is_binary(value: object) -> bool:
     return type(value) is bytes
 
 
-def _is_ids(value: object) -> bool:
-    """Whether it is job ids in a row."""
+def _is_packed_ids(value: object) -> bool:
     return type(value) is bytes and len(value) % JOB_ID_BYTES == 0
 
 
@@ -214,17 +211,17 @@ _FIELDS: dict[str, Callable[[Any], bool]] = {
     "lease_ttl_us": _is_optional(_is_time),
     "headers": _is_optional(lambda value: type(value) is tuple and len(value) % 2 == 0 and all(map(_is_text, value))),
     "expires_at": _is_optional(_is_time),
-    "progress": _is_optional(_is_uint(WHOLE_PROGRESS + 1)),
+    "progress": _is_optional(_is_uint(PROGRESS_SCALE + 1)),
     "progress_text": _is_optional_text,
     "durable_continuation": _is_optional(_is_binary),
     "result": _is_optional(_is_binary),
     "result_bytes": _is_optional(_is_time),
     "unique_key": _is_optional_text,
     "unique_until": _is_optional(_is_time),
-    "depends_on": _is_optional(_is_ids),
+    "depends_on": _is_optional(_is_packed_ids),
     "dependency_policy": _is_optional(_is_time),
-    "waits_for": _is_optional(_is_ids),
+    "waits_for": _is_optional(_is_packed_ids),
     "held_not_before": _is_optional(_is_time),
     "has_dependents": _is_optional(_is_time),
 }
-_EVENTS_AT = RecordFields._fields.index("events")
+_EVENTS_INDEX = RecordFields._fields.index("events")

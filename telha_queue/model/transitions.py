@@ -1,12 +1,9 @@
-"""The state machine, as a table to be read. The memory engine runs it; `ext/transitions.pxd` is held equal to it.
+"""Python reference implementation of the job state machine, including backoff.
 
-    step(record, command, now_us, policy) -> the record after the move, or the reason it was refused
+    step(record, command, now_us, policy) -> the updated record, or a Rejection
 
-Pure: no clock, no I/O, no key. docs/reference/state-machine.md draws what this file says.
-
-What may be asked of a job that exists, and why it may be refused. `ext/command.pxd` says the same to the core.
-
-What the configuration says for a job: its budget, and how long it waits after an attempt was lost.
+The functions are pure: they use no clock and do no I/O. The memory engine runs them, and tests require the compiled
+version in ext/record/ to match. docs/reference/state-machine.md has the diagram.
 """
 
 from __future__ import annotations
@@ -20,9 +17,16 @@ from telha_queue.config import QueueConfig
 from telha_queue.job import CANCEL, HOLD, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields
 
+MAX_ATTEMPTS = 2**32 - 1
+MAX_GENERATION = 2**64 - 1
+TRAIL_EVENTS = 256
+"""An event trail keeps its first event and this many of the newest. `events_dropped` counts the rest."""
+TRAIL_BYTES = 64 * 1024
+"""Limit on the total detail text in an event trail. The oldest events, except the first, are dropped to fit."""
 
-class Verb(IntEnum):
-    """What may be asked of a job that exists."""
+
+class Operation(IntEnum):
+    """An operation on an existing job. The values must match ext/record/command.pxd."""
 
     LEASE = 0
     EXTEND = 1
@@ -43,22 +47,22 @@ class Verb(IntEnum):
     LINK = 16
 
 
-class Refusal(IntEnum):
-    """Why a verb did nothing."""
+class Rejection(IntEnum):
+    """The reason an operation was not applied."""
 
     LEASE_CONFLICT = 1
-    """Not leased, or not by this worker under this generation."""
+    """The job is not leased by this worker with this generation."""
     INVALID_TRANSITION = 2
-    """The state does not allow the verb."""
+    """The job's state does not allow the operation."""
     NOT_DUE = 3
-    """Lease: the gate is still closed, or the job expired. Reap: the deadline, grace included, has not passed. Expire:
-    its time is not over. Settle: what the job waits for is dead, and the job is to wait until that is retried."""
+    """LEASE: the job is delayed, blocked or expired. REAP: the deadline plus the grace period has not passed.
+    EXPIRE: the job has not expired. SETTLE: the dependency is dead and the policy is to wait for its retry."""
 
 
 class Command(NamedTuple):
-    """A verb with its arguments; only those that the verb uses are looked at."""
+    """An operation and its arguments. Fields that the operation does not use are ignored."""
 
-    verb: Verb
+    verb: Operation
     worker_id: str = ""
     lease_generation: int = 0
     ttl_us: int = 0
@@ -67,30 +71,30 @@ class Command(NamedTuple):
     retryable: bool = True
     accept_late: bool = False
     delay_us: int | None = None
-    """Until the job is due again; None is what the verb has for it: no delay after a release, backoff after fail."""
+    """Delay until the job is due again. None means no delay for RELEASE and the backoff for FAIL."""
     cause: Cause = Cause.ERROR
     not_before: int | None = None
-    """Of reschedule: None keeps the gate, 0 takes it away."""
+    """RESCHEDULE: None keeps the current value and 0 clears it."""
     priority: int | None = None
-    """Of reschedule: None keeps it."""
+    """RESCHEDULE: None keeps the current value."""
     durable: bool = False
-    """Of checkpoint: into the slot that outlives the lease."""
+    """CHECKPOINT: store the continuation in the field that outlives the lease."""
     progress: int = 0
     result: bytes | None = None
     result_bytes: int | None = None
-    """Of complete: None for no result; the result is None as well when it stands in its own row."""
+    """COMPLETE: None if there is no result. If only `result` is None, it is stored in a separate row."""
     payload: bytes | None = None
     payload_bytes: int = 0
-    """Of coalesce: the payload is None when it stands in its own row."""
+    """COALESCE: the payload size. If `payload` is None, it is stored in a separate row."""
     headers: tuple[str, ...] | None = None
     waits_for: bytes | None = None
-    """Of settle and retry: the ids, in a row, that the job waits for then."""
+    """SETTLE and RETRY: the packed ids of the dependencies that still block the job afterwards."""
     is_dead: bool = False
-    """Of settle: how the job has ended that this one waited for. Its id, as text, is the detail."""
+    """SETTLE: whether the dependency died instead of completing. `detail` holds its id as text."""
 
 
 class Policy(NamedTuple):
-    """What the configuration says for a job of this kind, and the store for all. Times in microseconds."""
+    """The retry and lease settings that apply to a job."""
 
     max_attempts: int = 5
     lease_grace_us: int = 0
@@ -98,55 +102,44 @@ class Policy(NamedTuple):
     backoff_factor: int = 4
     backoff_cap_secs: int = 3600
     max_crashes: int = 0
-    """Crashes after which a job is given up though it has attempts left; 0 is no such number."""
+    """Crashes after which a job dies even if it has attempts left. 0 disables this limit."""
     generation_floor: int = 0
-    """The least generation that a lease gets: above all that were given out before the store was restored."""
+    """The lowest generation for a new lease. It exceeds every generation issued before the last restore."""
 
 
 def policy_for(config: QueueConfig, kind: str) -> Policy:
-    """What the configuration says for a kind; one with a base of its own has the cap max(base, cap)."""
-    own_base = config.backoff_base_secs_by_kind.get(kind)
+    """Return the policy for a kind. If the kind overrides the backoff base, its cap is max(base, cap)."""
+    kind_base = config.backoff_base_secs_by_kind.get(kind)
     base, cap = config.backoff_base_secs, config.backoff_cap_secs
-    if own_base is not None:
-        base, cap = own_base, max(own_base, cap)
+    if kind_base is not None:
+        base, cap = kind_base, max(kind_base, cap)
     grace_us = round(config.lease_grace_secs * 1_000_000)
     return Policy(config.max_attempts, grace_us, base, config.backoff_factor, cap, config.max_crashes)
 
 
 def backoff_us(policy: Policy, attempts: int) -> int:
-    """Delay before attempt number `attempts` + 1: base * factor^(attempts - 1), at most the cap; never overflows.
-
-    The cap given in the policy is already max(base, cap) for kinds with a base of their own.
-    """
+    """Return the delay after `attempts` failures: min(base * factor^(attempts - 1), cap), clamped to 63 bits."""
     secs: int = policy.backoff_base_secs * policy.backoff_factor ** min(max(attempts, 1) - 1, 64)
     return min(min(secs, policy.backoff_cap_secs) * 1_000_000, MAX_TIME_US)
 
 
-MAX_ATTEMPTS = 2**32 - 1
-MAX_GENERATION = 2**64 - 1
-TRAIL_EVENTS = 256
-"""Newest events kept besides the first one; what falls out in between is counted in `events_dropped`."""
-TRAIL_BYTES = 64 * 1024
-"""And never more detail text than this in all; the oldest after the first go first."""
-
-
-def step(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    """Apply one verb to one job. Returns the new record, its event appended, or a Refusal and nothing changed."""
+def step(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    """Apply an operation to a job. Returns the updated record with its event appended, or a Rejection."""
     return _RULES[command.verb](record, command, now_us, policy)
 
 
-def _lease(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _lease(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING or record.lease_generation == MAX_GENERATION:
-        return Refusal.INVALID_TRANSITION
+        return Rejection.INVALID_TRANSITION
     if record.not_before is not None and (record.not_before > now_us or record.waits_for is not None):
-        return Refusal.NOT_DUE
+        return Rejection.NOT_DUE
     if is_expired(record, now_us):
-        return Refusal.NOT_DUE
+        return Rejection.NOT_DUE
     leased = record._replace(
         state=JobState.LEASED,
         lease_generation=max(record.lease_generation + 1, policy.generation_floor),
         worker_id=command.worker_id,
-        lease_deadline=_later(now_us, command.ttl_us),
+        lease_deadline=_add_duration_us(now_us, command.ttl_us),
         lease_ttl_us=command.ttl_us,
         not_before=None,
         continuation=None,
@@ -157,32 +150,32 @@ def _lease(record: RecordFields, command: Command, now_us: int, policy: Policy) 
     return log_event(leased, now_us, "leased", command.worker_id)
 
 
-def _extend(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
-    return log_event(_prolong(record, command, now_us), now_us, "extended")
+def _extend(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
+    return log_event(_extend_deadline(record, command, now_us), now_us, "extended")
 
 
-def _checkpoint(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
-    kept = _prolong(record, command, now_us)
+def _checkpoint(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
+    updated = _extend_deadline(record, command, now_us)
     size = f"{len(command.continuation)} bytes"
     if command.durable:
-        durably = kept._replace(durable_continuation=command.continuation)
-        return log_event(durably, now_us, "checkpoint", f"durable, {size}")
-    return log_event(kept._replace(continuation=command.continuation), now_us, "checkpoint", size)
+        updated = updated._replace(durable_continuation=command.continuation)
+        return log_event(updated, now_us, "checkpoint", f"durable, {size}")
+    return log_event(updated._replace(continuation=command.continuation), now_us, "checkpoint", size)
 
 
-def _stats(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
+def _stats(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
     return log_event(record, now_us, "stats", command.detail)
 
 
-def _complete(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if _held(record, command):
-        return log_event(_finish(record, command), now_us, "completed")
+def _complete(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if _owns_lease(record, command):
+        return log_event(_set_completed(record, command), now_us, "completed")
     late = (
         command.accept_late
         and record.state in (JobState.PENDING, JobState.DEAD)
@@ -191,148 +184,154 @@ def _complete(record: RecordFields, command: Command, now_us: int, policy: Polic
         and record.lease_generation >= policy.generation_floor
     )
     if not late:
-        return Refusal.LEASE_CONFLICT
-    done = _finish(record, command)._replace(not_before=None, dead_reason=None, reaped_worker_id=None)
+        return Rejection.LEASE_CONFLICT
+    done = _set_completed(record, command)._replace(not_before=None, dead_reason=None, reaped_worker_id=None)
     return log_event(done, now_us, "completed", "late")
 
 
-def _fail(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
+def _fail(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
     has_crashed = command.cause == Cause.CRASH
-    failed = _lose(record, has_crashed)
-    reason = _reason_to_die(failed, has_crashed, policy) if command.retryable else "not_retryable"
+    failed = _count_failed_attempt(record, has_crashed)
+    reason = _dead_reason_for(failed, has_crashed, policy) if command.retryable else "not_retryable"
     if reason is not None:
-        return _bury(failed, now_us, "timeout" if command.cause == Cause.TIMEOUT else reason, command.detail)
-    own_us = command.delay_us
-    waiting = _back_off(failed, now_us, policy) if own_us is None else _gate(failed, now_us, own_us)
-    if _will_expire(waiting, now_us):
-        return _bury(waiting, now_us, "expired", command.detail)
-    return log_event(waiting, now_us, "failed", command.detail)
+        return _dead_letter(failed, now_us, "timeout" if command.cause == Cause.TIMEOUT else reason, command.detail)
+    delay_us = command.delay_us
+    pending = _set_backoff(failed, now_us, policy) if delay_us is None else _set_delayed(failed, now_us, delay_us)
+    if _expires_before_due(pending, now_us):
+        return _dead_letter(pending, now_us, "expired", command.detail)
+    return log_event(pending, now_us, "failed", command.detail)
 
 
-def _release(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
-    waiting = _gate(record, now_us, command.delay_us or 0)
-    if _will_expire(waiting, now_us):
-        return _bury(waiting, now_us, "expired", None)
-    return log_event(waiting, now_us, "released")
+def _release(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
+    pending = _set_delayed(record, now_us, command.delay_us or 0)
+    if _expires_before_due(pending, now_us):
+        return _dead_letter(pending, now_us, "expired", None)
+    return log_event(pending, now_us, "released")
 
 
-def _reap(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _reap(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.LEASED or record.lease_deadline is None:
-        return Refusal.INVALID_TRANSITION
-    if _later(record.lease_deadline, policy.lease_grace_us) > now_us:
-        return Refusal.NOT_DUE
-    lost = _lose(record, has_crashed=True)._replace(reaped_worker_id=record.worker_id)
-    reason = _reason_to_die(lost, has_crashed=True, policy=policy)
-    waiting = _back_off(lost, now_us, policy)
-    if reason is None and _will_expire(waiting, now_us):
+        return Rejection.INVALID_TRANSITION
+    if _add_duration_us(record.lease_deadline, policy.lease_grace_us) > now_us:
+        return Rejection.NOT_DUE
+    failed = _count_failed_attempt(record, has_crashed=True)._replace(reaped_worker_id=record.worker_id)
+    reason = _dead_reason_for(failed, has_crashed=True, policy=policy)
+    pending = _set_backoff(failed, now_us, policy)
+    if reason is None and _expires_before_due(pending, now_us):
         reason = "expired"
     if reason is not None:
-        return _bury(lost, now_us, reason, f"lease of {record.worker_id} expired")
-    return log_event(waiting, now_us, "reaped", record.worker_id)
+        return _dead_letter(failed, now_us, reason, f"lease of {record.worker_id} expired")
+    return log_event(pending, now_us, "reaped", record.worker_id)
 
 
-def _retry(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _retry(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.DEAD:
-        return Refusal.INVALID_TRANSITION
-    fresh = hold(record, command.waits_for, None)._replace(
+        return Rejection.INVALID_TRANSITION
+    pending = set_waits_for(record, command.waits_for, None)._replace(
         state=JobState.PENDING, attempts=0, crashes=0, dead_reason=None, reaped_worker_id=None
     )
     if is_expired(record, now_us):
-        fresh = fresh._replace(expires_at=None)  # whoever retries it wants it done nevertheless
-    return log_event(fresh, now_us, "retried", command.detail)
+        pending = pending._replace(expires_at=None)  # an explicit retry overrides the expiry
+    return log_event(pending, now_us, "retried", command.detail)
 
 
-def _restore(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _restore(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.LEASED:
-        return Refusal.INVALID_TRANSITION
-    return log_event(_unlease(record, JobState.PENDING), now_us, "restored", record.worker_id)
+        return Rejection.INVALID_TRANSITION
+    return log_event(_clear_lease(record, JobState.PENDING), now_us, "restored", record.worker_id)
 
 
-def _cancel(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _cancel(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state not in (JobState.PENDING, JobState.LEASED):
-        return Refusal.INVALID_TRANSITION
-    return _give_up(record, now_us, "cancelled", command.detail)
+        return Rejection.INVALID_TRANSITION
+    return _terminate(record, now_us, "cancelled", command.detail)
 
 
-def _expire(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _expire(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING:
-        return Refusal.INVALID_TRANSITION
-    return _give_up(record, now_us, "expired", None) if is_expired(record, now_us) else Refusal.NOT_DUE
+        return Rejection.INVALID_TRANSITION
+    return _terminate(record, now_us, "expired", None) if is_expired(record, now_us) else Rejection.NOT_DUE
 
 
-def _reschedule(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _reschedule(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING:
-        return Refusal.INVALID_TRANSITION
-    moved = record
+        return Rejection.INVALID_TRANSITION
+    updated = record
     if command.priority is not None:
-        moved = moved._replace(priority=command.priority)
+        updated = updated._replace(priority=command.priority)
     if command.not_before is not None:
-        gate = command.not_before or None
-        moved = moved._replace(not_before=gate) if record.waits_for is None else moved._replace(held_not_before=gate)
-    return log_event(moved, now_us, "rescheduled", command.detail)
+        due_us = command.not_before or None
+        updated = (
+            updated._replace(not_before=due_us)
+            if record.waits_for is None
+            else updated._replace(held_not_before=due_us)
+        )
+    return log_event(updated, now_us, "rescheduled", command.detail)
 
 
-def _progress(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
-    if not _held(record, command):
-        return Refusal.LEASE_CONFLICT
-    told = _prolong(record, command, now_us)._replace(progress=command.progress, progress_text=command.detail)
-    return log_event(told, now_us, "extended")
+def _progress(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    if not _owns_lease(record, command):
+        return Rejection.LEASE_CONFLICT
+    updated = _extend_deadline(record, command, now_us)._replace(
+        progress=command.progress, progress_text=command.detail
+    )
+    return log_event(updated, now_us, "extended")
 
 
-def _coalesce(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _coalesce(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING:
-        return Refusal.INVALID_TRANSITION
-    taken = record._replace(payload=command.payload, payload_bytes=command.payload_bytes, headers=command.headers)
-    return log_event(taken, now_us, "coalesced")
+        return Rejection.INVALID_TRANSITION
+    updated = record._replace(payload=command.payload, payload_bytes=command.payload_bytes, headers=command.headers)
+    return log_event(updated, now_us, "coalesced")
 
 
-def _settle(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _settle(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING or record.waits_for is None:
-        return Refusal.INVALID_TRANSITION
+        return Rejection.INVALID_TRANSITION
     detail = f"dependency {command.detail or ''} {'dead' if command.is_dead else 'completed'}"
     if command.is_dead and record.dependency_policy == HOLD:
-        return Refusal.NOT_DUE
+        return Rejection.NOT_DUE
     if command.is_dead and record.dependency_policy == CANCEL:
-        return _bury(record, now_us, "dependency", detail)
-    return log_event(hold(record, command.waits_for, record.held_not_before), now_us, "settled", detail)
+        return _dead_letter(record, now_us, "dependency", detail)
+    return log_event(set_waits_for(record, command.waits_for, record.held_not_before), now_us, "settled", detail)
 
 
-def _link(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Refusal:
+def _link(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state not in (JobState.PENDING, JobState.LEASED, JobState.DEAD):
-        return Refusal.INVALID_TRANSITION
+        return Rejection.INVALID_TRANSITION
     return record._replace(has_dependents=1)
 
 
-_RULES: dict[Verb, Callable[[RecordFields, Command, int, Policy], RecordFields | Refusal]] = {
-    Verb.LEASE: _lease,
-    Verb.EXTEND: _extend,
-    Verb.CHECKPOINT: _checkpoint,
-    Verb.STATS: _stats,
-    Verb.COMPLETE: _complete,
-    Verb.FAIL: _fail,
-    Verb.RELEASE: _release,
-    Verb.REAP: _reap,
-    Verb.RETRY: _retry,
-    Verb.RESTORE: _restore,
-    Verb.CANCEL: _cancel,
-    Verb.EXPIRE: _expire,
-    Verb.RESCHEDULE: _reschedule,
-    Verb.PROGRESS: _progress,
-    Verb.COALESCE: _coalesce,
-    Verb.SETTLE: _settle,
-    Verb.LINK: _link,
+_RULES: dict[Operation, Callable[[RecordFields, Command, int, Policy], RecordFields | Rejection]] = {
+    Operation.LEASE: _lease,
+    Operation.EXTEND: _extend,
+    Operation.CHECKPOINT: _checkpoint,
+    Operation.STATS: _stats,
+    Operation.COMPLETE: _complete,
+    Operation.FAIL: _fail,
+    Operation.RELEASE: _release,
+    Operation.REAP: _reap,
+    Operation.RETRY: _retry,
+    Operation.RESTORE: _restore,
+    Operation.CANCEL: _cancel,
+    Operation.EXPIRE: _expire,
+    Operation.RESCHEDULE: _reschedule,
+    Operation.PROGRESS: _progress,
+    Operation.COALESCE: _coalesce,
+    Operation.SETTLE: _settle,
+    Operation.LINK: _link,
 }
 
 
-def hold(record: RecordFields, waits_for: bytes | None, own_gate: int | None) -> RecordFields:
-    """Keep a job from being leased while it waits for others; then it is due at its own gate."""
+def set_waits_for(record: RecordFields, waits_for: bytes | None, not_before: int | None) -> RecordFields:
+    """Block a job on `waits_for`, saving its due time, or restore the due time if `waits_for` is empty."""
     if waits_for:
-        return record._replace(waits_for=waits_for, not_before=MAX_TIME_US, held_not_before=own_gate)
-    return record._replace(waits_for=None, not_before=own_gate, held_not_before=None)
+        return record._replace(waits_for=waits_for, not_before=MAX_TIME_US, held_not_before=not_before)
+    return record._replace(waits_for=None, not_before=not_before, held_not_before=None)
 
 
 def is_expired(record: RecordFields, now_us: int) -> bool:
@@ -340,13 +339,13 @@ def is_expired(record: RecordFields, now_us: int) -> bool:
     return record.expires_at is not None and record.expires_at <= now_us
 
 
-def _will_expire(record: RecordFields, now_us: int) -> bool:
-    """Whether a job that waits is over before its gate opens."""
+def _expires_before_due(record: RecordFields, now_us: int) -> bool:
+    """Whether a pending job expires before it can be leased."""
     return is_expired(record, max(record.not_before or 0, now_us))
 
 
-def _held(record: RecordFields, command: Command) -> bool:
-    """Whether the presented lease is the one in force. An expired one is, until the reaper or a new lease ends it."""
+def _owns_lease(record: RecordFields, command: Command) -> bool:
+    """Whether the command presents the current lease. A lease past its deadline is valid until it is reclaimed."""
     return (
         record.state == JobState.LEASED
         and record.worker_id == command.worker_id
@@ -354,83 +353,89 @@ def _held(record: RecordFields, command: Command) -> bool:
     )
 
 
-def _prolong(record: RecordFields, command: Command, now_us: int) -> RecordFields:
-    """Move the deadline to now + ttl, never to an earlier time than it has. A ttl of 0 is the one of the lease."""
+def _extend_deadline(record: RecordFields, command: Command, now_us: int) -> RecordFields:
+    """Move the deadline to now + TTL unless it is already later. A TTL of 0 selects the lease's original TTL."""
     ttl_us = command.ttl_us or record.lease_ttl_us or 0
-    return record._replace(lease_deadline=max(record.lease_deadline or 0, _later(now_us, ttl_us)))
+    return record._replace(lease_deadline=max(record.lease_deadline or 0, _add_duration_us(now_us, ttl_us)))
 
 
-def _unlease(record: RecordFields, state: JobState) -> RecordFields:
-    """Leave the Leased state; whatever was scoped to the lease goes with it."""
+def _clear_lease(record: RecordFields, state: JobState) -> RecordFields:
+    """Move to `state` and clear all fields that belong to the lease."""
     return record._replace(state=state, worker_id=None, lease_deadline=None, lease_ttl_us=None, continuation=None)
 
 
-def _finish(record: RecordFields, command: Command) -> RecordFields:
-    return _unlease(record, JobState.COMPLETED)._replace(
+def _set_completed(record: RecordFields, command: Command) -> RecordFields:
+    return _clear_lease(record, JobState.COMPLETED)._replace(
         durable_continuation=None, result=command.result, result_bytes=command.result_bytes
     )
 
 
-def _lose(record: RecordFields, has_crashed: bool) -> RecordFields:
-    """Count a lost attempt, and its crash."""
+def _count_failed_attempt(record: RecordFields, has_crashed: bool) -> RecordFields:
     return record._replace(
         attempts=min(record.attempts + 1, MAX_ATTEMPTS),
         crashes=min(record.crashes + has_crashed, MAX_ATTEMPTS),
     )
 
 
-def _gate(record: RecordFields, now_us: int, delay_us: int) -> RecordFields:
-    """Back to Pending, due after the delay."""
-    return _unlease(record, JobState.PENDING)._replace(not_before=_later(now_us, delay_us) if delay_us else None)
+def _set_delayed(record: RecordFields, now_us: int, delay_us: int) -> RecordFields:
+    """Make the job pending and due after the delay."""
+    return _clear_lease(record, JobState.PENDING)._replace(
+        not_before=_add_duration_us(now_us, delay_us) if delay_us else None
+    )
 
 
-def _back_off(record: RecordFields, now_us: int, policy: Policy) -> RecordFields:
-    gate = _later(now_us, backoff_us(policy, record.attempts))
-    return _unlease(record, JobState.PENDING)._replace(not_before=gate)
+def _set_backoff(record: RecordFields, now_us: int, policy: Policy) -> RecordFields:
+    due_us = _add_duration_us(now_us, backoff_us(policy, record.attempts))
+    return _clear_lease(record, JobState.PENDING)._replace(not_before=due_us)
 
 
-def _bury(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
-    return log_event(_end(record, reason), now_us, "dead", detail)
+def _dead_letter(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
+    return log_event(_set_dead(record, reason), now_us, "dead", detail)
 
 
-def _end(record: RecordFields, reason: str) -> RecordFields:
-    return _unlease(record, JobState.DEAD)._replace(not_before=None, held_not_before=None, dead_reason=reason)
+def _set_dead(record: RecordFields, reason: str) -> RecordFields:
+    return _clear_lease(record, JobState.DEAD)._replace(not_before=None, held_not_before=None, dead_reason=reason)
 
 
-def _give_up(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
-    """A verb of its own ends the job, whose name is the event. Nobody may finish it late."""
-    return log_event(_end(record, reason)._replace(reaped_worker_id=None), now_us, reason, detail)
+def _terminate(record: RecordFields, now_us: int, reason: str, detail: str | None) -> RecordFields:
+    """Mark a job dead for CANCEL or EXPIRE. The event is named after the reason, and late completion is disabled."""
+    return log_event(_set_dead(record, reason)._replace(reaped_worker_id=None), now_us, reason, detail)
 
 
-def _reason_to_die(record: RecordFields, has_crashed: bool, policy: Policy) -> str | None:
-    """Why a job that has just lost an attempt gets no other one; None when it does."""
+def _dead_reason_for(record: RecordFields, has_crashed: bool, policy: Policy) -> str | None:
+    """Return the `dead_reason` for a job that has just failed an attempt, or None if it can be retried."""
     if has_crashed and 0 < policy.max_crashes <= record.crashes:
         return "poison"
-    ceiling = policy.max_attempts if record.max_attempts is None else record.max_attempts
-    if record.attempts < ceiling:
+    limit = policy.max_attempts if record.max_attempts is None else record.max_attempts
+    if record.attempts < limit:
         return None
-    # Poison: not one attempt ever reported back, so the job itself is the likely killer of its workers.
+    # If every attempt crashed, the job itself is probably what kills its workers.
     return "poison" if has_crashed and record.crashes >= record.attempts else "attempts"
 
 
-def _later(at_us: int, span_us: int) -> int:
-    return min(at_us + span_us, MAX_TIME_US)
+def _add_duration_us(at_us: int, duration_us: int) -> int:
+    return min(at_us + duration_us, MAX_TIME_US)
 
 
 def log_event(record: RecordFields, now_us: int, transition: str, detail: str | None = None) -> RecordFields:
-    """Append an event; consecutive heartbeats become one, and the trail stays bounded."""
+    """Append an event, merging consecutive heartbeats and trimming the trail to its limits."""
     events = record.events
     last = events[-1] if events else None
     if transition == "extended" and last is not None and last.transition == "extended":
         merged = last._replace(count=min(last.count + 1, MAX_ATTEMPTS), last_at=now_us)
         return record._replace(events=(*events[:-1], merged))
-    kept = [*events, JobEvent(now_us, transition, detail)]
+    trail = [*events, JobEvent(now_us, transition, detail)]
     dropped = 0
-    while len(kept) > 2 and (len(kept) > TRAIL_EVENTS + 1 or _detail_bytes(kept) > TRAIL_BYTES):
-        del kept[1]
+    while len(trail) > 2 and (len(trail) > TRAIL_EVENTS + 1 or _detail_bytes(trail) > TRAIL_BYTES):
+        del trail[1]
         dropped += 1
-    return record._replace(events=tuple(kept), events_dropped=record.events_dropped + dropped)
+    return record._replace(events=tuple(trail), events_dropped=record.events_dropped + dropped)
 
 
 def _detail_bytes(events: list[JobEvent]) -> int:
     return sum(len(event.detail.encode()) for event in events if event.detail is not None)
+
+
+Verb = Operation  # TEMPORARY
+Refusal = Rejection  # TEMPORARY
+hold = set_waits_for  # TEMPORARY

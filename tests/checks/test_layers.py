@@ -1,11 +1,14 @@
-"""Imports point inward only: the rules that import-linter cannot see, because extension modules are invisible to it."""
+"""Import rules beyond the import-linter contracts in pyproject.toml, which cannot see extension modules."""
 
 import ast
+from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
+
+import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 PACKAGE = ROOT / "telha_queue"
-OUTER = ("cli", "worker", "server", "client")  # each a module or a package
+UPPER_LAYERS = ("telha_queue.cli", "telha_queue.worker", "telha_queue.server", "telha_queue.client")
 
 
 def modules() -> dict[str, Path]:
@@ -17,7 +20,10 @@ def modules() -> dict[str, Path]:
 
 
 def imports(path: Path, name: str = "") -> set[str]:
-    """Return every dotted name that a file imports, anywhere in it, with relative imports made absolute."""
+    """Return the absolute names that a file imports, including inside functions and under TYPE_CHECKING.
+
+    `from a import b` yields "a.b", whether b is a module or an attribute.
+    """
     found = set()
     for node in ast.walk(ast.parse(path.read_text(), str(path))):
         if isinstance(node, ast.Import):
@@ -27,7 +33,7 @@ def imports(path: Path, name: str = "") -> set[str]:
             keep = len(parts) - node.level + (path.name == "__init__.py")
             base = [*parts[:keep], node.module or ""] if node.level else [node.module or ""]
             base_name = ".".join(filter(None, base))
-            found |= {base_name} | {f"{base_name}.{alias.name}" for alias in node.names}
+            found |= {f"{base_name}.{alias.name}" for alias in node.names}
     return found
 
 
@@ -35,42 +41,55 @@ def within(name: str, *prefixes: str) -> bool:
     return any(name == prefix or name.startswith(f"{prefix}.") for prefix in prefixes)
 
 
+def check_acyclic(files: dict[str, Path]) -> None:
+    """Raise CycleError, listing the modules involved, if the files import each other in a cycle."""
+    graph = {}
+    for name, path in files.items():
+        used = imports(path, name)
+        extensions = {each for each in used if (ROOT / f"{each.replace('.', '/')}.pyi").exists()}
+        graph[name] = {each if each in files else each.rpartition(".")[0] for each in used - extensions}
+    TopologicalSorter(graph).prepare()
+
+
+def test_no_import_cycles():
+    check_acyclic(modules())
+
+
+@pytest.mark.parametrize(
+    "source", ["import p.a", "def f():\n    from p import a", "if TYPE_CHECKING:\n    from .a import A"]
+)
+def test_import_cycle_is_detected(tmp_path, source):
+    (tmp_path / "a.py").write_text("from p.b import B")
+    (tmp_path / "b.py").write_text(source)
+    with pytest.raises(CycleError):
+        check_acyclic({"p.a": tmp_path / "a.py", "p.b": tmp_path / "b.py"})
+
+
 def test_only_the_rocks_engine_imports_the_compiled_store():
-    users = {
-        name
+    directories = {
+        path.parent
         for name, path in modules().items()
         if any(within(used, "telha_queue._rocks") for used in imports(path, name))
     }
-    assert users == {"telha_queue.engines.rocks"}
+    assert directories == {PACKAGE / "engines" / "rocks"}
 
 
-def test_outer_rings_know_no_engine():
-    files = [
-        (name, path) for name, path in modules().items() if within(name, *(f"telha_queue.{ring}" for ring in OUTER))
-    ]
+def test_upper_layers_import_no_engine():
+    files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
-    wrong = {
+    violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files
         for used in imports(path, name)
-        if within(used, "telha_queue.engines.interface", "telha_queue.engines", "telha_queue._rocks")
-        and not (
-            within(name, "telha_queue.client") and within(used, "telha_queue.engines.interface")
-        )  # it is one itself
+        if within(used, "telha_queue.engines", "telha_queue._rocks")
+        # The client implements the engine interface.
+        and not (within(name, "telha_queue.client") and within(used, "telha_queue.engines.interface"))
     }
-    assert wrong == set()
+    assert violations == set()
 
 
-def test_the_codec_needs_neither_rocksdb_nor_the_queue():
-    outward = (
-        "rocksdb",
-        "store",
-        "scan",
-        "batch",
-        "telha_queue.queue",
-        "telha_queue.engines.interface",
-        "telha_queue.engines",
-    )
+def test_codec_imports_neither_storage_nor_queue():
+    forbidden = ("storage", "cache", "store", "ops", "telha_queue.queue", "telha_queue.engines")
     pending, seen = ["_codec.pyx"], set()
     while pending:
         path = ROOT / "ext" / pending.pop()
@@ -81,9 +100,9 @@ def test_the_codec_needs_neither_rocksdb_nor_the_queue():
             words = line.replace(",", " ").split()
             if words[:1] in (["from"], ["cimport"], ["import"]):
                 modules = words[1:2] if words[0] == "from" else words[1:]
-                assert not any(within(module, *outward) for module in modules), f"{path.name}: {line.strip()}"
-                pending += [f"{module}.pxd" for module in modules]
-    assert seen
+                assert not any(within(module, *forbidden) for module in modules), f"{path.name}: {line.strip()}"
+                pending += [f"{module.replace('.', '/')}.pxd" for module in modules]
+    assert ROOT / "ext" / "record" / "transitions.pxd" in seen
 
 
 def test_no_test_sleeps():

@@ -8,7 +8,7 @@ from telha_queue import _codec
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import transitions
 from telha_queue.model.record import RecordFields
-from telha_queue.model.transitions import Command, Policy, Refusal, Verb
+from telha_queue.model.transitions import Command, Operation, Policy, Rejection
 
 DEFAULTS = Policy()
 PLAIN = (JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"))
@@ -36,13 +36,13 @@ def job(state: JobState, **changes: object) -> RecordFields:
 
 def outcome(
     record: RecordFields, command: Command, now_us: int = NOW, policy: Policy = DEFAULTS
-) -> RecordFields | Refusal:
+) -> RecordFields | Rejection:
     """Ask both machines; return what they agree on."""
     said = transitions.step(record, command, now_us, policy)
     done = _codec.step(_codec.encode_record(record), command, now_us, policy)
-    assert done == (said if isinstance(said, Refusal) else _codec.encode_record(said)), (record, command, policy)
+    assert done == (said if isinstance(said, Rejection) else _codec.encode_record(said)), (record, command, policy)
     return said
 
 
-def held(verb: Verb, **arguments: object) -> Command:
+def held(verb: Operation, **arguments: object) -> Command:
     return Command(verb, worker_id="w1", lease_generation=7)._replace(**arguments)

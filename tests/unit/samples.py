@@ -7,7 +7,7 @@ from typing import Any
 from hypothesis import strategies as st
 
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model.record import WHOLE_PROGRESS, RecordFields, WiderEvent
+from telha_queue.model.record import PROGRESS_SCALE, RecordFields, WiderEvent
 
 NOW = 1_760_000_000_123_456
 JOB_ID = bytes.fromhex("0199c82cc07b71c88000000000003039")
@@ -98,7 +98,7 @@ def records(draw: st.DrawFn) -> RecordFields:
         lease_ttl_us=draw(st.none() | times),
         headers=draw(st.none() | st.lists(st.tuples(words, words), max_size=3).map(flat)),
         expires_at=draw(rarely(times)),
-        progress=draw(rarely(st.integers(0, WHOLE_PROGRESS))),
+        progress=draw(rarely(st.integers(0, PROGRESS_SCALE))),
         progress_text=draw(rarely(words)),
         durable_continuation=draw(rarely(st.binary(max_size=300))),
         result=draw(rarely(st.binary(max_size=300))),

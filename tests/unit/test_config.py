@@ -36,7 +36,7 @@ class Text(str):
 @pytest.mark.parametrize("field", NUMBERS)
 def test_a_number_too_long_to_print_is_refused_like_any_other(field):
     for bad in (HUGE, -HUGE):
-        with pytest.raises(ConfigError, match=f"{field} is a .* not an int of {HUGE.bit_length()} bits"):
+        with pytest.raises(ConfigError, match=f"{field} must be an? .* not an int of {HUGE.bit_length()} bits"):
             QueueConfig(**{field: bad})
         with pytest.raises(ConfigError, match=field):
             QueueConfig.from_env({f"TELHA_JOBS_{field.upper()}": "9" * 5000})
@@ -52,7 +52,7 @@ def test_a_job_is_purged_later_than_it_is_archived_or_never():
     for archive, purge in ((0, 1), (5, 0), (5, 5.5), (MAX_SECS - 1, MAX_SECS)):
         assert QueueConfig(archive_after_secs=archive, purge_after_secs=purge).purge_after_secs == purge
     for archive, purge in ((5, 5), (5, 4.5)):
-        with pytest.raises(ConfigError, match=f"more than archive_after_secs, {archive}, or 0, not"):
+        with pytest.raises(ConfigError, match=rf"0 or greater than archive_after_secs \({archive}\), not"):
             QueueConfig(archive_after_secs=archive, purge_after_secs=purge)
     assert QueueConfig.from_env({"TELHA_JOBS_ARCHIVE_AFTER_SECS": "7.5"}).archive_after_secs == 7.5
 
@@ -60,7 +60,7 @@ def test_a_job_is_purged_later_than_it_is_archived_or_never():
 def test_no_job_is_purged_while_its_idempotency_key_is_to_stand_for_it():
     assert QueueConfig(idempotency_secs=60, purge_after_secs=60).idempotency_secs == 60
     assert QueueConfig(idempotency_secs=60, archive_after_secs=1).purge_after_secs == 0
-    with pytest.raises(ConfigError, match="idempotency_secs is at most purge_after_secs, 59, "):
+    with pytest.raises(ConfigError, match=r"idempotency_secs must be at most purge_after_secs \(59\), "):
         QueueConfig(idempotency_secs=60, purge_after_secs=59)
 
 

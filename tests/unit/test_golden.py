@@ -2,8 +2,8 @@
 
 Each file of golden/ was made once: record_v1.json by a writer that knew no headers, record_v1_headers.json by one that
 knew no tail, record_v1_tail.json by one whose tail ended sooner, record_v1_links.json by the one of today. When one of
-these tests fails, the format has changed: docs/internals/format.md says what that takes. Never make a file anew to turn a test
-green.
+these tests fails, the format has changed: docs/internals/format.md says what that takes. Never regenerate a file
+to make a test pass.
 """
 
 from __future__ import annotations

@@ -122,9 +122,9 @@ def test_no_time_is_later_than_the_last():
 
 @pytest.mark.parametrize("bad", [5, "clock", START_US])
 def test_a_clock_is_refused_when_the_queue_is_built(bad):
-    with pytest.raises(TypeError, match="clock is a callable that returns microseconds, not"):
+    with pytest.raises(TypeError, match="clock must be a callable that returns microseconds, not"):
         memory_queue(clock=bad)
-    with pytest.raises(TypeError, match="clock is a callable"):
+    with pytest.raises(TypeError, match="clock must be a callable"):
         Queue.open("/nowhere", clock=bad)
 
 
@@ -134,6 +134,6 @@ def test_a_queue_is_built_on_an_engine_and_settings(tmp_path):
             Queue(path)
     for config in ({"durability": "os"}, "os", 5):
         where = tmp_path / "queue"
-        with pytest.raises(TypeError, match=f"config is a QueueConfig, not {type(config).__name__}"):
+        with pytest.raises(TypeError, match=f"config must be a QueueConfig, not {type(config).__name__}"):
             Queue.open(where, config)
         assert not where.exists()

@@ -69,7 +69,7 @@ def test_a_callback_that_raises_is_logged_and_the_reaper_goes_on(start, caplog):
         reaper = start(Empty(), on_pass)
         assert reaper.wait_pass(beyond=0, timeout_secs=PATIENCE_SECS)
         assert reaper.wait_pass(reaper.run_now(), timeout_secs=PATIENCE_SECS)
-    assert "on_pass failed; the reaper goes on" in caplog.messages
+    assert "on_pass failed; the reaper continues" in caplog.messages
     assert "not mine" in caplog.text
 
 

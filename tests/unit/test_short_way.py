@@ -81,7 +81,7 @@ def test_a_new_job(spec):
     )
 
 
-@given(st.lists(st.one_of(SPECS, st.builds(JobSpec, st.just("kind")), st.none()), max_size=5), st.booleans())
+@given(st.lists(st.one_of(SPECS, st.just("kind").map(JobSpec), st.none()), max_size=5), st.booleans())
 def test_new_jobs(specs, atomic):
     for given_as in (specs, tuple(specs)):
         assert told(lambda given_as=given_as: _facade.new_jobs(given_as, LIMIT, START_US, atomic)) == told(

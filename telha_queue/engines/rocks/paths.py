@@ -1,24 +1,99 @@
-"""Where a queue or a snapshot may be made: not among the files of another. Knows names of files only."""
+"""Validation and creation of queue and snapshot directories. docs/internals/format.md describes their files."""
 
 from __future__ import annotations
 
 import os
+import stat
+from contextlib import suppress
 
-from telha_queue.errors import InvalidPath
+from telha_queue.errors import InvalidPath, InvalidType, path_error
 
+MAX_PATH_BYTES = 1024
+DIRECTORY_MODE = 0o700
+"""The files inside are created with mode 0600; see ext/storage/file_system.hpp."""
 LOCK_NAME = "telha.lock"
-"""Held by the owner; its presence marks a directory as a queue. See docs/internals/format.md."""
+"""Locked by the owning process. Its presence marks a directory as a queue."""
 SNAPSHOT_NAME = "telha.snapshot"
-"""Says that a directory is a snapshot, and holds the latest time that it knows of. See docs/internals/format.md."""
+"""Marks a directory as a snapshot and contains its latest recorded time."""
+_GROUP_AND_OTHER_BITS = 0o077
 
 
-def refuse_inside_another(where: str) -> None:
-    """Raise InvalidPath if the directory that a new one is to be made in is itself a queue or a snapshot.
+def reject_nested(directory: str) -> None:
+    """Raise InvalidPath if the parent of `directory` is a queue or a snapshot. May also raise OSError.
 
-    Its name may be one that the store of that queue will use, or takes for a file of its own. Deeper down, in a
-    directory that somebody else made there, it is in nobody's way. Raises OSError too.
+    The new name could collide with, or be mistaken for, one of that store's files. Deeper nesting is harmless.
     """
-    parent = os.path.realpath(os.path.dirname(where))
-    for name, what in ((LOCK_NAME, "queue"), (SNAPSHOT_NAME, "snapshot")):
+    parent = os.path.realpath(os.path.dirname(directory))
+    for name, kind in ((LOCK_NAME, "queue"), (SNAPSHOT_NAME, "snapshot")):
         if os.path.lexists(os.path.join(parent, name)):
-            raise InvalidPath(f"{where}: is inside of {parent}, which is a {what}")
+            raise InvalidPath(f"{directory}: is inside of {parent}, which is a {kind}")
+
+
+def validate_path(path: str | os.PathLike[str]) -> str:
+    """Validate the syntax of a path without accessing the file system. Raises InvalidPath or InvalidType."""
+    if not isinstance(path, (str, os.PathLike)):
+        raise InvalidType(f"a queue path must be a str or os.PathLike, not {type(path).__name__}")
+    directory = os.fspath(path)
+    if not isinstance(directory, str) or not directory or "\0" in directory:
+        raise InvalidPath(f"not a usable path: {directory!r:.200}")
+    try:
+        size_bytes = len(os.fsencode(directory))
+    except UnicodeEncodeError:
+        raise InvalidPath(f"not a usable path: {directory!r:.200}") from None
+    if size_bytes > MAX_PATH_BYTES:
+        raise InvalidPath(f"the path is longer than {MAX_PATH_BYTES} bytes: {directory!r:.64}...")
+    # Strip a trailing "/" or "/.", which would make lstat follow a symbolic link.
+    return os.path.normpath(directory) if directory.endswith(("/", "/.")) else directory
+
+
+def prepare_directory(directory: str, create: bool) -> None:
+    """Check that the directory is a queue or can become one. With `create`, create it if it is missing."""
+    try:
+        if create and not os.path.lexists(os.path.join(directory, "CURRENT")):
+            reject_nested(directory)
+        mode = _lstat_or_create(directory, create)
+        if stat.S_ISLNK(mode):
+            raise InvalidPath(f"{directory}: is a symbolic link; use the directory it points to")
+        if not stat.S_ISDIR(mode):
+            raise InvalidPath(f"{directory}: is not a directory")
+        names = os.listdir(directory)
+        # If another process is creating the queue, the listing may miss the lock file but include later files.
+        if names and LOCK_NAME not in names and not os.path.lexists(os.path.join(directory, LOCK_NAME)):
+            if SNAPSHOT_NAME in names:
+                raise InvalidPath(f"{directory}: is a snapshot; use telha restore to create a queue from it")
+            raise InvalidPath(f"{directory}: contains files that do not belong to a queue; use an empty directory")
+        if "CURRENT" in names:  # the last file that RocksDB creates
+            return
+        if not create:
+            raise InvalidPath(f"{directory}: there is no queue here")
+        if not names and mode & _GROUP_AND_OTHER_BITS:
+            os.chmod(directory, mode & DIRECTORY_MODE)  # remove group and other access, but never add owner permissions
+        with suppress(PermissionError):  # an unreadable parent belongs to another user and cannot be fsynced
+            sync(os.path.dirname(os.path.realpath(directory)))
+    except OSError as error:
+        raise path_error(directory, error.errno) from None
+
+
+def _lstat_or_create(directory: str, create: bool) -> int:
+    """Return the path's `st_mode`. If it is missing and `create` is true, create a directory first."""
+    try:
+        return os.lstat(directory).st_mode
+    except FileNotFoundError:
+        if not create:
+            raise InvalidPath(f"{directory}: there is no queue here") from None
+    try:
+        os.mkdir(directory, DIRECTORY_MODE)
+    except FileExistsError:
+        pass  # another process created it first; the lock decides which one owns it
+    except FileNotFoundError:
+        raise InvalidPath(f"{directory}: its parent directory does not exist") from None
+    return os.lstat(directory).st_mode
+
+
+def sync(path: str) -> None:
+    """Fsync a file or directory."""
+    descriptor = os.open(path, os.O_RDONLY | os.O_CLOEXEC)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

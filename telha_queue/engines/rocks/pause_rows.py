@@ -1,38 +1,36 @@
-"""What is paused, as a store's rows tell it: see docs/internals/format.md. A row that tells nothing is left to a check."""
+"""Decoding of pause rows. See docs/internals/format.md."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from collections.abc import Callable
 
 from telha_queue._clock import MAX_TIME_US
+from telha_queue._rocks import Store
 from telha_queue.reports import MAX_PAUSES, Pause
-from telha_queue.scope import SCOPE_BYTES
-
-if TYPE_CHECKING:
-    from telha_queue.engines.rocks import RocksEngine
+from telha_queue.scope import SCOPE_BYTES, Scope
 
 _PREFIX = b"pause:"
 _EVERY_SCOPE, _ONE_SCOPE = b"\0", b"\1"
 _TIME_BYTES = 8
 
 
-def pauses_of(store: RocksEngine) -> list[Pause]:
-    """Those of a store, in the order of its rows."""
+def read_pauses(store: Store, scope_of: Callable[[bytes], Scope]) -> list[Pause]:
+    """Return the pauses in key order. Rows with a malformed key are skipped; fsck reports them."""
     rows = store.list_notes(_PREFIX, _PREFIX, 2 * MAX_PAUSES)
-    told = (_pause(key.removeprefix(_PREFIX), value, store) for key, value in rows)
-    return [pause for pause in told if pause is not None]
+    pauses = (_decode(key.removeprefix(_PREFIX), value, scope_of) for key, value in rows)
+    return [pause for pause in pauses if pause is not None]
 
 
-def _pause(what: bytes, value: bytes, store: RocksEngine) -> Pause | None:
-    kind_at = 1 + SCOPE_BYTES * what.startswith(_ONE_SCOPE)
-    if not what.startswith((_EVERY_SCOPE, _ONE_SCOPE)) or len(what) < max(kind_at, 2):
+def _decode(target: bytes, value: bytes, scope_of: Callable[[bytes], Scope]) -> Pause | None:
+    kind_offset = 1 + SCOPE_BYTES * target.startswith(_ONE_SCOPE)
+    if not target.startswith((_EVERY_SCOPE, _ONE_SCOPE)) or len(target) < max(kind_offset, 2):
         return None
-    scope = store.scope_of(what[1:kind_at]) if kind_at > 1 else None
+    scope = scope_of(target[1:kind_offset]) if kind_offset > 1 else None
     try:
-        kind = what[kind_at:].decode()
+        kind = target[kind_offset:].decode()
     except UnicodeDecodeError:
         return None
     at = int.from_bytes(value[:_TIME_BYTES])
-    if at > MAX_TIME_US:  # a damaged value; what its key says is paused nevertheless
+    if at > MAX_TIME_US:  # the value is corrupt, but the pause still applies
         return Pause(scope, kind or None, 0)
     return Pause(scope, kind or None, at, value[_TIME_BYTES:].decode(errors="replace"))

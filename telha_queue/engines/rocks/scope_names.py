@@ -1,89 +1,86 @@
-"""The names of scopes as they are stored: one that is asked for, and the check of all.
+"""Lookup and fsck of stored scope names.
 
-A name is right when its scope is made of it. In Python for want of SHA-1.
+A name is valid if it hashes to its scope's key. This check is in Python because the compiled core has no SHA-1.
 """
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
+from telha_queue._rocks import Store
 from telha_queue.errors import InvalidScope, JobError
 from telha_queue.reports import Finding, FindingKind, FsckReport
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
 
-if TYPE_CHECKING:
-    from telha_queue.engines.rocks import RocksEngine
-
 PREFIX = b"scope:"
 _PAGE_ROWS = 1000
-_MAX_KNOWN = 1024
-"""Scopes in memory, some 500 bytes each. When there are more, all are forgotten: what is asked for again is read."""
-_MAX_LISTED = 1000
+_MAX_CACHED_SCOPES = 1024
+"""Each entry takes about 500 bytes. When the cache is full it is cleared, and refills on demand."""
+_MAX_FINDINGS = 1000
 
 
-class KnownScopes:
-    """The scopes of records, with their names, as a store tells them. Safe to use from many threads."""
+class ScopeCache:
+    """A thread-safe cache from scope key to named `Scope`."""
 
     def __init__(self) -> None:
-        self._known: dict[bytes, Scope] = {}
+        self._scopes: dict[bytes, Scope] = {}
 
-    def of(self, key: bytes, store: RocksEngine) -> Scope:
-        """The scope of a key; without a name when there is none, or none to be had any more."""
-        known = self._known.get(key)
-        if known is None:
+    def get(self, key: bytes, store: Store) -> Scope:
+        """Return the scope for a key. It has no name if none is stored or the store cannot be read."""
+        scope = self._scopes.get(key)
+        if scope is None:
             try:
-                told = scope_as_stored(key, _stored_name(key, store))
-            except JobError:  # of a store that is closed, for one; a job's scope is its key, name or not
+                stored = scope_as_stored(key, _stored_name(key, store))
+            except JobError:  # for example, the store is closed; the key alone still identifies the scope
                 return Scope(key)
-            self._make_room()
-            known = self._known.setdefault(key, told)  # somebody may have named it meanwhile
-        return known
+            self._clear_if_full()
+            scope = self._scopes.setdefault(key, stored)  # another thread may have added the name meanwhile
+        return scope
 
-    def learn(self, key: bytes, name: str) -> None:
-        """Take in a name that was stored just now."""
-        self._make_room()
-        self._known[key] = scope_as_stored(key, name)
+    def put(self, key: bytes, name: str) -> None:
+        """Cache a name that was just stored."""
+        self._clear_if_full()
+        self._scopes[key] = scope_as_stored(key, name)
 
-    def _make_room(self) -> None:
-        if len(self._known) >= _MAX_KNOWN:
-            self._known.clear()
+    def _clear_if_full(self) -> None:
+        if len(self._scopes) >= _MAX_CACHED_SCOPES:
+            self._scopes.clear()
 
 
-def with_names(store: RocksEngine, repair: bool, report: FsckReport) -> FsckReport:
-    """The report, and what is wrong with names added to it; a wrong one is removed if it is to be repaired."""
-    wrong = 0
-    listed: list[Finding] = []
+def check_scope_names(store: Store, repair: bool, report: FsckReport) -> FsckReport:
+    """Return `report` plus a finding for each invalid scope name. With `repair`, delete those names."""
+    invalid_count = 0
+    findings: list[Finding] = []
     after = PREFIX
     while rows := store.list_notes(PREFIX, after, _PAGE_ROWS):
         for key, name in rows:
-            if is_name_of(key, name):
+            if _is_valid_name(key, name):
                 continue
-            wrong += 1
+            invalid_count += 1
             if repair:
                 store.drop_name(key, name)
-            if len(listed) < _MAX_LISTED:
+            if len(findings) < _MAX_FINDINGS:
                 scope = key.removeprefix(PREFIX)
-                listed.append(Finding(FindingKind.NAME_WRONG, scope if len(scope) == SCOPE_BYTES else None, None, key))
+                findings.append(
+                    Finding(FindingKind.NAME_WRONG, scope if len(scope) == SCOPE_BYTES else None, None, key)
+                )
         after = rows[-1][0]
-    if not wrong:
+    if not invalid_count:
         return report
     return report._replace(
-        found=report.found | {FindingKind.NAME_WRONG: wrong},
-        repaired=report.repaired | ({FindingKind.NAME_WRONG: wrong} if repair else {}),
-        findings=(*report.findings, *listed),
+        found=report.found | {FindingKind.NAME_WRONG: invalid_count},
+        repaired=report.repaired | ({FindingKind.NAME_WRONG: invalid_count} if repair else {}),
+        findings=(*report.findings, *findings),
     )
 
 
-def _stored_name(scope: bytes, store: RocksEngine) -> str | None:
+def _stored_name(scope: bytes, store: Store) -> str | None:
     before = (int.from_bytes(scope) - 1).to_bytes(SCOPE_BYTES) if any(scope) else b""
     for key, name in store.list_notes(PREFIX, PREFIX + before, 1):
         if key == PREFIX + scope:
-            return name.decode(errors="replace")  # which makes it a wrong one
+            return name.decode(errors="replace")  # invalid UTF-8 then fails the hash check
     return None
 
 
-def is_name_of(key: bytes, name: bytes) -> bool:
-    """Whether a row holds the name of the scope that it stands under."""
+def _is_valid_name(key: bytes, name: bytes) -> bool:
     try:
         return Scope.named(name.decode()).key == key.removeprefix(PREFIX)
     except (UnicodeDecodeError, InvalidScope):

@@ -1,0 +1,58 @@
+"""The embedded engine: the compiled RocksDB store plus the few operations implemented in Python."""
+
+from __future__ import annotations
+
+import os
+
+from telha_queue._rocks import Store, refuse_in_child
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import Capabilities
+from telha_queue.engines.rocks.paths import prepare_directory, validate_path
+from telha_queue.engines.rocks.pause_rows import read_pauses
+from telha_queue.engines.rocks.scope_names import ScopeCache, check_scope_names
+from telha_queue.engines.rocks.snapshots import take_snapshot
+from telha_queue.reports import FsckReport, Pause, SnapshotReport
+from telha_queue.scope import Scope
+
+
+class RocksEngine(Store):
+    """Stores jobs in a RocksDB directory. Most `Engine` methods are inherited from `Store` in ext/_rocks.pyx."""
+
+    capabilities = Capabilities(durable=True, single_owner=True, native_keeper=True)
+
+    def __init__(self, path: bytes, config: QueueConfig, recovers: bool = False) -> None:
+        super().__init__(path, config, recovers)
+        self._scopes = ScopeCache()
+
+    @classmethod
+    def open(
+        cls, path: str | os.PathLike[str], config: QueueConfig, *, create: bool = True, recovers: bool = False
+    ) -> RocksEngine:
+        """Open a queue directory, creating it with mode 0700 if it is missing and `create` is true.
+
+        With `recovers`, a store that has lost data is opened with what remains.
+
+        Raises InvalidPath, before creating any file, if the path is not a queue and cannot become one. A new directory
+        and the lock file that marks it as a queue are fsynced before the store creates other files. After that, the
+        store uses the directory's file descriptor, not its path.
+        """
+        refuse_in_child()
+        directory = validate_path(path)
+        prepare_directory(directory, create)
+        return cls(os.fsencode(directory), config, recovers)
+
+    def name_scope(self, scope: bytes, name: str) -> None:
+        super().name_scope(scope, name)
+        self._scopes.put(scope, name)
+
+    def scope_of(self, scope: bytes) -> Scope:
+        return self._scopes.get(scope, self)
+
+    def paused(self) -> list[Pause]:
+        return read_pauses(self, self.scope_of)
+
+    def fsck(self, repair: bool) -> FsckReport:
+        return check_scope_names(self, repair, self.check_rows(repair))
+
+    def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
+        return take_snapshot(self, directory)
