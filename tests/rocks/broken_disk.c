@@ -1,7 +1,7 @@
-/* broken_disk.c: a library that stands before libc and lets a test break the disk while the process runs.
+/* An LD_PRELOAD library that injects disk errors into a running process. Built by conftest.py.
  *
- * TELHA_BROKEN_DISK names a file of three ints, each an errno or 0: for writes, for fsyncs, for opening to write.
- * Concerned are regular files beneath the directory that is named in TELHA_BROKEN_UNDER. Built by conftest.py.
+ * TELHA_BROKEN_DISK names a control file of three ints: the errno for writes, for fsyncs and for opens with write
+ * access, or 0 for no fault. Only paths under the directory TELHA_BROKEN_UNDER are affected.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -17,78 +17,78 @@
 
 enum { WRITE, SYNC, OPEN };
 
-static volatile int *broken(void) {
-  static volatile int *states;
-  if (states == NULL) {
+static volatile int *faults(void) {
+  static volatile int *errnos;
+  if (errnos == NULL) {
     int (*real_open)(const char *, int, ...) = dlsym(RTLD_NEXT, "open");
-    int file = real_open(getenv("TELHA_BROKEN_DISK"), O_RDWR | O_CLOEXEC);
-    states = mmap(NULL, 3 * sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
-    close(file);
+    int fd = real_open(getenv("TELHA_BROKEN_DISK"), O_RDWR | O_CLOEXEC);
+    errnos = mmap(NULL, 3 * sizeof(int), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    close(fd);
   }
-  return states;
+  return errnos;
 }
 
-/* A path may lead through the descriptor of a directory. */
-static int is_under(const char *path) {
-  const char *under = getenv("TELHA_BROKEN_UNDER");
-  char link[64], named[PATH_MAX];
-  int file;
-  if (sscanf(path, "/proc/self/fd/%d/", &file) == 1) {
-    snprintf(link, sizeof link, "/proc/self/fd/%d", file);
-    ssize_t size = readlink(link, named, sizeof named - 1);
-    named[size < 0 ? 0 : size] = 0;
-    path = named;
+/* Also handles paths that are relative to a directory descriptor: /proc/self/fd/N/name. */
+static int is_affected(const char *path) {
+  const char *root = getenv("TELHA_BROKEN_UNDER");
+  char link[64], target[PATH_MAX];
+  int fd;
+  if (sscanf(path, "/proc/self/fd/%d/", &fd) == 1) {
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    ssize_t size = readlink(link, target, sizeof target - 1);
+    target[size < 0 ? 0 : size] = 0;
+    path = target;
   }
-  return strncmp(path, under, strlen(under)) == 0;
+  return strncmp(path, root, strlen(root)) == 0;
 }
 
-static int fails(int file, int what) {
+static int inject_fault(int fd, int operation) {
   char link[64], path[PATH_MAX];
-  if (broken()[what] == 0) return 0;
-  snprintf(link, sizeof link, "/proc/self/fd/%d", file);
+  if (faults()[operation] == 0) return 0;
+  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
   ssize_t size = readlink(link, path, sizeof path - 1);
   if (size < 0) return 0;
   path[size] = 0;
-  if (!is_under(path)) return 0;
-  errno = broken()[what];
+  if (!is_affected(path)) return 0;
+  errno = faults()[operation];
   return 1;
 }
 
 #define REAL(name) __typeof__(&name) real = (__typeof__(&name))dlsym(RTLD_NEXT, #name)
 
-ssize_t write(int file, const void *data, size_t size) {
+ssize_t write(int fd, const void *data, size_t size) {
   REAL(write);
-  return fails(file, WRITE) ? -1 : real(file, data, size);
+  return inject_fault(fd, WRITE) ? -1 : real(fd, data, size);
 }
-ssize_t pwrite(int file, const void *data, size_t size, off_t at) {
+ssize_t pwrite(int fd, const void *data, size_t size, off_t offset) {
   REAL(pwrite);
-  return fails(file, WRITE) ? -1 : real(file, data, size, at);
+  return inject_fault(fd, WRITE) ? -1 : real(fd, data, size, offset);
 }
-ssize_t pwrite64(int file, const void *data, size_t size, off64_t at) {
+ssize_t pwrite64(int fd, const void *data, size_t size, off64_t offset) {
   REAL(pwrite64);
-  return fails(file, WRITE) ? -1 : real(file, data, size, at);
+  return inject_fault(fd, WRITE) ? -1 : real(fd, data, size, offset);
 }
-int fsync(int file) {
+int fsync(int fd) {
   REAL(fsync);
-  return fails(file, SYNC) ? -1 : real(file);
+  return inject_fault(fd, SYNC) ? -1 : real(fd);
 }
-int fdatasync(int file) {
+int fdatasync(int fd) {
   REAL(fdatasync);
-  return fails(file, SYNC) ? -1 : real(file);
+  return inject_fault(fd, SYNC) ? -1 : real(fd);
 }
 
-#define OPENS(name)                                                            \
+#define WRAP_OPEN(name)                                                            \
   int name(const char *path, int flags, ...) {                                 \
     REAL(name);                                                                \
-    va_list more;                                                              \
-    va_start(more, flags);                                                     \
-    int mode = flags & (O_CREAT | O_TMPFILE) ? va_arg(more, int) : 0;          \
-    va_end(more);                                                              \
-    if ((flags & O_ACCMODE) != O_RDONLY && broken()[OPEN] && is_under(path)) { \
-      errno = broken()[OPEN];                                                  \
+    va_list args;                                                              \
+    va_start(args, flags);                                                     \
+    int mode = flags & (O_CREAT | O_TMPFILE) ? va_arg(args, int) : 0;          \
+    va_end(args);                                                              \
+    if ((flags & O_ACCMODE) != O_RDONLY && faults()[OPEN] && is_affected(path)) { \
+      errno = faults()[OPEN];                                                  \
       return -1;                                                               \
     }                                                                          \
     return real(path, flags, mode);                                            \
   }
-OPENS(open)
-OPENS(open64)
+WRAP_OPEN(open)
+WRAP_OPEN(open64)

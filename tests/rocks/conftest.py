@@ -1,4 +1,4 @@
-"""Child processes that run a queue, and RocksDB's own `ldb` to look under it."""
+"""Fixtures for the RocksDB engine: child processes, disk fault injection, and raw row access through `ldb`."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from tests.torture.shim import preload
 
 ROOT = Path(__file__).resolve().parents[2]
 HERE = str(Path(__file__).parent)
-sys.path.append(HERE)  # lets the tests of this folder share modules, which pytest's importlib mode does not by itself
-PATIENCE_SECS = int(os.environ.get("TELHA_PATIENCE_SECS", "30"))
-"""Catches a hang, and judges no speed. Under a sanitizer everything takes longer."""
+sys.path.append(HERE)  # pytest's importlib mode does not make this directory's support modules importable
+TIMEOUT_SECS = int(os.environ.get("TELHA_PATIENCE_SECS", "30"))
+"""Detects hangs; not a performance limit. Sanitizer runs need a higher value."""
 
 PREAMBLE = """
 import gc, os, signal, sys, threading
@@ -30,33 +30,33 @@ from telha_queue import JobSpec, JobState, Lease, Queue, QueueConfig, Scope
 from telha_queue.errors import *
 PATH = sys.argv[1]
 ACME = Scope.named("acme")
-QUICK = QueueConfig(durability="os")
-def say(*words):
-    os.write(1, (" ".join(map(str, words)) + "\\n").encode())
+OS_CONFIG = QueueConfig(durability="os")
+def emit(*args):
+    os.write(1, (" ".join(map(str, args)) + "\\n").encode())
 """
 
-BREAK = """
+DISK_FAULT_PREAMBLE = """
 import errno, mmap, time
 from telha_queue.errors import *
 control = open(os.environ["TELHA_BROKEN_DISK"], "r+b")
-states = memoryview(mmap.mmap(control.fileno(), 12)).cast("i")
-def broken(**what):
-    states[0], states[1], states[2] = (what.get(name, 0) for name in ("write", "sync", "open"))
-def kinds():
+errnos = memoryview(mmap.mmap(control.fileno(), 12)).cast("i")
+def set_faults(**faults):
+    errnos[0], errnos[1], errnos[2] = (faults.get(name, 0) for name in ("write", "sync", "open"))
+def stored_kinds():
     found, after = set(), None
     while page := queue.list(limit=1000, after=after):
         found |= {job.kind for job in page}
         after = page[-1]
     return found
-def until_it_writes(kind):
-    tries = 0
+def enqueue_with_retry(kind):
+    failures = 0
     while True:
         try:
             queue.enqueue(ACME, kind)
-            return tries
+            return failures
         except StorageError as error:
             assert error.outcome == "none", error
-            tries += 1
+            failures += 1
             threading.Event().wait(0.1)
 config = QueueConfig(durability=sys.argv[2], memtable_bytes=65536)
 queue = Queue.open(PATH, config)
@@ -66,61 +66,61 @@ for n in range(300):
     acknowledged.add(f"before{n}")
 """
 
-FAMILIES = ("default", "jobs", "ids", "idempotency", "payloads", "results", "expiries", "data",
+COLUMN_FAMILIES = ("default", "jobs", "ids", "idempotency", "payloads", "results", "expiries", "data",
             "unique", "links", "archive", "changes")  # fmt: skip
-RESTORED = QueueConfig(durability="os", backoff_base_secs=0)
+RESTORED_CONFIG = QueueConfig(durability="os", backoff_base_secs=0)
 
-Child = Callable[..., "subprocess.Popen[str]"]
+StartChild = Callable[..., "subprocess.Popen[str]"]
 
 
 def environment() -> dict[str, str]:
-    """What a child gets: this source tree, no settings from outside, and a stack trace when it dies of a signal."""
-    kept = {name: value for name, value in os.environ.items() if not name.startswith("TELHA_")}
-    # Python 3.12 and later warn of a fork beside other threads, which is what the fork tests are about.
-    quiet = "ignore:This process:DeprecationWarning"
+    """Return a child's environment: this source tree, no TELHA_ settings, and stack traces on fatal signals."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("TELHA_")}
+    # Python 3.12 and later warn about forking a multithreaded process, which the fork tests do on purpose.
+    warning_filter = "ignore:This process:DeprecationWarning"
     path = f"{ROOT}{os.pathsep}{HERE}"
-    return {**kept, "PYTHONPATH": path, "PYTHONFAULTHANDLER": "1", "PYTHONWARNINGS": quiet}
+    return {**inherited, "PYTHONPATH": path, "PYTHONFAULTHANDLER": "1", "PYTHONWARNINGS": warning_filter}
 
 
 @pytest.fixture
 def run_and_kill() -> Callable[[list[object], int], list[str]]:
-    """run_and_kill(command, lines): run Python until it has written so many lines, kill -9 it; all that it wrote."""
+    """run_and_kill(command, lines): run Python, SIGKILL it after `lines` lines, and return all complete lines."""
 
     def run(command: list[object], lines: int) -> list[str]:
-        words = [sys.executable, *map(str, command)]
-        with subprocess.Popen(words, stdout=subprocess.PIPE, text=True, env=environment()) as child:
+        args = [sys.executable, *map(str, command)]
+        with subprocess.Popen(args, stdout=subprocess.PIPE, text=True, env=environment()) as child:
             assert child.stdout is not None
-            told = []
-            while len(told) < lines:
-                told.append(child.stdout.readline())
-                assert told[-1], f"it ended by itself with {child.wait()}"
+            output = []
+            while len(output) < lines:
+                output.append(child.stdout.readline())
+                assert output[-1], f"the child exited early with status {child.wait()}"
             child.kill()
-            told += child.stdout.readlines()
+            output += child.stdout.readlines()
             assert child.wait() == -signal.SIGKILL
-        return [line for line in told if line.endswith("\n")]  # the last one may be cut
+        return [line for line in output if line.endswith("\n")]  # the kill may truncate the last line
 
     return run
 
 
 @pytest.fixture
-def start(path: Path) -> Iterator[Child]:
-    """start(program): run a program in a child process, with PREAMBLE before it; killed after the test."""
-    started: list[subprocess.Popen[str]] = []
+def start_child(path: Path) -> Iterator[StartChild]:
+    """start_child(program): start PREAMBLE + program in a child process, which is killed after the test."""
+    children: list[subprocess.Popen[str]] = []
 
     def run(
-        program: str, *arguments: object, where: Path = path, variables: dict[str, str] | None = None
+        program: str, *arguments: object, directory: Path = path, extra_env: dict[str, str] | None = None
     ) -> subprocess.Popen[str]:
-        command = [sys.executable, "-c", PREAMBLE + program, str(where), *map(str, arguments)]
+        command = [sys.executable, "-c", PREAMBLE + program, str(directory), *map(str, arguments)]
         pipe = subprocess.PIPE
-        env = environment() | (variables or {})
+        env = environment() | (extra_env or {})
         child = subprocess.Popen(
             command, stdin=pipe, stdout=pipe, stderr=pipe, text=True, env=env, start_new_session=True
         )
-        started.append(child)
+        children.append(child)
         return child
 
     yield run
-    for child in started:
+    for child in children:
         kill_group(child)
         child.wait()
         for stream in (child.stdin, child.stdout, child.stderr):
@@ -129,26 +129,31 @@ def start(path: Path) -> Iterator[Child]:
 
 
 def kill_group(child: subprocess.Popen[str]) -> None:
-    """Kill a child and what it has forked."""
+    """Kill a child and its descendants."""
     with contextlib.suppress(ProcessLookupError):
         os.killpg(child.pid, signal.SIGKILL)
 
 
 @pytest.fixture
-def ended(start: Child) -> Callable[..., list[str]]:
-    """ended(program): run a program to its end and return the lines it wrote. Fails unless it ends as it should."""
+def run_child(start_child: StartChild) -> Callable[..., list[str]]:
+    """run_child(program): run a program to completion, check its exit code and stderr, and return its output lines.
 
-    def run(program: str, *arguments: object, code: int = 0, complaint: str | None = "", **more: Any) -> list[str]:
-        child = start(program, *arguments, **more)
+    By default stderr must be empty. `stderr_suffix=None` allows anything but a fatal error.
+    """
+
+    def run(
+        program: str, *arguments: object, code: int = 0, stderr_suffix: str | None = "", **kwargs: Any
+    ) -> list[str]:
+        child = start_child(program, *arguments, **kwargs)
         try:
-            out, err = child.communicate(timeout=PATIENCE_SECS)
+            out, err = child.communicate(timeout=TIMEOUT_SECS)
         except subprocess.TimeoutExpired:
-            os.killpg(child.pid, signal.SIGABRT)  # faulthandler then says where it hangs, in its children too
-            pytest.fail(f"the child hangs\n{''.join(child.communicate())}")
-        assert child.returncode == code, f"ended with {child.returncode}, not {code}\n{out}\n{err}"
+            os.killpg(child.pid, signal.SIGABRT)  # makes faulthandler dump the stacks of every process in the group
+            pytest.fail(f"the child timed out\n{''.join(child.communicate())}")
+        assert child.returncode == code, f"exit status {child.returncode}, expected {code}\n{out}\n{err}"
         assert "Fatal" not in err, err
-        if complaint is not None:
-            assert err.strip().endswith(complaint) if complaint else not err, err
+        if stderr_suffix is not None:
+            assert err.strip().endswith(stderr_suffix) if stderr_suffix else not err, err
         return out.splitlines()
 
     return run
@@ -156,51 +161,51 @@ def ended(start: Child) -> Callable[..., list[str]]:
 
 @pytest.fixture
 def path(tmp_path: Path) -> Path:
-    """Where the queue of this test is."""
+    """The test's queue directory, not yet created."""
     return tmp_path / "queue"
 
 
 class Ldb:
-    """RocksDB's own tool, on a queue that is closed."""
+    """Reads and writes the raw rows of a closed queue with RocksDB's `ldb` tool."""
 
     def __init__(self, path: Path) -> None:
         self.path = path
 
     def rows(self, family: str) -> dict[bytes, bytes]:
-        """Every row of a column family."""
-        # Between key and value stands " : " up to RocksDB 8, and " ==> " from 9 on.
+        """Return all rows of a column family."""
+        # The separator is " : " up to RocksDB 8 and " ==> " from RocksDB 9.
         pairs = (re.split(" : | ==> ", line) for line in self._run(family, "scan").splitlines())
         return {_bytes(pair[0]): _bytes(pair[1]) for pair in pairs if len(pair) == 2}
 
     def all_rows(self) -> dict[str, dict[bytes, bytes]]:
-        """Every row of every family."""
-        return {family: self.rows(family) for family in FAMILIES}
+        """Return all rows, by column family."""
+        return {family: self.rows(family) for family in COLUMN_FAMILIES}
 
     def put(self, family: str, key: bytes, value: bytes) -> None:
-        """Write a row as it is."""
+        """Write a row without validation."""
         assert "OK" in self._run(family, "put", f"0x{key.hex()}", f"0x{value.hex()}")
 
     def delete(self, family: str, key: bytes) -> None:
         """Remove a row."""
         assert "OK" in self._run(family, "delete", f"0x{key.hex()}")
 
-    def _run(self, family: str, *words: str) -> str:
-        command = ["ldb", f"--db={self.path}", f"--column_family={family}", "--hex", *words]
-        ran = subprocess.run(command, capture_output=True, text=True, check=False, timeout=PATIENCE_SECS)
-        assert ran.returncode == 0, ran.stdout + ran.stderr
-        return ran.stdout
+    def _run(self, family: str, *args: str) -> str:
+        command = ["ldb", f"--db={self.path}", f"--column_family={family}", "--hex", *args]
+        result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=TIMEOUT_SECS)
+        assert result.returncode == 0, result.stdout + result.stderr
+        return result.stdout
 
 
 @pytest.fixture
 def ldb(path: Path) -> Ldb:
-    """RocksDB's own tool on the queue of this test; skips when it is too old to read what this build writes."""
+    """An Ldb for the test's queue. Skips the test if `ldb` is too old to read this build's files."""
     try:
-        told = subprocess.run(["ldb", "--version"], capture_output=True, text=True, check=True).stdout
+        output = subprocess.run(["ldb", "--version"], capture_output=True, text=True, check=True).stdout
     except FileNotFoundError:
-        pytest.fail("RocksDB's tool `ldb` is missing: install Debian's package rocksdb-tools")
-    tool, built = told.split()[-1], str(build_info()["rocksdb"])
-    if int(tool.partition(".")[0]) < int(built.partition(".")[0]):
-        pytest.skip(f"ldb {tool} is older than the RocksDB {built} that wrote the files")
+        pytest.fail("`ldb` was not found: install the Debian package rocksdb-tools")
+    ldb_version, library_version = output.split()[-1], str(build_info()["rocksdb"])
+    if int(ldb_version.partition(".")[0]) < int(library_version.partition(".")[0]):
+        pytest.skip(f"ldb {ldb_version} is older than the RocksDB {library_version} that wrote the files")
     return Ldb(path)
 
 
@@ -209,36 +214,36 @@ def _bytes(text: str) -> bytes:
 
 
 @pytest.fixture
-def restored(tmp_path, clock):
-    """restored(): the queue that is made of the snapshot of this test, open; each call makes another one."""
-    opened = []
+def open_restored(tmp_path, clock):
+    """open_restored(): restore `tmp_path / "snapshot"` into a new directory and return the open queue."""
+    queues = []
 
-    def make(at: ManualClock = clock) -> Queue:
-        where = tmp_path / f"restored{len(opened)}"
-        restore(tmp_path / "snapshot", where, clock=at)
-        opened.append(Queue.open(where, RESTORED, at))
-        return opened[-1]
+    def restore_and_open(restore_clock: ManualClock = clock) -> Queue:
+        directory = tmp_path / f"restored{len(queues)}"
+        restore(tmp_path / "snapshot", directory, clock=restore_clock)
+        queues.append(Queue.open(directory, RESTORED_CONFIG, restore_clock))
+        return queues[-1]
 
-    yield make
-    for each in opened:
-        each.close()
+    yield restore_and_open
+    for queue in queues:
+        queue.close()
 
 
 @pytest.fixture(scope="session")
-def broken_disk(tmp_path_factory) -> Path:
-    """A library that stands before libc, see broken_disk.c."""
-    library = tmp_path_factory.mktemp("library") / "broken_disk.so"
-    source = Path(__file__).with_name("broken_disk.c")
+def disk_fault_library(tmp_path_factory) -> Path:
+    """Compile disk_faults.c and return the library's path."""
+    library = tmp_path_factory.mktemp("library") / "disk_faults.so"
+    source = Path(__file__).with_name("disk_faults.c")
     subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", library, source, "-ldl"], check=True)
     return library
 
 
 @pytest.fixture
-def on_broken_disk(tmp_path, broken_disk, ended, path):
-    """on_broken_disk(program, *arguments): with BREAK in front of it."""
+def run_with_disk_faults(tmp_path, disk_fault_library, run_child, path):
+    """run_with_disk_faults(program, durability, *arguments): run_child with DISK_FAULT_PREAMBLE and the library."""
     control = tmp_path / "control"
     control.write_bytes(bytes(12))
-    more = {"LD_PRELOAD": preload(broken_disk), "TELHA_BROKEN_DISK": control, "TELHA_BROKEN_UNDER": path}
-    return lambda program, *arguments: ended(
-        BREAK + program, *arguments, variables={name: str(value) for name, value in more.items()}
+    env = {"LD_PRELOAD": preload(disk_fault_library), "TELHA_BROKEN_DISK": control, "TELHA_BROKEN_UNDER": path}
+    return lambda program, *arguments: run_child(
+        DISK_FAULT_PREAMBLE + program, *arguments, extra_env={name: str(value) for name, value in env.items()}
     )

@@ -1,7 +1,6 @@
-"""The process that test_counts_storm.py kills: threads that move jobs by every verb, and come to rest now and then.
+"""The child process that test_counts.py kills. Its threads run rounds of random operations.
 
-At rest the numbers that the queue tells are held against a list of its jobs; the line `agreed` says that they are it.
-What disagrees ends the process.
+Between rounds it compares the cached counts with a scan and prints `consistent`. A mismatch ends the process.
 """
 
 from __future__ import annotations
@@ -23,36 +22,36 @@ SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"))
 KINDS = ("mail", "ingest:md", "ingest:pdf")
 THREADS = 4
 STEPS = 60
-"""Of each thread, between two rests."""
-ENDED = (JobState.COMPLETED, JobState.DEAD)
+"""Operations per thread and round."""
+FINISHED_STATES = (JobState.COMPLETED, JobState.DEAD)
 
 
 class NothingToLease(Exception):
-    """All is leased, gated or paused."""
+    """Every job is leased, delayed or paused."""
 
 
-BORNE = (LeaseConflict, InvalidTransition, JobNotFound, UniqueConflict, NothingToLease)
-"""What meets a thread whose job another one has moved."""
+EXPECTED_ERRORS = (LeaseConflict, InvalidTransition, JobNotFound, UniqueConflict, NothingToLease)
+"""Raised when another thread changes the job first."""
 
 
-class Hand:
-    """One thread, and all that it does to jobs."""
+class Worker:
+    """One thread's random operations."""
 
     def __init__(self, queue: Queue, seed: str) -> None:
         self.queue = queue
         self.random = random.Random(seed)
-        self.acts: list[Callable[[], object]] = [
-            self.enqueue, self.enqueue, self.enqueue_many, self.be_unique, self.depend, self.chain, self.complete,
+        self.actions: list[Callable[[], object]] = [
+            self.enqueue, self.enqueue, self.enqueue_many, self.enqueue_unique, self.enqueue_dependent, self.chain, self.complete,
             self.complete, self.fail, self.release, self.complete_many, self.retry, self.cancel, self.reschedule,
             self.archive, self.purge, self.pause, self.resume, self.bulk, queue.reap_expired, queue.counts,
         ]  # fmt: skip
 
     def work(self) -> None:
         for _ in range(STEPS):
-            with suppress(*BORNE):
-                self.random.choice(self.acts)()
+            with suppress(*EXPECTED_ERRORS):
+                self.random.choice(self.actions)()
 
-    def some(self, state: JobState, archived: bool = False) -> list[JobRecord]:
+    def sample_jobs(self, state: JobState, archived: bool = False) -> list[JobRecord]:
         return self.queue.list(self.scope(), state=state, limit=4, archived=archived)
 
     def scope(self) -> Scope:
@@ -70,8 +69,8 @@ class Hand:
 
     def enqueue(self) -> None:
         payload = bytes(self.random.choice((3, 5000)))
-        ends = self.random.choice((None, 0.001))
-        self.queue.enqueue(self.scope(), self.kind(), payload, idempotency_key=self.key(), expires_secs=ends)
+        expires_secs = self.random.choice((None, 0.001))
+        self.queue.enqueue(self.scope(), self.kind(), payload, idempotency_key=self.key(), expires_secs=expires_secs)
 
     def key(self) -> str:
         return f"{self.random.random()}"
@@ -79,15 +78,15 @@ class Hand:
     def enqueue_many(self) -> None:
         self.queue.enqueue_many(self.scope(), [JobSpec(self.kind()) for _ in range(self.random.randrange(1, 20))])
 
-    def be_unique(self) -> None:
-        how = self.random.choice(("return", "replace", "coalesce"))
-        self.queue.enqueue(self.scope(), self.kind(), unique=Unique(self.random.choice("ab"), "done", how))
+    def enqueue_unique(self) -> None:
+        policy = self.random.choice(("return", "replace", "coalesce"))
+        self.queue.enqueue(self.scope(), self.kind(), unique=Unique(self.random.choice("ab"), "done", policy))
 
-    def depend(self) -> None:
-        others = self.some(self.random.choice((JobState.PENDING, JobState.LEASED, JobState.DEAD)))
-        how = self.random.choice(("hold", "cancel"))
-        if others:
-            self.queue.enqueue(others[0].scope, self.kind(), depends_on=others, dependency_policy=how)
+    def enqueue_dependent(self) -> None:
+        dependencies = self.sample_jobs(self.random.choice((JobState.PENDING, JobState.LEASED, JobState.DEAD)))
+        policy = self.random.choice(("hold", "cancel"))
+        if dependencies:
+            self.queue.enqueue(dependencies[0].scope, self.kind(), depends_on=dependencies, dependency_policy=policy)
 
     def chain(self) -> None:
         lease = self.lease()
@@ -109,23 +108,23 @@ class Hand:
         self.queue.complete_many(leases, atomic=self.random.random() < 0.5)
 
     def retry(self) -> None:
-        for job in self.some(JobState.DEAD, archived=self.random.random() < 0.5):
+        for job in self.sample_jobs(JobState.DEAD, archived=self.random.random() < 0.5):
             self.queue.retry(job.scope, job.job_id)
 
     def cancel(self) -> None:
-        for job in self.some(self.random.choice((JobState.PENDING, JobState.LEASED))):
+        for job in self.sample_jobs(self.random.choice((JobState.PENDING, JobState.LEASED))):
             self.queue.cancel(job.scope, job.job_id)
 
     def reschedule(self) -> None:
-        for job in self.some(JobState.PENDING):
+        for job in self.sample_jobs(JobState.PENDING):
             self.queue.reschedule(job.scope, job.job_id, priority=self.random.randrange(256))
 
     def archive(self) -> None:
-        for job in self.some(self.random.choice(ENDED)):
+        for job in self.sample_jobs(self.random.choice(FINISHED_STATES)):
             self.queue.archive(job.scope, [job.job_id, job.job_id], actor="alice")
 
     def purge(self) -> None:
-        for job in self.some(self.random.choice(ENDED), archived=self.random.random() < 0.5):
+        for job in self.sample_jobs(self.random.choice(FINISHED_STATES), archived=self.random.random() < 0.5):
             self.queue.purge(job.scope, [job.job_id])
 
     def pause(self) -> None:
@@ -144,26 +143,26 @@ def main(path: str, durability: str, seed: str) -> None:
     config = QueueConfig(durability=durability, memtable_bytes=65536, backoff_base_secs=0, max_attempts=3,
                          archive_after_secs=0.05, purge_after_secs=0.5)  # fmt: skip
     queue = Queue.open(path, config)
-    chance = random.Random(seed)
-    for storm in range(sys.maxsize):
-        hands = [Hand(queue, f"{seed}.{storm}.{n}") for n in range(THREADS)]
-        threads = [threading.Thread(target=guarded, args=(hand.work,)) for hand in hands]
+    rng = random.Random(seed)
+    for round_number in range(sys.maxsize):
+        workers = [Worker(queue, f"{seed}.{round_number}.{n}") for n in range(THREADS)]
+        threads = [threading.Thread(target=exit_on_error, args=(worker.work,)) for worker in workers]
         for thread in threads:
             thread.start()
         for thread in threads:
             thread.join()
-        guarded(agree, queue)
-        os.write(1, b"agreed\n")
-        if chance.random() < 0.3:  # what a clean close leaves is believed, and then kept up to date
+        exit_on_error(agree, queue)
+        os.write(1, b"consistent\n")
+        if rng.random() < 0.3:  # exercise loading and then updating the counts saved by a clean close
             queue.close()
             queue = Queue.open(path, config)
 
 
-def guarded(act: Callable[..., object], *words: object) -> None:
-    """End the process at once by whatever a thread met."""
+def exit_on_error(action: Callable[..., object], *args: object) -> None:
+    """Call `action`, and exit the process immediately if it raises."""
     try:
-        act(*words)
-    except BaseException:  # noqa: BLE001  # the parent is to hear of whatever it is
+        action(*args)
+    except BaseException:  # noqa: BLE001  # the parent must see every failure
         traceback.print_exc()
         os._exit(1)
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from fsck_cases import STRANGER, with_record
+from fsck_cases import UNKNOWN_ID, with_record
 
 
 def link_row(dependency, job_id):
@@ -16,7 +16,7 @@ LINK_CASES = {
         ["link_missing"],
     ),
     "link of nobody": (
-        lambda ldb, j: ldb.put("links", link_row(j[0], STRANGER), b""),
+        lambda ldb, j: ldb.put("links", link_row(j[0], UNKNOWN_ID), b""),
         ["link_orphan"],
         ["link_orphan"],
     ),

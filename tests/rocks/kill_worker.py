@@ -1,7 +1,10 @@
-"""The process that test_kill.py kills: threads that use every verb and tell, line by line, what was acknowledged.
+"""The child process that test_kill.py kills. Its threads run random operations and report each call on stdout.
 
-Lines: `opening`, `open`, then per call `<thread> try <verb> <detail>` before it and `<thread> ok <verb> [key value]...`
-(hex) after it returned, or `<thread> no <verb>` when it was refused. One thread has at most one call under way.
+It prints `opening` and `open` around Queue.open, then the lines below. A thread has at most one call in flight.
+
+    <thread> try <operation> <detail>           before the call
+    <thread> ok <operation> [<key> <value>]...  the call returned these job rows, in hex
+    <thread> no <operation>                     the call was rejected
 """
 
 from __future__ import annotations
@@ -14,20 +17,47 @@ import threading
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope, Unique
 from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict, UniqueConflict
 
+# The operations that change jobs, each with the most events of each type that one call can write. kill_ledger.py allows
+# that many unacknowledged events per in-flight call, and test_kill.py checks that every operation here gets called.
+OPERATIONS: dict[str, dict[str, int]] = {
+    "enqueue": {"enqueued": 1},
+    "enqueue_many": {"enqueued": 5},
+    "lease_next": {"leased": 1},
+    "lease_many": {"leased": 4},
+    "extend": {"extended": 1},
+    "checkpoint": {"checkpoint": 1},
+    "progress": {"extended": 1},
+    "stats": {"stats": 1},
+    "complete": {"completed": 1},
+    "complete_many": {"completed": 4},
+    "fail": {"failed": 1, "dead": 1},
+    "release": {"released": 1, "dead": 1},
+    "retry": {"retried": 1},
+    "transaction": {"completed": 1, "enqueued": 1},
+    "unique": {"enqueued": 1, "coalesced": 1},
+    "cancel": {"cancelled": 1},
+    "reschedule": {"rescheduled": 1},
+    "reap_expired": {},  # its events are always allowed: see kill_ledger.UNREPORTED_EVENTS
+    "archive": {},
+    "purge": {},
+}
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"))
-MAX_OPEN_JOBS = 400
-one_line_at_a_time = threading.Lock()
+MAX_PENDING_JOBS = 400
+stdout_lock = threading.Lock()
 
 
-def tell(*words: object) -> None:
-    line = (" ".join(map(str, words)) + "\n").encode()
-    with one_line_at_a_time:
+def emit(*args: object) -> None:
+    line = (" ".join(map(str, args)) + "\n").encode()
+    with stdout_lock:
         while line:
             line = line[os.write(1, line) :]
 
 
+tell = emit  # TEMPORARY
+
+
 class Caller:
-    """One thread's calls, each told before and after."""
+    """One workload thread."""
 
     def __init__(self, queue: Queue, name: str, seed: str) -> None:
         self.queue = queue
@@ -36,24 +66,24 @@ class Caller:
         self.run = seed
         self.count = 0
 
-    def call(self, verb, *words, detail="-", **more):
-        return self.told(verb, detail, lambda: getattr(self.queue, verb)(*words, **more))
+    def call(self, operation, *args, detail="-", **kwargs):
+        return self.told(operation, detail, lambda: getattr(self.queue, operation)(*args, **kwargs))
 
-    def told(self, verb, detail, act):
-        """Do something, told as a call of that verb."""
-        tell(self.name, "try", verb, detail)
+    def told(self, operation, detail, action):
+        """Run `action` and report it as a call of `operation`. Return its result, or None if it is rejected."""
+        emit(self.name, "try", operation, detail)
         try:
-            result = act()
+            result = action()
         except (LeaseConflict, InvalidTransition, JobNotFound, UniqueConflict):
-            tell(self.name, "no", verb)
+            emit(self.name, "no", operation)
             return None
         results = result if isinstance(result, list) else [result]
-        jobs = [job for job in results if hasattr(job, "key")]  # not what a verb on many was refused, or counted
-        tell(self.name, "ok", verb, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
+        jobs = [job for job in results if hasattr(job, "key")]  # skip per-item errors and reports
+        emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         return result
 
-    def finish_in_one(self, lease: JobRecord) -> None:
-        """A result, the end of the job and its successor in one write: what kill_ledger.py holds against each other."""
+    def complete_in_transaction(self, lease: JobRecord) -> None:
+        """Store a result, complete the job and enqueue a successor. kill_ledger.py checks that this is atomic."""
         payload = self.random.randbytes(self.random.choice((9, 5000)))
 
         def commit() -> list[JobRecord]:
@@ -65,25 +95,25 @@ class Caller:
 
         self.told("transaction", "-", commit)
 
-    def be_unique(self) -> None:
-        """A job that finds, replaces or coalesces with the one that holds its key."""
+    def enqueue_unique(self) -> None:
+        """Enqueue a job with a contended unique key and a random conflict policy."""
         payload = self.random.randbytes(self.random.choice((9, 5000)))
         until = self.random.choice(("leased", "done", 0.05))
-        how = self.random.choice(("return", "replace", "replace", "coalesce"))
-        unique = Unique(f"key {self.random.randrange(4)}", until, how)
-        tell(self.name, "try", "unique", "-")
+        policy = self.random.choice(("return", "replace", "replace", "coalesce"))
+        unique = Unique(f"key {self.random.randrange(4)}", until, policy)
+        emit(self.name, "try", "unique", "-")
         try:
             job = self.queue.enqueue(self.random.choice(SCOPES), "unique", payload, unique=unique)
         except UniqueConflict:
-            tell(self.name, "no", "unique")
+            emit(self.name, "no", "unique")
             return
-        tell(self.name, "ok", "unique", f"{job.key.hex()} {job.value.hex()}")
+        emit(self.name, "ok", "unique", f"{job.key.hex()} {job.value.hex()}")
 
     def produce(self) -> None:
         while True:
             self.count += 1
             if self.count % 6 == 0:
-                self.be_unique()
+                self.enqueue_unique()
             scope, kind = self.random.choice(SCOPES), f"{self.run}:{self.name}:{self.count}"
             payload = self.random.randbytes(5000 if self.count % 9 == 0 else 60)
             if self.count % 8 == 0:
@@ -102,10 +132,10 @@ class Caller:
                 depends_on=self.queue.list(scope, limit=2) if self.count % 4 == 1 else None,
                 dependency_policy=self.random.choice(("hold", "cancel", "proceed")),
             )
-            while self.count % 16 == 0 and self.open_jobs() > MAX_OPEN_JOBS:
+            while self.count % 16 == 0 and self.pending_jobs() > MAX_PENDING_JOBS:
                 self.work_once()
 
-    def open_jobs(self) -> int:
+    def pending_jobs(self) -> int:
         return self.queue.counts()[JobState.PENDING]
 
     def work(self) -> None:
@@ -123,21 +153,28 @@ class Caller:
         if lease is None:
             return
         for _ in range(self.random.randrange(4)):
-            verb = self.random.choice(("extend", "extend", "checkpoint", "durable", "progress", "stats"))
-            saved = self.random.randbytes(50)
-            words = {"checkpoint": (saved,), "durable": (saved,), "progress": (0.5, "half"), "stats": ("half way",)}
-            more = {"durable": True} if verb == "durable" else {}
-            self.call("checkpoint" if verb == "durable" else verb, lease, *words.get(verb, ()), **more)
-        end = self.random.choice(("complete", "complete", "transaction", "fail", "bury", "release", "abandon"))
-        if end == "bury":
-            self.call("fail", lease, "hopeless", retryable=False)
-        elif end == "transaction":
-            self.finish_in_one(lease)
-        elif end == "complete":
+            operation = self.random.choice(("extend", "extend", "checkpoint", "durable", "progress", "stats"))
+            continuation = self.random.randbytes(50)
+            args = {
+                "checkpoint": (continuation,),
+                "durable": (continuation,),
+                "progress": (0.5, "half"),
+                "stats": ("half way",),
+            }
+            kwargs = {"durable": True} if operation == "durable" else {}
+            self.call("checkpoint" if operation == "durable" else operation, lease, *args.get(operation, ()), **kwargs)
+        outcome = self.random.choice(
+            ("complete", "complete", "transaction", "fail", "fail permanently", "release", "abandon")
+        )
+        if outcome == "fail permanently":
+            self.call("fail", lease, "permanent error", retryable=False)
+        elif outcome == "transaction":
+            self.complete_in_transaction(lease)
+        elif outcome == "complete":
             result = self.random.choice((None, b"done", self.random.randbytes(5000)))
             self.call("complete", lease, result=result)
-        elif end != "abandon":
-            self.call(end, lease, *(("error",) if end == "fail" else ()))
+        elif outcome != "abandon":
+            self.call(outcome, lease, *(("error",) if outcome == "fail" else ()))
 
     def operate(self) -> None:
         while True:
@@ -145,35 +182,35 @@ class Caller:
             self.call("reopen" if self.count % 40 == 0 else "flush" if self.count % 10 == 0 else "reap_expired")
             for dead in self.queue.list(state=JobState.DEAD, limit=5):
                 self.call("retry", dead.scope, dead.job_id)
-            self.retire()
+            self.clean_up()
             for job in self.queue.list(state=JobState.PENDING, limit=3):
                 self.call("reschedule", job.scope, job.job_id, priority=self.random.choice((0, 128, 200)))
             for state in (JobState.PENDING, JobState.LEASED):
                 for job in self.queue.list(state=state, limit=1):
-                    self.call("cancel", job.scope, job.job_id, "enough")
+                    self.call("cancel", job.scope, job.job_id, "obsolete")
 
-    def retire(self) -> None:
-        """Archive, purge and retry jobs that have ended; a pass of the reaper archives others."""
+    def clean_up(self) -> None:
+        """Archive, purge and retry some finished jobs. The reaper archives others."""
         for done in self.queue.list(state=JobState.COMPLETED, limit=2):
             self.call("archive", done.scope, [done.job_id])
         for dead in self.queue.list(state=JobState.DEAD, limit=3, archived=self.count % 2 == 0):
             if self.count % 3 == 0:
                 self.call("retry", dead.scope, dead.job_id)
-            elif dead.idempotency_key is not None:  # of those that no other job is held against
+            elif dead.idempotency_key is not None:  # excludes successors and replacements, which the ledger looks up
                 self.call("purge", dead.scope, [dead.job_id], detail=dead.job_id.hex)
 
 
 def main(path: str, durability: str, seed: str) -> None:
-    tell("opening")
-    settings = QueueConfig(durability=durability, memtable_bytes=65536, backoff_base_secs=0, max_attempts=3,
+    emit("opening")
+    config = QueueConfig(durability=durability, memtable_bytes=65536, backoff_base_secs=0, max_attempts=3,
                            archive_after_secs=0.2)  # fmt: skip
-    queue = Queue.open(path, settings)
+    queue = Queue.open(path, config)
     queue.keep_changes()
-    tell("open")
+    emit("open")
     for n in range(6):
         caller = Caller(queue, f"t{n}", f"{seed}.{n}")
-        job = (caller.produce, caller.produce, caller.work, caller.work, caller.work, caller.operate)[n]
-        threading.Thread(target=job).start()
+        target = (caller.produce, caller.produce, caller.work, caller.work, caller.work, caller.operate)[n]
+        threading.Thread(target=target).start()
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Every verb of a queue, with arguments that are good: for tests of queues that must refuse them all."""
+"""A valid call of every queue operation, for testing that closed queues and forked children reject them all."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ def commit(queue: Queue) -> None:
         tx.put("f", b"k", b"v")
 
 
-def verbs(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]]:
-    """By name. The lease is of a job whose payload stands in a row of its own."""
+def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]]:
+    """Return the calls by label. The leased job's payload must be large enough to be stored in a separate row."""
     return {
         "enqueue": lambda: queue.enqueue(ACME, "x"),
         "enqueue_many": lambda: queue.enqueue_many(ACME, [JobSpec("x")]),

@@ -1,4 +1,4 @@
-"""The archive on disk: what a killed process, a snapshot and a check leave of it, and what one pass may do."""
+"""The archive across kills, snapshots and fsck, and the limit on work per reaper pass."""
 
 from __future__ import annotations
 
@@ -13,67 +13,65 @@ from telha_queue.scope import Scope
 from telha_queue.testing import START_US
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
-OS = QueueConfig(durability="os", archive_after_secs=60, purge_after_secs=600)
+RETENTION_CONFIG = QueueConfig(durability="os", archive_after_secs=60, purge_after_secs=600)
 HOUR_US = 3_600_000_000
 
 
-def dead(queue, scope=ACME, **more):
-    queue.enqueue(scope, "x", **more)
+def make_dead_job(queue, scope=ACME, **kwargs):
+    queue.enqueue(scope, "x", **kwargs)
     return queue.fail(queue.lease_next(scope, worker_id="w"), "boom", retryable=False)
 
 
-def test_created_at_does_not_go_back_when_all_was_purged_before_a_kill_and_the_clock_stepped_back(start, path):
+def test_created_at_is_monotonic_after_purge_kill_and_clock_step_back(start_child, path):
     program = """
 from telha_queue.testing import ManualClock
-queue = Queue.open(PATH, QUICK, ManualClock(int(sys.argv[2])))
+queue = Queue.open(PATH, OS_CONFIG, ManualClock(int(sys.argv[2])))
 jobs = [queue.enqueue(ACME, "x") for _ in range(20)]
 queue.complete_many(queue.lease_many(ACME, 20, worker_id="w"))
 queue.purge(ACME, [job.job_id for job in jobs])
 assert queue.list() == []
-say(*[job.created_at for job in jobs])
+emit(*[job.created_at for job in jobs])
 os.kill(os.getpid(), signal.SIGKILL)
 """
     created = []
     for step in range(3):
-        child = start(program, START_US - step * HOUR_US)
-        told = [int(word) for word in child.stdout.readline().split()]
+        child = start_child(program, START_US - step * HOUR_US)
+        timestamps = [int(word) for word in child.stdout.readline().split()]
         child.wait()
-        assert len(told) == 20
-        assert told[0] >= max(created, default=0)
-        created += told
-    with Queue.open(path, OS) as queue:
+        assert len(timestamps) == 20
+        assert timestamps[0] >= max(created, default=0)
+        created += timestamps
+    with Queue.open(path, RETENTION_CONFIG) as queue:
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
-def test_an_archived_job_is_where_it_was_after_a_restart(path, clock):
-    with Queue.open(path, OS, clock) as queue:
-        job = dead(queue, idempotency_key="k")
+def test_archived_job_survives_restart(path, clock):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
+        job = make_dead_job(queue, idempotency_key="k")
         clock.advance(secs=60)
         assert queue.reap_expired().archived == 1
-    with Queue.open(path, OS, clock) as queue:
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         assert queue.find(job.job_id).is_archived
         assert [scope.name for scope in queue.scopes()] == ["acme"]
         assert queue.enqueue(ACME, job.kind, job.payload, idempotency_key="k") == job
-        assert queue.lease_next_any(worker_id="w") is None  # the scopes that have live jobs are known now: none
+        assert queue.lease_next_any(worker_id="w") is None  # caches the set of scopes with live jobs, now empty
         queue.retry(ACME, job.job_id)
         assert queue.lease_next_any(worker_id="w").job_id == job.job_id
     assert queue.config.purge_after_secs == 600
 
 
-def test_a_snapshot_has_the_archive_and_the_leases_of_what_comes_back_start_above_the_floor(
-    path, clock, tmp_path, restored
-):
-    with Queue.open(path, OS, clock) as queue:
-        job = dead(queue)
+def test_restored_archived_job_is_leased_above_generation_floor(path, clock, tmp_path, open_restored):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
+        job = make_dead_job(queue)
         stale = queue.get(ACME, job.job_id)
         queue.archive(ACME, [job.job_id])
         queue.snapshot(tmp_path / "snapshot")
-        again = queue.retry(ACME, job.job_id)
+        retried_job = queue.retry(ACME, job.job_id)
         stale = queue.lease_next(ACME, worker_id="w")
-    copy = restored()
+    copy = open_restored()
     assert copy.list(archived=True) == [job]
     assert copy.fsck() == FsckReport(1, {}, {})
-    assert copy.retry(ACME, job.job_id).events[-1].transition == again.events[-1].transition
+    assert copy.retry(ACME, job.job_id).events[-1].transition == retried_job.events[-1].transition
     lease = copy.lease_next(ACME, worker_id="w")
     assert lease.lease_generation > stale.lease_generation + 1
     with pytest.raises(LeaseConflict):
@@ -81,31 +79,31 @@ def test_a_snapshot_has_the_archive_and_the_leases_of_what_comes_back_start_abov
     assert copy.complete(lease).state == JobState.COMPLETED
 
 
-def test_a_check_counts_archived_jobs_and_knows_their_side_rows(path, clock):
-    with Queue.open(path, OS, clock) as queue:
+def test_fsck_covers_archived_jobs_and_their_index_rows(path, clock):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         jobs = [
-            dead(queue, scope, payload=b"p" * 5000, idempotency_key="k", expires_secs=30, priority=priority)
+            make_dead_job(queue, scope, payload=b"p" * 5000, idempotency_key="k", expires_secs=30, priority=priority)
             for scope in (GLOBEX, ACME)
             for priority in (7,)
         ]
-        jobs += [dead(queue, Scope.SYSTEM)]
+        jobs += [make_dead_job(queue, Scope.SYSTEM)]
         queue.archive(GLOBEX, [jobs[0].job_id])
         queue.archive(Scope.SYSTEM, [jobs[2].job_id])
         assert queue.fsck() == FsckReport(3, {}, {})
         clock.advance(secs=30)
-        assert queue.reap_expired().expired == 0  # their rows in `expiries` have done their work
+        assert queue.reap_expired().expired == 0  # only removes their obsolete expiry rows
         assert queue.fsck(repair=True) == FsckReport(3, {}, {})
 
 
-def test_one_pass_changes_so_many_and_the_next_goes_on_there(path, clock):
-    with Queue.open(path, OS, clock) as queue:
+def test_retention_pass_is_bounded_and_resumes(path, clock):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         for number in range(0, 5500, 500):
             queue.enqueue_many(ACME if number < 3000 else GLOBEX, [JobSpec("x", priority=number % 7)] * 500)
             queue.complete_many(queue.lease_many(None, 500, worker_id="w"))
         clock.advance(secs=60)
-        late = [dead(queue, scope, priority=0) for scope in (ACME, GLOBEX)]
+        recent_jobs = [make_dead_job(queue, scope, priority=0) for scope in (ACME, GLOBEX)]
         assert [queue.reap_expired().archived for _ in range(3)] == [5000, 500, 0]
-        assert queue.list() == sorted(late, key=lambda job: job.key)
+        assert queue.list() == sorted(recent_jobs, key=lambda job: job.key)
         clock.advance(secs=540)
         report = queue.reap_expired()
         assert (report.archived, report.purged) == (2, 5000)
@@ -115,11 +113,11 @@ def test_one_pass_changes_so_many_and_the_next_goes_on_there(path, clock):
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
-def test_a_row_that_does_not_decode_is_left_where_it_is(path, clock, ldb):
-    with Queue.open(path, OS, clock) as queue:
-        first, second = dead(queue), dead(queue)
+def test_purge_leaves_corrupt_row(path, clock, ldb):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
+        first, second = make_dead_job(queue), make_dead_job(queue)
     ldb.put("jobs", first.key, first.value[:-1])
-    with Queue.open(path, OS, clock) as queue:
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         clock.advance(secs=600)
         assert queue.reap_expired().purged == 1
         [outcome] = queue.purge(ACME, [first.job_id])

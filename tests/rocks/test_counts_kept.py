@@ -1,4 +1,7 @@
-"""The counts that a store keeps: known from its last clean close or from one scan, and never believed wrongly."""
+"""Cached job counts and oldest_ready always match a scan.
+
+Counts are loaded from the last clean close or rebuilt by one scan. TELHA_KILL_CYCLES sets the number of kills.
+"""
 
 from __future__ import annotations
 
@@ -12,24 +15,24 @@ from telha_queue.testing import ManualClock
 from tests.counted import EMPTY, agree
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
-QUICK = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
+CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
 
 
 @pytest.fixture
 def open_engine(path):
-    """open_engine(): the store of the test, a queue on it, and whether it knew its counts when it was opened."""
+    """open_engine(directory=path): open a store and return its engine and a queue on that engine."""
     engines = []
 
-    def run(where=path):
-        engines.append(RocksEngine.open(where, QUICK))
-        return engines[-1], Queue(engines[-1], QUICK)
+    def run(directory=path):
+        engines.append(RocksEngine.open(directory, CONFIG))
+        return engines[-1], Queue(engines[-1], CONFIG)
 
     yield run
     for engine in engines:
         engine.close()
 
 
-def test_a_clean_close_leaves_the_counts_for_the_next_open(open_engine):
+def test_clean_close_persists_counts(open_engine):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b"), JobSpec("é")])
     assert not engine.knows_counts()
@@ -47,7 +50,7 @@ def test_a_clean_close_leaves_the_counts_for_the_next_open(open_engine):
         agree(queue)
 
 
-def test_a_copy_that_was_not_closed_is_counted_anew(open_engine, path):
+def test_counts_are_rebuilt_after_unclean_shutdown(open_engine, path):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a")] * 5)
     queue.counts()
@@ -58,14 +61,14 @@ def test_a_copy_that_was_not_closed_is_counted_anew(open_engine, path):
     crashed = path.with_name("crashed")
     shutil.copytree(path, crashed)
     engine.close()
-    again, found = open_engine(crashed)
-    assert not again.knows_counts()
-    assert found.counts()[JobState.PENDING] == 6
-    assert again.knows_counts()
-    agree(found)
+    copy_engine, copy = open_engine(crashed)
+    assert not copy_engine.knows_counts()
+    assert copy.counts()[JobState.PENDING] == 6
+    assert copy_engine.knows_counts()
+    agree(copy)
 
 
-def test_a_restored_snapshot_counts_its_own_jobs(open_engine, path):
+def test_restored_queue_has_its_own_counts(open_engine, path):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a")] * 5)
     queue.lease_many(ACME, 2, worker_id="w")
@@ -75,12 +78,12 @@ def test_a_restored_snapshot_counts_its_own_jobs(open_engine, path):
     queue.snapshot(path.with_name("snapshot"))
     queue.enqueue(OTHER, "b")
     restore(path.with_name("snapshot"), path.with_name("restored"))
-    _, found = open_engine(path.with_name("restored"))
-    assert found.counts() == EMPTY | {JobState.PENDING: 5}
-    agree(found)
+    _, copy = open_engine(path.with_name("restored"))
+    assert copy.counts() == EMPTY | {JobState.PENDING: 5}
+    agree(copy)
 
 
-def test_more_pairs_than_are_kept_are_counted_by_a_scan(open_engine):
+def test_counts_fall_back_to_scan_above_cache_limit(open_engine):
     engine, queue = open_engine()
     engine.limit_counts(20)
     queue.counts()
@@ -101,7 +104,7 @@ def test_more_pairs_than_are_kept_are_counted_by_a_scan(open_engine):
     assert engine.knows_counts()
 
 
-def test_a_damaged_row_counts_in_the_state_of_its_key_and_as_one_of_no_kind(open_engine, ldb):
+def test_corrupt_row_is_counted_by_key_state_with_empty_kind(open_engine, ldb):
     engine, queue = open_engine()
     job, *_ = queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("a")])
     queue.counts()
@@ -120,41 +123,41 @@ def test_a_damaged_row_counts_in_the_state_of_its_key_and_as_one_of_no_kind(open
     assert list(queue.counts_by_kind()) == ["", "a"]
 
 
-@pytest.mark.parametrize("damage", [lambda row: row[:9], lambda row: row[:-1], lambda row: row * 2])
-def test_a_damaged_row_of_counts_is_not_believed(open_engine, ldb, damage):
+@pytest.mark.parametrize("corrupt", [lambda row: row[:9], lambda row: row[:-1], lambda row: row * 2])
+def test_corrupt_counts_row_is_ignored(open_engine, ldb, corrupt):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b")])
     queue.counts()
     engine.close()
-    kept = ldb.rows("default")[b"counts"]
-    written = int.from_bytes(kept[:8], "big") + 1  # what the store has once this row is written again
-    ldb.put("default", b"counts", damage(written.to_bytes(8, "big") + kept[8:]))
+    row = ldb.rows("default")[b"counts"]
+    sequence = int.from_bytes(row[:8], "big") + 1  # the store's sequence number after the put below
+    ldb.put("default", b"counts", corrupt(sequence.to_bytes(8, "big") + row[8:]))
     engine, queue = open_engine()
     agree(queue)
 
 
-def test_jobs_that_stand_in_front_of_the_oldest_are_read_once(open_engine, ldb):
+def test_oldest_ready_scans_delayed_jobs_once(open_engine, ldb):
     engine, queue = open_engine()
-    *_, gated = queue.enqueue_many(ACME, [JobSpec("a", delay_secs=3600)] * 100)
+    *_, delayed_job = queue.enqueue_many(ACME, [JobSpec("a", delay_secs=3600)] * 100)
     queue.enqueue_many(ACME, [JobSpec("a")] * 20)
     engine.close()
-    ldb.put("jobs", gated.key + b"x", b"")  # each time that it is met it is counted
+    ldb.put("jobs", delayed_job.key + b"x", b"")  # every scan over this row increments corrupt_rows
     engine, queue = open_engine()
     queue.complete(queue.lease_next(ACME, worker_id="w"))
     assert queue.oldest_ready(ACME) is not None
-    met = engine.corrupt_rows
-    assert met > 0
+    corrupt_rows = engine.corrupt_rows
+    assert corrupt_rows > 0
     while (lease := queue.lease_next(ACME, worker_id="w")) is not None:
         before = queue.oldest_ready(ACME)
         queue.release(lease)
         assert queue.oldest_ready(ACME) == lease.created_at < (before or lease.created_at + 1)
         queue.complete(queue.lease_next(ACME, worker_id="w"))
     assert queue.oldest_ready(ACME) is None
-    assert engine.corrupt_rows == met
+    assert engine.corrupt_rows == corrupt_rows
 
 
-def test_more_scopes_and_priorities_than_late_jobs_are_remembered_of_are_looked_through_once(path):
-    with Queue.open(path, QUICK._replace(window_jobs=16)) as queue:
+def test_oldest_ready_with_more_priority_bands_than_cache_entries(path):
+    with Queue.open(path, CONFIG._replace(window_jobs=16)) as queue:
         scopes = [Scope.named(f"tenant {n}") for n in range(30)]
         for scope in scopes:
             queue.enqueue_many(scope, [JobSpec("mail", priority=priority) for priority in range(20)])
@@ -166,9 +169,9 @@ def test_more_scopes_and_priorities_than_late_jobs_are_remembered_of_are_looked_
         assert queue.oldest_ready(None, "report") == last.created_at
 
 
-def test_late_jobs_beyond_those_remembered_are_found_when_the_others_have_left(path):
+def test_oldest_ready_finds_delayed_jobs_beyond_cache_limit(path):
     clock = ManualClock()
-    with Queue.open(path, QUICK._replace(window_jobs=16), clock) as queue:
+    with Queue.open(path, CONFIG._replace(window_jobs=16), clock) as queue:
         queue.enqueue_many(ACME, [JobSpec("a", delay_secs=1 + n % 7) for n in range(500)])
         clock.advance(secs=60)
         while jobs := queue.list(ACME, state=JobState.PENDING, limit=1000):
@@ -178,10 +181,10 @@ def test_late_jobs_beyond_those_remembered_are_found_when_the_others_have_left(p
         assert queue.oldest_ready(ACME) is None
 
 
-def test_jobs_that_are_due_between_the_clock_and_the_last_one_made_are_not_ready_yet(path):
+def test_oldest_ready_uses_clock_when_created_at_runs_ahead(path):
     clock = ManualClock()
-    with Queue.open(path, QUICK._replace(window_jobs=16), clock) as queue:
-        queue.enqueue_many(ACME, [JobSpec("a", not_before=clock() + 500)] * 1000)  # each is made a µs after the other
+    with Queue.open(path, CONFIG._replace(window_jobs=16), clock) as queue:
+        queue.enqueue_many(ACME, [JobSpec("a", not_before=clock() + 500)] * 1000)  # created_at values are 1 µs apart
         assert queue.oldest_ready(ACME) is None
         clock.advance_us(1000)
         assert queue.oldest_ready(ACME) == min(max(job.created_at, job.not_before) for job in queue.list(limit=1000))

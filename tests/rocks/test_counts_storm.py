@@ -15,17 +15,17 @@ from telha_queue import Queue, QueueConfig
 from tests.counted import agree
 from tests.seed import SEED
 
-STORM = Path(__file__).with_name("counts_storm.py")
+WORKER = Path(__file__).with_name("counts_worker.py")
 
 
 @pytest.mark.timeout(60 + 10 * CYCLES)
-def test_counts_equal_a_scan_after_random_storms_with_crashes(path, run_and_kill):
-    chance = random.Random(SEED)
+def test_counts_match_scan_after_random_operations_and_kills(path, run_and_kill):
+    rng = random.Random(SEED)
     for cycle in range(CYCLES):
-        durability = chance.choice(("sync", "group", "os"))
-        told = run_and_kill([STORM, path, durability, f"{SEED}.{cycle}"], chance.randrange(1, 6))
-        assert set(told) == {"agreed\n"}
-        if chance.random() < 0.5:  # else the next storm begins with what the kill has left
+        durability = rng.choice(("sync", "group", "os"))
+        output = run_and_kill([WORKER, path, durability, f"{SEED}.{cycle}"], rng.randrange(1, 6))
+        assert set(output) == {"consistent\n"}
+        if rng.random() < 0.5:  # otherwise the next worker performs the crash recovery
             with Queue.open(path, QueueConfig(durability="os")) as queue:
                 agree(queue)
                 assert queue.fsck().is_clean

@@ -22,28 +22,30 @@ assert queue.lease_next(ACME, worker_id="w").kind == "join"
 """
 
 
-def test_jobs_that_end_in_one_call_are_told_of_in_few_writes(tmp_path, start):
-    root, traced = tmp_path / "root", tmp_path / "trace"
+def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
+    root, trace_file = tmp_path / "root", tmp_path / "trace"
     root.mkdir()
-    child = start(COMPLETE_ALL, where=root / "queue", variables=Shim(tmp_path, root).environment(trace=traced))
+    child = start_child(
+        COMPLETE_ALL, directory=root / "queue", extra_env=Shim(tmp_path, root).environment(trace=trace_file)
+    )
     assert child.wait(60) == 0, child.stderr.read()
-    assert trace.kinds(traced).count("sync") < PAGES / 2
+    assert trace.kinds(trace_file).count("sync") < PAGES / 2
 
 
-def test_nobody_is_woken_for_a_job_that_is_still_held(path):
+def test_blocked_job_does_not_wake_waiters(path):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         first, second = queue.enqueue_many(ACME, [JobSpec("page")] * 2)
         leases = queue.lease_many(ACME, 2, worker_id="w")
-        announced = partial(queue._engine.ready_ticket, ACME.key)
-        ticket = announced()
+        ready_ticket = partial(queue._engine.ready_ticket, ACME.key)
+        ticket = ready_ticket()
         queue.enqueue(ACME, "join", depends_on=[first, second])
         queue.complete(leases[0])
-        assert announced() == ticket
+        assert ready_ticket() == ticket
         queue.complete(leases[1])
-        assert announced() > ticket
+        assert ready_ticket() > ticket
 
 
-def test_an_end_that_cannot_be_told_keeps_no_other_from_it(path, ldb):
+def test_corrupt_dependency_does_not_block_other_pending_releases(path, ldb):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         pages = queue.enqueue_many(ACME, [JobSpec("page")] * 2)
         joins = [queue.enqueue(ACME, "join", depends_on=[page]) for page in pages]

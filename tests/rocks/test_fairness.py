@@ -1,4 +1,4 @@
-"""Nobody waits for ever: calls on many jobs beside calls on each of them, and windows while nobody leases."""
+"""Batch calls are not starved by single-job calls, and idle ready windows do not grow without bound."""
 
 from __future__ import annotations
 
@@ -9,34 +9,34 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 ACME = Scope.named("acme")
 
 
-def test_a_call_on_many_jobs_comes_between_calls_on_each_of_them(path, together):
+def test_batch_call_is_not_starved_by_single_job_calls(path, together):
     with Queue.open(path, QueueConfig(durability="sync")) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 8)
         leases = queue.lease_many(ACME, 8, worker_id="w")
-        over = threading.Event()
+        stop = threading.Event()
         counts = [0] * len(leases)
 
-        def beat(i):
-            while not over.is_set():
+        def extend_one(i):
+            while not stop.is_set():
                 queue.extend(leases[i])
                 counts[i] += 1
 
-        def beat_all():
+        def extend_all():
             try:
                 for _ in range(20):
                     before = sum(counts)
                     queue.extend_many(leases)
-                    waited.append(sum(counts) - before)
+                    overtakes.append(sum(counts) - before)
             finally:
-                over.set()
+                stop.set()
 
-        waited: list[int] = []
-        together(beat_all, *(lambda i=i: beat(i) for i in range(len(leases))))
-        # In calls of others, not in time: each of the others is let pass once or twice, not a hundred times.
-        assert sorted(waited)[len(waited) // 2] <= 4 * len(leases)
+        overtakes: list[int] = []
+        together(extend_all, *(lambda i=i: extend_one(i) for i in range(len(leases))))
+        # The wait is measured in calls, not time. Each thread may overtake the batch only a few times.
+        assert sorted(overtakes)[len(overtakes) // 2] <= 4 * len(leases)
 
 
-def test_windows_stay_within_their_bound_while_nobody_leases(ended, path):
+def test_ready_window_memory_is_bounded_without_leasing(run_child, path):
     program = """
 import resource
 queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=2**20))
@@ -50,7 +50,7 @@ payload = b"x" * 3900
 for scope in scopes:
     for _ in range(3):
         queue.enqueue_many(scope, [JobSpec("x", payload)] * 330)
-say(rss() - before < 150 * 2**20)
+emit(rss() - before < 150 * 2**20)
 queue.close()
 """
-    assert ended(program, where=path) == ["True"]
+    assert run_child(program, directory=path) == ["True"]

@@ -1,4 +1,8 @@
-"""Fork: a forked child may use no queue and harms none, whatever the threads of its parent were doing."""
+"""Forks and subprocesses.
+
+A child forked after the first open cannot use a queue and cannot harm its parent's. A child forked before that, or
+started with exec, works normally. No child keeps its parent's directory lock.
+"""
 
 from __future__ import annotations
 
@@ -7,109 +11,111 @@ import pytest
 from telha_queue.config import QueueConfig
 from telha_queue.queue import Queue
 
-FORKED = """
-from queue_verbs import verbs
+FORK_PREAMBLE = """
+from queue_operations import operations
 def in_child(work):
-    '''Fork; the child says how `work` ends and leaves through os._exit. Returns what it said.'''
+    '''Run `work` in a forked child that ends with os._exit, and return its output.'''
     read, write = os.pipe()
     pid = os.fork()
     if pid == 0:
         try:
-            work(lambda *words: os.write(write, (" ".join(map(str, words)) + chr(10)).encode()))
+            work(lambda *args: os.write(write, (" ".join(map(str, args)) + chr(10)).encode()))
         except BaseException as error:
             os.write(write, f"{type(error).__name__}: {error}".encode())
         os._exit(0)
     os.close(write)
-    told = b""
+    output = b""
     while chunk := os.read(read, 65536):
-        told += chunk
+        output += chunk
     os.close(read)
     assert os.waitpid(pid, 0)[1] == 0
-    return told.decode()
+    return output.decode()
 
-def refuse_all(queue, lease, say):
-    opening = {"open": lambda: Queue.open(PATH + "-of-the-child", QUICK), "open again": lambda: Queue.open(PATH, QUICK)}
-    for verb, call in {**verbs(queue, lease), **opening}.items():
+def check_all_rejected(queue, lease, emit):
+    open_calls = {"open": lambda: Queue.open(PATH + "-of-the-child", OS_CONFIG), "open again": lambda: Queue.open(PATH, OS_CONFIG)}
+    for operation, call in {**operations(queue, lease), **open_calls}.items():
         try:
             call()
-            say(verb, "was not refused")
+            emit(operation, "was not rejected")
         except StoreForked:
             pass
         except Exception as error:
-            say(verb, "raised", repr(error))
-    say("done")
+            emit(operation, "raised", repr(error))
+    emit("done")
 
-queue = Queue.open(PATH, QUICK)
+queue = Queue.open(PATH, OS_CONFIG)
 queue.enqueue(ACME, "large", b"x" * 5000)
 lease = queue.lease_next(ACME, worker_id="w")
 """
 
 
-def test_every_verb_and_open_are_refused_in_a_forked_child(ended, path):
-    assert ended(FORKED + 'print(in_child(lambda say: refuse_all(queue, lease, say)), end="")') == ["done"]
+def test_forked_child_rejects_open_and_all_operations(run_child, path):
+    assert run_child(
+        FORK_PREAMBLE + 'print(in_child(lambda emit: check_all_rejected(queue, lease, emit)), end="")'
+    ) == ["done"]
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         assert sum(queue.counts().values()) == 1
     assert not path.with_name("queue-of-the-child").exists()
 
 
-def test_a_child_is_refused_while_other_threads_are_inside_verbs(ended, path):
+def test_child_forked_during_operations_rejects_all_operations(run_child, path):
     program = """
 sys.setswitchinterval(1e-5)
-over = threading.Event()
+stop = threading.Event()
 acknowledged = []
 def work():
-    while not over.is_set():
+    while not stop.is_set():
         acknowledged.append(queue.enqueue(ACME, "x", b"y" * 500).job_id)
 threads = [threading.Thread(target=work) for _ in range(4)]
 threads.append(threading.Thread(target=lambda: queue.lease_next(Scope.SYSTEM, worker_id="w", wait_secs=3600)))
 [thread.start() for thread in threads]
 queue.start_reaper().wait_pass(beyond=0)
-said = {in_child(lambda say: refuse_all(queue, lease, say)) for _ in range(40)}
-over.set()
+outputs = {in_child(lambda emit: check_all_rejected(queue, lease, emit)) for _ in range(40)}
+stop.set()
 queue.enqueue(Scope.SYSTEM, "end")
 [thread.join() for thread in threads]
-say(*map(repr, said))
-say(len(acknowledged))
-say(sum(queue.counts().values()))
+emit(*map(repr, outputs))
+emit(len(acknowledged))
+emit(sum(queue.counts().values()))
 assert all(queue.get(ACME, job_id) for job_id in acknowledged)
 """
-    said, acknowledged, counted = ended(FORKED + program)
-    assert said == repr("done\n")
-    assert int(counted) == int(acknowledged) + 2
+    outputs, acknowledged, total = run_child(FORK_PREAMBLE + program)
+    assert outputs == repr("done\n")
+    assert int(total) == int(acknowledged) + 2
     with Queue.open(path, QueueConfig(durability="os")) as queue:
-        assert sum(queue.counts().values()) == int(counted)
+        assert sum(queue.counts().values()) == int(total)
 
 
-@pytest.mark.parametrize("reaping", [False, True])
-def test_close_and_garbage_collection_in_the_child_do_nothing(ended, path, reaping):
+@pytest.mark.parametrize("with_reaper", [False, True])
+def test_close_and_garbage_collection_in_child_are_no_ops(run_child, path, with_reaper):
     program = """
-reaping = sys.argv[2] == "True"
-if reaping:
+with_reaper = sys.argv[2] == "True"
+if with_reaper:
     queue.start_reaper().wait_pass(beyond=0)
-def leave(say):
+def close_and_collect(emit):
     global queue, lease
     queue.close()
     queue.close()
     del queue, lease
     gc.collect()
-    say("done")
-assert in_child(leave).startswith("done")
+    emit("done")
+assert in_child(close_and_collect).startswith("done")
 for _ in range(100):
     queue.enqueue(ACME, "x", b"y" * 1000)
 queue.complete(lease)
 queue.close()
 """
-    ended(FORKED + program, reaping)
+    run_child(FORK_PREAMBLE + program, with_reaper)
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         assert list(queue.counts().values()) == [100, 0, 1, 0, 0]
 
 
 @pytest.mark.parametrize("flushed", [False, True])
-@pytest.mark.parametrize("way", ["return", "sys.exit", "raise"])
-def test_a_child_that_ends_as_programs_do_neither_hangs_nor_harms(ended, path, way, flushed):
+@pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "raise"])
+def test_normal_child_exit_does_not_hang_or_affect_parent(run_child, path, exit_mode, flushed):
     program = """
-way, flushed = sys.argv[2:]
-if flushed == "True":  # RocksDB then has threads in the background, which the child has not
+exit_mode, flushed = sys.argv[2:]
+if flushed == "True":  # start RocksDB's background threads, which the child does not inherit
     queue.close()
     queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
     for _ in range(200):
@@ -118,36 +124,36 @@ before = queue.counts()
 pid = os.fork()
 if pid == 0:
     signal.alarm(30)
-    if way == "raise":
+    if exit_mode == "raise":
         os.close(2)
         raise RuntimeError
-    if way == "sys.exit":
+    if exit_mode == "sys.exit":
         sys.exit(0)
 else:
     code = os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1])
-    assert code == (way == "raise"), code
+    assert code == (exit_mode == "raise"), code
     queue.enqueue(ACME, "after")
     assert sum(queue.counts().values()) == sum(before.values()) + 1
     queue.close()
-    queue = Queue.open(PATH, QUICK)
+    queue = Queue.open(PATH, OS_CONFIG)
     assert sum(queue.counts().values()) == sum(before.values()) + 1
 """
-    ended(FORKED + program, way, flushed)
+    run_child(FORK_PREAMBLE + program, exit_mode, flushed)
 
 
-def test_the_directory_is_free_after_the_parent_died_while_its_child_lives(start, path):
+def test_orphaned_child_does_not_keep_directory_locked(start_child, path):
     program = """
 read, write = os.pipe()
 pid = os.fork()
 if pid == 0:
     os.close(write)
-    os.read(read, 1)  # the parent is dead
-    say("orphan")
-    sys.stdin.read()  # until the test is over
+    os.read(read, 1)  # returns when the parent dies
+    emit("orphan")
+    sys.stdin.read()  # returns when the test ends
     os._exit(0)
-say("ready")
+emit("ready")
 """
-    child = start(FORKED + program + "signal.pause()")
+    child = start_child(FORK_PREAMBLE + program + "signal.pause()")
     assert child.stdout.readline() == "ready\n"
     child.kill()
     assert child.stdout.readline() == "orphan\n"
@@ -157,16 +163,16 @@ say("ready")
     child.stdin.close()
 
 
-def test_a_fork_beside_a_thread_that_registers_exit_handlers_does_not_hang_its_child(ended):
-    ended("""
+def test_fork_during_atexit_registration_does_not_hang_child(run_child):
+    run_child("""
 import ctypes
 libc = ctypes.CDLL(None)
 free = ctypes.cast(libc.free, ctypes.c_void_p)
-queue = Queue.open(PATH, QUICK)
-over = threading.Event()
+queue = Queue.open(PATH, OS_CONFIG)
+stop = threading.Event()
 def register():
     for _ in range(400_000):
-        if over.is_set():
+        if stop.is_set():
             return
         libc.__cxa_atexit(free, None, None)
 for _ in range(3):
@@ -175,6 +181,6 @@ for _ in range(50):
     pid = os.fork()
     if pid == 0:
         os._exit(0)
-    os.waitpid(pid, 0)  # for ever, if the child hangs
-over.set()
+    os.waitpid(pid, 0)  # blocks forever if the child hangs
+stop.set()
 """)

@@ -1,129 +1,134 @@
-"""A check finds each breach of an invariant of docs/internals/format.md, says whose it is, and repairs what can be repaired."""
+"""fsck finds each violation of an invariant in docs/internals/format.md and repairs it where possible."""
 
 from __future__ import annotations
 
 import threading
 
 import pytest
-from fsck_cases import ACME, CASES, GLOBEX, LARGE, QUICK, STRANGER, filled, with_record
-from fsck_links import LINK_CASES
+from fsck_cases import ACME, CASES, GLOBEX, LARGE_VALUE, OS_CONFIG, UNKNOWN_ID, populate, with_record
 
 from telha_queue.errors import StorageError, StoreClosed
 from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
 from telha_queue.reports import FindingKind, FsckReport
 
-ALL_CASES = CASES | LINK_CASES
 
-
-def kinds(counts):
+def finding_kinds(counts):
     return sorted(kind.value for kind, count in counts.items() for _ in range(count))
 
 
-@pytest.mark.parametrize(("damage", "found", "repaired"), ALL_CASES.values(), ids=ALL_CASES)
-def test_a_damage_is_found_named_and_repaired(path, clock, ldb, damage, found, repaired):
-    jobs = filled(path, clock)
-    rows_of_jobs = ldb.rows("jobs")
-    damage(ldb, jobs)
-    damaged = ldb.rows("jobs")
-    with Queue.open(path, QUICK, clock) as queue:
+@pytest.mark.parametrize(("corrupt", "found", "repaired"), CASES.values(), ids=CASES)
+def test_corruption_is_reported_and_repaired(path, clock, ldb, corrupt, found, repaired):
+    jobs = populate(path, clock)
+    original_rows = ldb.rows("jobs")
+    corrupt(ldb, jobs)
+    corrupted_rows = ldb.rows("jobs")
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         report = queue.fsck()
-        assert kinds(report.found) == sorted(found)
+        assert finding_kinds(report.found) == sorted(found)
         assert report.repaired == {}
         assert not report.is_clean
         assert [finding.kind.value for finding in report.findings] == found
         assert queue.fsck() == report
-        mended = queue.fsck(repair=True)
-        assert mended.found == report.found
-        assert kinds(mended.repaired) == repaired
-        assert kinds(queue.fsck().found) == sorted(set(found) - set(repaired))
-        if mended.is_clean:
+        repair_report = queue.fsck(repair=True)
+        assert repair_report.found == report.found
+        assert finding_kinds(repair_report.repaired) == repaired
+        assert finding_kinds(queue.fsck().found) == sorted(set(found) - set(repaired))
+        if repair_report.is_clean:
             assert queue.fsck() == FsckReport(report.jobs, {}, {})
-    assert ldb.rows("jobs") == damaged
-    if damaged == rows_of_jobs and mended.is_clean:
-        with Queue.open(path, QUICK, clock) as queue:
+    assert ldb.rows("jobs") == corrupted_rows
+    if corrupted_rows == original_rows and repair_report.is_clean:
+        with Queue.open(path, OS_CONFIG, clock) as queue:
             assert [queue.find(job.job_id).value for job in jobs] == [job.value for job in jobs]
             assert queue.enqueue(ACME, "a", idempotency_key="k0").job_id == jobs[0].job_id
-            assert [queue.find(job.job_id).payload for job in jobs] == [b"", LARGE, b"", LARGE, b"", b"", b""]
+            assert [queue.find(job.job_id).payload for job in jobs] == [
+                b"",
+                LARGE_VALUE,
+                b"",
+                LARGE_VALUE,
+                b"",
+                b"",
+                b"",
+            ]
 
 
-def test_every_kind_of_finding_has_a_case():
-    cased = {kind for _, found, _ in ALL_CASES.values() for kind in found}
-    assert cased | {"job_time", "floor_wrong"} == {kind.value for kind in FindingKind}
+def test_every_finding_kind_has_a_case():
+    covered_kinds = {kind for _, found, _ in CASES.values() for kind in found}
+    assert covered_kinds | {"job_time", "floor_wrong"} == {kind.value for kind in FindingKind}
 
 
-def test_a_sound_store_is_clean(path, clock, ldb):
-    jobs = filled(path, clock)
+def test_intact_store_is_clean(path, clock, ldb):
+    jobs = populate(path, clock)
     before = ldb.all_rows()
-    with Queue.open(path, QUICK, clock) as queue:
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         for repair in (False, True):
             assert queue.fsck(repair=repair) == FsckReport(len(jobs), {}, {})
     assert ldb.all_rows() == before
 
 
-def test_an_id_of_another_time_is_found(path, clock, ldb):
-    [first, *_] = jobs = filled(path, clock)
-    key = first.key[:42] + STRANGER
-    ldb.put("jobs", key, with_record(first, job_id=STRANGER, idempotency_key=None))
-    ldb.put("ids", STRANGER, ACME.key + first.key[33:42])
-    with Queue.open(path, QUICK, clock) as queue:
+def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
+    [first, *_] = jobs = populate(path, clock)
+    key = first.key[:42] + UNKNOWN_ID
+    ldb.put("jobs", key, with_record(first, job_id=UNKNOWN_ID, idempotency_key=None))
+    ldb.put("ids", UNKNOWN_ID, ACME.key + first.key[33:42])
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         report = queue.fsck(repair=True)
-        assert (report.jobs, kinds(report.found), report.repaired) == (len(jobs) + 1, ["job_time"], {})
+        assert (report.jobs, finding_kinds(report.found), report.repaired) == (len(jobs) + 1, ["job_time"], {})
 
 
-@pytest.mark.parametrize("row", ["ids", "payloads", "results", "idempotency"])
-def test_no_orphan_is_removed_while_a_damaged_key_may_be_that_of_its_job(path, clock, ldb, row):
-    jobs = filled(path, clock)
+@pytest.mark.parametrize("column_family", ["ids", "payloads", "results", "idempotency"])
+def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, column_family):
+    jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)
     ldb.put("jobs", jobs[3].key + b"?", jobs[3].value)
     before = ldb.all_rows()
-    with Queue.open(path, QUICK, clock) as queue:
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         report = queue.fsck(repair=True)
-        assert kinds(report.found) == ["id_orphan", "job_key", "key_orphan", "payload_orphan", "result_orphan"]
+        assert finding_kinds(report.found) == ["id_orphan", "job_key", "key_orphan", "payload_orphan", "result_orphan"]
         assert report.repaired == {}
         assert {finding.job_id for finding in report.findings} == {None, jobs[3].job_id}
-    assert ldb.rows(row) == before[row]
+    assert ldb.rows(column_family) == before[column_family]
 
 
-def test_the_side_rows_of_a_job_that_is_gone_are_removed_and_its_key_is_free_again(path, clock, ldb):
-    jobs = filled(path, clock)
+def test_repair_removes_index_rows_of_missing_job(path, clock, ldb):
+    jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)
-    with Queue.open(path, QUICK, clock) as queue:
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         report = queue.fsck(repair=True)
-        assert kinds(report.repaired) == ["id_orphan", "key_orphan", "payload_orphan", "result_orphan"]
+        assert finding_kinds(report.repaired) == ["id_orphan", "key_orphan", "payload_orphan", "result_orphan"]
         assert report.is_clean
         assert {finding.job_id for finding in report.findings} == {jobs[3].job_id}
         assert queue.fsck() == FsckReport(len(jobs) - 1, {}, {})
         assert queue.enqueue(GLOBEX, "d", idempotency_key="k3").job_id not in {job.job_id for job in jobs}
 
 
-def test_a_key_whose_job_does_not_decode_keeps_its_row(path, clock, ldb):
-    jobs = filled(path, clock)
+def test_repair_keeps_index_rows_of_corrupt_record(path, clock, ldb):
+    jobs = populate(path, clock)
     ldb.put("jobs", jobs[3].key, jobs[3].value[:9])
     before = ldb.all_rows()
-    with Queue.open(path, QUICK, clock) as queue:
-        assert kinds(queue.fsck(repair=True).found) == ["job_record"]
+    with Queue.open(path, OS_CONFIG, clock) as queue:
+        assert finding_kinds(queue.fsck(repair=True).found) == ["job_record"]
     assert ldb.all_rows() == before
 
 
-def test_more_damage_than_memory_may_hold_is_counted_and_repaired_in_bounded_writes(path, clock, ldb):
+def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb):
     jobs = 66_000
-    with Queue.open(path, QUICK, clock) as queue:
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         for number in range(0, jobs, 1000):
             specs = [JobSpec("x", idempotency_key=str(number + i)) for i in range(1000)]
             queue.enqueue_many(ACME, specs, atomic=True)
     ldb._run("ids", "deleterange", "0x00", "0xff")
-    with Queue.open(path, QUICK, clock) as queue:
+    with Queue.open(path, OS_CONFIG, clock) as queue:
         report = queue.fsck()
         assert (report.found, report.is_partial) == ({FindingKind.ID_MISSING: jobs}, True)
         assert len(report.findings) == 1000
-        mended = queue.fsck(repair=True)
-        assert mended.repaired == {FindingKind.ID_MISSING: jobs}
+        repair_report = queue.fsck(repair=True)
+        assert repair_report.repaired == {FindingKind.ID_MISSING: jobs}
         assert queue.fsck() == FsckReport(jobs, {}, {})
 
 
-def test_closing_the_queue_ends_a_check(path, together):
-    queue = Queue.open(path, QUICK)
+def test_close_interrupts_fsck(path, together):
+    queue = Queue.open(path, OS_CONFIG)
     for number in range(30):
         queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
     checks = 0
@@ -136,15 +141,15 @@ def test_closing_the_queue_ends_a_check(path, together):
             except StoreClosed:
                 return
             checks += 1
-            begun.set()
+            started.set()
 
-    begun = threading.Event()
-    together(check, check, lambda: begun.wait(20) and queue.close())
+    started = threading.Event()
+    together(check, check, lambda: started.wait(20) and queue.close())
     assert checks
 
 
-def test_a_check_begins_anew_when_the_queue_is_opened_again_beneath_it(path, together):
-    with Queue.open(path, QUICK) as queue:
+def test_fsck_restarts_after_reopen(path, together):
+    with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
             queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
         checks = together(
@@ -156,36 +161,36 @@ def test_a_check_begins_anew_when_the_queue_is_opened_again_beneath_it(path, tog
         assert all(report.is_clean for reports in checks for report in reports)
 
 
-def test_a_check_that_is_cut_short_again_and_again_gives_up_and_says_so(path, together):
-    given_up = threading.Event()
+def test_fsck_fails_after_too_many_restarts(path, together):
+    fsck_failed = threading.Event()
 
     def check():
         try:
-            while True:  # one may come through between two reopenings
+            while True:  # a run may finish between two reopens
                 assert queue.fsck(repair=True).is_clean
         except StorageError as error:
-            given_up.set()
+            fsck_failed.set()
             return str(error), error.outcome
 
     def reopen():
-        while not given_up.is_set():
+        while not fsck_failed.is_set():
             queue.reopen()
 
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
             queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
-        (text, outcome), _ = together(check, reopen)
-        assert "began anew 8 times, because the store was opened again" in text
+        (message, outcome), _ = together(check, reopen)
+        assert "began anew 8 times, because the store was opened again" in message
         assert outcome == "none"
         assert queue.fsck() == FsckReport(10_000, {}, {})
 
 
-def test_a_check_beside_workers_sees_one_moment_and_repairs_harm_nobody(path, together):
+def test_fsck_is_consistent_with_concurrent_workers(path, together):
     stop = threading.Event()
 
     def work(number):
         for i in range(300):
-            queue.enqueue(ACME, "x", LARGE if i % 7 == 0 else b"", idempotency_key=f"{number} {i}")
+            queue.enqueue(ACME, "x", LARGE_VALUE if i % 7 == 0 else b"", idempotency_key=f"{number} {i}")
             lease = queue.lease_next(ACME, worker_id="w")
             queue.complete(lease) if i % 3 else queue.release(lease)
         stop.set()
@@ -196,7 +201,7 @@ def test_a_check_beside_workers_sees_one_moment_and_repairs_harm_nobody(path, to
             reports.append(queue.fsck(repair=len(reports) % 2 == 1))
         return reports
 
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, OS_CONFIG) as queue:
         *_, reports = together(lambda: work(1), lambda: work(2), check)
         assert reports
         assert all(report.is_clean and not report.found for report in reports)

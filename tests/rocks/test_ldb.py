@@ -1,4 +1,4 @@
-"""The bytes on disk, read by RocksDB's own tool and cut up by hand as docs/internals/format.md says."""
+"""The raw rows, read with `ldb` and decoded independently of the product, match docs/internals/format.md."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from telha_queue.scope import Scope
 TENANT, SPACE = UUID(int=0x11111111222233334444555555555555), UUID(int=0x66666666777788889999AAAAAAAAAAAA)
 SCOPES = {"system": (Scope.SYSTEM, bytes(32)), "space": (Scope.tenant(TENANT, SPACE), TENANT.bytes + SPACE.bytes)}
 STATE_BYTES = {"pending": 0, "leased": 1, "completed": 2, "dead": 4}
-LARGE = b"x" * 4097
+LARGE_VALUE = b"x" * 4097
 
 
-def bring_to(queue, scope, state):
-    """One job of that name in that state."""
+def make_job(queue, scope, state):
+    """Create a job in `state`, with the state's name as its kind."""
     queue.enqueue(scope, state, state.encode(), priority=200, idempotency_key=f"key of {state} é")
     if state != "pending":
         lease = queue.lease_next(scope, worker_id="w")
@@ -32,19 +32,19 @@ def bring_to(queue, scope, state):
 
 @pytest.fixture
 def jobs(path, clock):
-    """A job in each state in each scope, by scope and state; the queue is closed."""
+    """One job per (scope, state), stored in a closed queue."""
     with Queue.open(path, QueueConfig(durability="os"), clock) as queue:
-        found = {}
+        records = {}
         for name, (scope, _) in SCOPES.items():
             for state in ("completed", "dead", "leased", "pending"):
                 clock.advance_us(1_234_567)
-                found[name, state] = bring_to(queue, scope, state)
-    return found
+                records[name, state] = make_job(queue, scope, state)
+    return records
 
 
 @pytest.mark.parametrize("state", STATE_BYTES)
 @pytest.mark.parametrize("scope", SCOPES)
-def test_a_job_key_is_scope_state_priority_created_at_and_id(jobs, ldb, clock, scope, state):
+def test_job_key_layout(jobs, ldb, clock, scope, state):
     job = jobs[scope, state]
     [key] = [key for key in ldb.rows("jobs") if key.endswith(job.job_id.bytes)]
     assert len(key) == 58
@@ -56,7 +56,7 @@ def test_a_job_key_is_scope_state_priority_created_at_and_id(jobs, ldb, clock, s
     assert key == job.key
 
 
-def test_a_job_id_is_a_uuid7_made_of_created_at(jobs):
+def test_job_id_is_uuid7_of_created_at(jobs):
     for job in jobs.values():
         number = job.job_id.int
         assert number >> 80 == job.created_at // 1000
@@ -65,7 +65,7 @@ def test_a_job_id_is_a_uuid7_made_of_created_at(jobs):
         assert number >> 62 & 0b11 == 0b10
 
 
-def test_a_value_is_a_version_byte_and_a_canonical_msgpack_array(jobs, ldb):
+def test_job_value_is_version_byte_and_canonical_msgpack_array(jobs, ldb):
     rows = ldb.rows("jobs")
     assert len(rows) == len(jobs) == 8
     for key, value in rows.items():
@@ -85,7 +85,7 @@ def test_a_value_is_a_version_byte_and_a_canonical_msgpack_array(jobs, ldb):
         assert record[16] == ("not_retryable" if key[32] == 4 else None)
 
 
-def test_an_id_row_holds_scope_priority_and_created_at(jobs, ldb):
+def test_id_row_layout(jobs, ldb):
     rows = ldb.rows("ids")
     assert len(rows) == 8
     for (scope, _), job in jobs.items():
@@ -96,41 +96,41 @@ def test_an_id_row_holds_scope_priority_and_created_at(jobs, ldb):
         assert int.from_bytes(row[33:41], "big") == job.created_at
 
 
-def test_an_idempotency_row_leads_from_scope_and_key_to_the_id(jobs, ldb):
+def test_idempotency_row_layout(jobs, ldb):
     expected = {
         SCOPES[scope][1] + f"key of {state} é".encode(): job.job_id.bytes for (scope, state), job in jobs.items()
     }
     assert ldb.rows("idempotency") == expected
 
 
-def test_a_payload_of_more_than_4096_bytes_stands_in_a_row_of_its_own(path, ldb):
+def test_payload_over_4096_bytes_has_separate_row(path, ldb):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
-        aside = queue.enqueue(Scope.SYSTEM, "x", LARGE)
-        inside = queue.enqueue(Scope.SYSTEM, "x", LARGE[1:])
-    assert ldb.rows("payloads") == {aside.job_id.bytes: LARGE}
+        external = queue.enqueue(Scope.SYSTEM, "x", LARGE_VALUE)
+        inline = queue.enqueue(Scope.SYSTEM, "x", LARGE_VALUE[1:])
+    assert ldb.rows("payloads") == {external.job_id.bytes: LARGE_VALUE}
     records = {key[42:]: msgpack.unpackb(value[1:]) for key, value in ldb.rows("jobs").items()}
-    assert (records[aside.job_id.bytes][2], records[aside.job_id.bytes][15]) == (None, 4097)
-    assert (records[inside.job_id.bytes][2], records[inside.job_id.bytes][15]) == (LARGE[1:], 4096)
+    assert (records[external.job_id.bytes][2], records[external.job_id.bytes][15]) == (None, 4097)
+    assert (records[inline.job_id.bytes][2], records[inline.job_id.bytes][15]) == (LARGE_VALUE[1:], 4096)
 
 
-def test_the_default_family_holds_the_format_and_the_clock(jobs, ldb, clock):
+def test_default_column_family_stores_format_and_clock(jobs, ldb, clock):
     assert ldb.rows("default") == {b"format": b"1", b"clock": clock().to_bytes(8, "big")}
 
 
-def test_a_named_scope_has_one_row_with_its_name_and_no_other_has(path, ldb, clock):
-    acme, world = Scope.named("acme"), Scope.named("größe-🔑")
+def test_only_named_scopes_have_name_rows(path, ldb, clock):
+    acme, non_ascii = Scope.named("acme"), Scope.named("größe-🔑")
     for _ in range(2):
         with Queue.open(path, QueueConfig(durability="os"), clock) as queue:
-            for scope in (acme, world, Scope.SYSTEM, Scope.tenant(TENANT, SPACE)):
+            for scope in (acme, non_ascii, Scope.SYSTEM, Scope.tenant(TENANT, SPACE)):
                 queue.enqueue(scope, "x")
         rows = ldb.rows("default")
         assert {key: value for key, value in rows.items() if key not in (b"format", b"clock")} == {
             b"scope:" + acme.key: b"acme",
-            b"scope:" + world.key: "größe-🔑".encode(),
+            b"scope:" + non_ascii.key: "größe-🔑".encode(),
         }
 
 
-def test_an_empty_queue_holds_only_its_format_and_a_clock_of_zero(path, ldb):
+def test_empty_queue_stores_only_format_and_zero_clock(path, ldb):
     Queue.open(path, QueueConfig(durability="os")).close()
     assert ldb.all_rows() == {
         "default": {b"format": b"1", b"clock": bytes(8)}, "jobs": {}, "ids": {}, "idempotency": {}, "payloads": {},
@@ -138,7 +138,7 @@ def test_an_empty_queue_holds_only_its_format_and_a_clock_of_zero(path, ldb):
     }  # fmt: skip
 
 
-def test_a_transition_rewrites_the_state_byte_and_only_reschedule_the_priority(path, ldb, clock):
+def test_transitions_change_only_state_and_priority_bytes_of_key(path, ldb, clock):
     keys = []
     for step in ("enqueue", "lease", "fail", "lease", "reap", "reschedule", "lease", "complete"):
         with Queue.open(path, QueueConfig(durability="os"), clock) as queue:

@@ -1,6 +1,6 @@
-"""Loss is loud: what is gone of that which was on disk is an error at open. What a power cut may take is none.
+"""Loss of synced data is an error at open. Loss of unsynced data, as in a power failure, is not.
 
-TELHA_LOSS_CASES sets how many places each kind of damage is tried at.
+TELHA_LOSS_CASES sets the number of random positions tried for each kind of corruption.
 """
 
 from __future__ import annotations
@@ -11,35 +11,35 @@ import shutil
 from pathlib import Path
 
 import pytest
-from kill_ledger import whole
-from marks import read_mark
+from kill_ledger import all_jobs
+from sync_mark import read_sync_mark
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import CorruptionError, InvalidArgument
 from tests.seed import SEED
 
 ACME = Scope.named("acme")
-SMALL = QueueConfig(durability="os", memtable_bytes=65536)
+SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 CASES = int(os.environ.get("TELHA_LOSS_CASES", "6"))
 WORKER = Path(__file__).with_name("kill_worker.py")
 JOBS = 700
 
 
 @pytest.fixture
-def chance() -> random.Random:
+def rng() -> random.Random:
     return random.Random(SEED)
 
 
-def closed(path: Path, ended) -> None:
-    with Queue.open(path, SMALL) as queue:
+def populate_and_close(path: Path, run_child) -> None:
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue_many(ACME, [JobSpec("x", b"p" * 200) for _ in range(400)])
     with Queue.open(path, QueueConfig(durability="sync")) as queue:
         for _ in range(300):
             queue.enqueue(ACME, "x", b"p" * 200)
 
 
-def killed(path: Path, ended) -> None:
-    ended(
+def populate_and_kill(path: Path, run_child) -> None:
+    run_child(
         """
 queue = Queue.open(PATH, QueueConfig(durability="group", memtable_bytes=65536))
 queue.enqueue_many(ACME, [JobSpec("x", b"p" * 200) for _ in range(400)])
@@ -53,23 +53,23 @@ os.kill(os.getpid(), signal.SIGKILL)
     )
 
 
-def cut(file: Path, chance: random.Random) -> None:
-    os.truncate(file, chance.randrange(file.stat().st_size))
+def truncate(file: Path, rng: random.Random) -> None:
+    os.truncate(file, rng.randrange(file.stat().st_size))
 
 
-def flip(file: Path, chance: random.Random) -> None:
+def flip_bit(file: Path, rng: random.Random) -> None:
     data = bytearray(file.read_bytes())
-    data[chance.randrange(len(data))] ^= 1 << chance.randrange(8)
+    data[rng.randrange(len(data))] ^= 1 << rng.randrange(8)
     file.write_bytes(data)
 
 
-def delete(file: Path, chance: random.Random) -> None:
+def delete(file: Path, rng: random.Random) -> None:
     file.unlink()
 
 
-def opens_whole(path: Path) -> bool:
+def opens_intact(path: Path) -> bool:
     try:
-        queue = Queue.open(path, SMALL)
+        queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)
     except CorruptionError:
         return False
     with queue:
@@ -77,137 +77,140 @@ def opens_whole(path: Path) -> bool:
     return True
 
 
-DAMAGE = [
-    ("*.log", cut),
-    ("*.log", flip),
+CORRUPTIONS = [
+    ("*.log", truncate),
+    ("*.log", flip_bit),
     ("*.log", delete),
-    ("MANIFEST-*", cut),
-    ("MANIFEST-*", flip),
+    ("MANIFEST-*", truncate),
+    ("MANIFEST-*", flip_bit),
     ("MANIFEST-*", delete),
-    ("*.sst", cut),
+    ("*.sst", truncate),
     ("*.sst", delete),
-    ("CURRENT", cut),
-    ("CURRENT", flip),
+    ("CURRENT", truncate),
+    ("CURRENT", flip_bit),
     ("CURRENT", delete),
 ]
 
 
-@pytest.mark.parametrize("end", [closed, killed])
-@pytest.mark.parametrize(("pattern", "damage"), DAMAGE)
-def test_damage_is_an_error_at_every_open_and_never_fewer_rows(path, ended, chance, pattern, damage, end):
-    end(path, ended)
+@pytest.mark.parametrize("populate", [populate_and_close, populate_and_kill])
+@pytest.mark.parametrize(("pattern", "corrupt"), CORRUPTIONS)
+def test_file_corruption_fails_every_open(path, run_child, rng, pattern, corrupt, populate):
+    populate(path, run_child)
     for case in range(CASES):
         copy = path.with_name(f"copy{case}")
         shutil.copytree(path, copy)
         files = sorted(file for file in copy.glob(pattern) if file.stat().st_size)
-        damage(chance.choice(files), chance)
-        if end is killed and pattern in ("*.sst", "MANIFEST-*") and opens_whole(copy):
-            continue  # RocksDB was writing there when it was killed, or was done with it
+        corrupt(rng.choice(files), rng)
+        if populate is populate_and_kill and pattern in ("*.sst", "MANIFEST-*") and opens_intact(copy):
+            continue  # the affected data was incomplete or obsolete at the time of the kill
         for _ in range(2):
             with pytest.raises(CorruptionError):
-                Queue.open(copy, SMALL)
-    with Queue.open(path, SMALL) as queue:
+                Queue.open(copy, SMALL_MEMTABLE_CONFIG)
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         assert sum(queue.counts().values()) == JOBS
 
 
-@pytest.mark.parametrize("damage", [cut, flip, delete])
-def test_recovery_to_a_point_in_time_opens_with_what_is_left_and_tells_what_is_not(path, ended, chance, damage):
-    closed(path, ended)
-    [log] = path.glob("*.log")
-    damage(log, chance)
-    with pytest.raises(CorruptionError, match=log.name):
-        Queue.open(path, SMALL)
-    with Queue.open(path, SMALL, recover="point_in_time") as queue:
+@pytest.mark.parametrize("corrupt", [truncate, flip_bit, delete])
+def test_point_in_time_recovery_opens_and_reports_loss(path, run_child, rng, corrupt):
+    populate_and_close(path, run_child)
+    [wal] = path.glob("*.log")
+    corrupt(wal, rng)
+    with pytest.raises(CorruptionError, match=wal.name):
+        Queue.open(path, SMALL_MEMTABLE_CONFIG)
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG, recover="point_in_time") as queue:
         assert queue.recovered is not None
-        assert any(log.name in sentence for sentence in queue.recovered.damage)
-        gone = JOBS - sum(queue.counts().values())
-        assert gone > 0
-        assert queue.recovered.lost_rows == pytest.approx(2 * gone, abs=2)  # a job, its id, and the clock at the end
+        assert any(wal.name in message for message in queue.recovered.damage)
+        lost_jobs = JOBS - sum(queue.counts().values())
+        assert lost_jobs > 0
+        # Two rows per job (record and id), plus the clock row written at close.
+        assert queue.recovered.lost_rows == pytest.approx(2 * lost_jobs, abs=2)
         queue.enqueue(ACME, "new")
-    with Queue.open(path, SMALL) as queue:
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         assert queue.recovered is None
-        assert sum(queue.counts().values()) == JOBS - gone + 1
+        assert sum(queue.counts().values()) == JOBS - lost_jobs + 1
 
 
-def test_the_error_says_how_many_rows_are_gone(path, ended):
-    closed(path, ended)
-    [log] = path.glob("*.log")
-    size = log.stat().st_size
-    os.truncate(log, size // 2)
-    text = rf"{log.name} has {size // 2} bytes, of which {size} were on disk; .* the last 30\d are gone or unreadable"
-    with pytest.raises(CorruptionError, match=text):
-        Queue.open(path, SMALL)
+def test_corruption_error_reports_lost_row_count(path, run_child):
+    populate_and_close(path, run_child)
+    [wal] = path.glob("*.log")
+    size = wal.stat().st_size
+    os.truncate(wal, size // 2)
+    pattern = (
+        rf"{wal.name} has {size // 2} bytes, of which {size} were on disk; .* the last 30\d are gone or unreadable"
+    )
+    with pytest.raises(CorruptionError, match=pattern):
+        Queue.open(path, SMALL_MEMTABLE_CONFIG)
 
 
-def test_nothing_was_recovered_where_nothing_was_missing(path):
+def test_recovery_of_intact_store_reports_nothing(path):
     for recover in ("point_in_time", None, "point_in_time"):
-        with Queue.open(path, SMALL, recover=recover) as queue:
+        with Queue.open(path, SMALL_MEMTABLE_CONFIG, recover=recover) as queue:
             assert queue.recovered is None
             queue.enqueue(ACME, "x")
     with pytest.raises(InvalidArgument):
-        Queue.open(path, SMALL, recover="everything")
+        Queue.open(path, SMALL_MEMTABLE_CONFIG, recover="everything")
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.timeout(120)
-def test_what_a_power_cut_may_take_is_no_damage(path, chance, run_and_kill, durability):
-    """What is known to be on disk is kept; behind it any part is there, or was garbled, or nothing.
+def test_loss_of_unsynced_data_is_not_corruption(path, rng, run_and_kill, durability):
+    """Simulate a power failure: keep the synced prefix of each file, and truncate or garble the rest.
 
-    Logs are fsynced before a MANIFEST tells of table files: so what was not fsynced of a MANIFEST is there only if all
-    of the logs is.
+    WALs are fsynced before the MANIFEST refers to new SST files, so unsynced MANIFEST data can survive only if the
+    WALs are complete.
     """
-    run_and_kill([WORKER, path, durability, "seed"], chance.randrange(50, 3000))
-    mark = read_mark(path)
+    run_and_kill([WORKER, path, durability, "seed"], rng.randrange(50, 3000))
+    mark = read_sync_mark(path)
     for case in range(CASES):
         copy = path.with_name(f"copy{case}")
         shutil.copytree(path, copy)
-        cut_logs = chance.random() < 0.7
+        truncate_wals = rng.random() < 0.7
         for file in [*copy.glob("*.log"), *copy.glob("MANIFEST-*")]:
-            is_log, size = file.suffix == ".log", file.stat().st_size
-            least = mark.files.get(file.name, 0)
-            kept = chance.randint(least, size) if is_log == cut_logs else size if is_log else least
-            lost = size - kept if kept < size else 0 if is_log else 300
-            tail = chance.choice((b"", bytes(lost), chance.randbytes(lost)))
+            is_wal, size = file.suffix == ".log", file.stat().st_size
+            synced_bytes = mark.files.get(file.name, 0)
+            new_size = rng.randint(synced_bytes, size) if is_wal == truncate_wals else size if is_wal else synced_bytes
+            lost_bytes = size - new_size if new_size < size else 0 if is_wal else 300
+            tail = rng.choice((b"", bytes(lost_bytes), rng.randbytes(lost_bytes)))
             with file.open("r+b") as out:
-                out.truncate(kept)
-                out.seek(kept)
+                out.truncate(new_size)
+                out.seek(new_size)
                 out.write(tail)
-        with Queue.open(copy, SMALL) as queue:
-            jobs = whole(queue)
+        with Queue.open(copy, SMALL_MEMTABLE_CONFIG) as queue:
+            jobs = all_jobs(queue)
             assert sum(queue.counts().values()) == sum(not job.is_archived for job in jobs)
             assert all(queue.find(job.job_id) == job for job in jobs)
 
 
-def test_a_flip_behind_the_mark_is_found_where_every_write_was_on_disk_before_the_next(path, ended, chance):
-    mark, older = path / "telha.mark", path.with_name("older.mark")
-    ended(
+def test_bit_flip_after_sync_mark_is_detected_in_sync_mode(path, run_child, rng):
+    mark, old_mark = path / "telha.mark", path.with_name("older.mark")
+    run_child(
         """
 from pathlib import Path
-from marks import read_mark
+from sync_mark import read_sync_mark
 queue = Queue.open(PATH)
 queue.enqueue(ACME, "x")
-while not any(bytes and name.endswith(".log") for name, bytes in read_mark(Path(PATH)).files.items()):
+while not any(bytes and name.endswith(".log") for name, bytes in read_sync_mark(Path(PATH)).files.items()):
     threading.Event().wait(0.1)
-older = Path(PATH, "telha.mark").read_bytes()
+old_mark = Path(PATH, "telha.mark").read_bytes()
 for n in range(200):
     queue.enqueue(ACME, "x", b"p" * 500)
-Path(sys.argv[2]).write_bytes(older)
+Path(sys.argv[2]).write_bytes(old_mark)
 os.kill(os.getpid(), signal.SIGKILL)
 """,
-        older,
+        old_mark,
         code=-9,
     )
-    mark.write_bytes(older.read_bytes())  # as if the writes had come within the second after it
-    [log] = (file for file in path.glob("*.log") if file.stat().st_size)
-    marked = read_mark(path).files[log.name]
-    data = log.read_bytes()
-    assert 0 < marked < len(data) // 2
+    mark.write_bytes(old_mark.read_bytes())  # as if all writes happened within a second of this sync mark
+    [wal] = (file for file in path.glob("*.log") if file.stat().st_size)
+    synced_bytes = read_sync_mark(path).files[wal.name]
+    data = wal.read_bytes()
+    assert 0 < synced_bytes < len(data) // 2
     for _ in range(CASES):
         flipped = bytearray(data)
-        flipped[chance.randrange(marked, len(data) - 40_000)] ^= 4  # a batch begins in the next block
-        log.write_bytes(flipped)
-        with pytest.raises(CorruptionError, match=log.name):
+        flipped[rng.randrange(synced_bytes, len(data) - 40_000)] ^= 4  # a later WAL block still has a valid batch
+        wal.write_bytes(flipped)
+        with pytest.raises(CorruptionError, match=wal.name):
             Queue.open(path)
-    log.write_bytes(data)
+    wal.write_bytes(data)
     with Queue.open(path) as queue:
         assert queue.counts()[JobState.PENDING] == 201

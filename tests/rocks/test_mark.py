@@ -1,4 +1,4 @@
-"""The mark: what it says is on disk, and that neither copies nor other tools make it demand too much."""
+"""The sync mark records what is durable and tolerates copies and external tools. Store files are owner-only."""
 
 from __future__ import annotations
 
@@ -7,96 +7,96 @@ import shutil
 from pathlib import Path
 
 import pytest
-from kill_ledger import whole
-from marks import crc32c, read_mark
+from kill_ledger import all_jobs
+from sync_mark import crc32c, read_sync_mark
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import CorruptionError
 
 ACME = Scope.named("acme")
-SMALL = QueueConfig(durability="os", memtable_bytes=65536)
+SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 
 
-def test_a_flushed_queue_and_a_closed_one_are_marked_whole(path):
-    with Queue.open(path, SMALL) as queue:
+def test_flush_and_close_update_sync_mark(path):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x", b"p" * 50)
-        assert not [name for name in read_mark(path).files if name.endswith(".log")]
+        assert not [name for name in read_sync_mark(path).files if name.endswith(".log")]
         queue.flush()
-        [(name, size)] = [file for file in read_mark(path).files.items() if file[0].endswith(".log")]
+        [(name, size)] = [file for file in read_sync_mark(path).files.items() if file[0].endswith(".log")]
         assert size == (path / name).stat().st_size > 50
         queue.enqueue(ACME, "x", b"p" * 50)
-        assert (path / name).stat().st_size > size == read_mark(path).files[name]
-    marked = read_mark(path).files
-    assert {name: (path / name).stat().st_size for name in marked} == marked
-    assert len(marked) == 2
+        assert (path / name).stat().st_size > size == read_sync_mark(path).files[name]
+    synced_sizes = read_sync_mark(path).files
+    assert {name: (path / name).stat().st_size for name in synced_sizes} == synced_sizes
+    assert len(synced_sizes) == 2
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-def test_a_call_that_asks_for_it_is_on_disk_when_it_returns(path, durability):
+def test_per_call_sync_is_durable_on_return(path, durability):
     with Queue.open(path, QueueConfig(durability=durability, group_sync_ms=60_000)) as queue:
 
-        def is_on_disk(call) -> bool:
+        def is_synced_after(call) -> bool:
             call()
-            [log] = path.glob("*.log")
-            return read_mark(path).files.get(log.name) == log.stat().st_size
+            [wal] = path.glob("*.log")
+            return read_sync_mark(path).files.get(wal.name) == wal.stat().st_size
 
-        now = {"durability": "sync"}
+        sync_option = {"durability": "sync"}
         queue.enqueue_many(ACME, [JobSpec("x")] * 8)
         first, second, *others = queue.lease_many(ACME, 8, worker_id="w")
         for call in (
-            lambda **how: queue.enqueue(ACME, "x", **how),
-            lambda **how: queue.enqueue_many(ACME, [JobSpec("x")], **how),
-            lambda **how: queue.complete(first if how else second, **how),
-            lambda **how: queue.complete_many([others.pop()], **how),
+            lambda **options: queue.enqueue(ACME, "x", **options),
+            lambda **options: queue.enqueue_many(ACME, [JobSpec("x")], **options),
+            lambda **options: queue.complete(first if options else second, **options),
+            lambda **options: queue.complete_many([others.pop()], **options),
         ):
-            assert not is_on_disk(call) or durability == "sync"
-            assert is_on_disk(lambda call=call: call(**now)) or durability == "sync"
+            assert not is_synced_after(call) or durability == "sync"
+            assert is_synced_after(lambda call=call: call(**sync_option)) or durability == "sync"
 
 
-def test_a_store_that_others_opened_since_is_no_damage(path, ldb):
-    with Queue.open(path, SMALL) as queue:
+def test_store_opens_after_write_by_ldb(path, ldb):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(20)]
     ldb.put("default", b"unrelated", b"row")
-    with Queue.open(path, SMALL) as queue:
-        assert whole(queue) == jobs
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
+        assert all_jobs(queue) == jobs
 
 
-def test_a_whole_copy_opens_and_so_does_one_without_a_mark(path):
-    with Queue.open(path, SMALL) as queue:
+def test_copied_store_and_store_without_sync_mark_open(path):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(20)]
     shutil.copytree(path, path.with_name("copy"))
     (path / "telha.mark").unlink()
-    for where in (path, path.with_name("copy")):
-        with Queue.open(where, SMALL) as queue:
-            assert whole(queue) == jobs
-        assert read_mark(where).sequence > 0
+    for directory in (path, path.with_name("copy")):
+        with Queue.open(directory, SMALL_MEMTABLE_CONFIG) as queue:
+            assert all_jobs(queue) == jobs
+        assert read_sync_mark(directory).sequence > 0
 
 
-def test_a_mark_whose_newest_write_was_cut_short_counts_by_the_one_before(path):
-    with Queue.open(path, SMALL) as queue:
+def test_torn_sync_mark_falls_back_to_previous_slot(path):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x")
-    newest = read_mark(path).generation % 2
+    newest = read_sync_mark(path).generation % 2
     data = bytearray((path / "telha.mark").read_bytes())
     data[newest * 4096 + 100 : newest * 4096 + 200] = b"?" * 100
     (path / "telha.mark").write_bytes(data)
-    with Queue.open(path, SMALL) as queue:
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         assert queue.counts()[JobState.PENDING] == 1
     (path / "telha.mark").write_bytes(b"?" * 8192)
     with pytest.raises(CorruptionError, match=r"telha\.mark is damaged"):
-        Queue.open(path, SMALL)
-    with Queue.open(path, SMALL, recover="point_in_time") as queue:
+        Queue.open(path, SMALL_MEMTABLE_CONFIG)
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG, recover="point_in_time") as queue:
         assert queue.recovered is not None
         assert queue.counts()[JobState.PENDING] == 1
 
 
-def test_the_checksum_of_the_mark_is_the_one_of_its_name():
+def test_crc32c_matches_standard_check_value():
     assert crc32c(b"123456789") == 0xE3069283
 
 
-def test_every_file_is_closed_to_others_whatever_the_umask_is(path: Path):
+def test_files_are_owner_only_regardless_of_umask(path: Path):
     previous = os.umask(0)
     try:
-        with Queue.open(path, SMALL) as queue:
+        with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
             for _ in range(400):
                 queue.enqueue(ACME, "x", b"p" * 300)
             queue.reopen()
@@ -108,10 +108,10 @@ def test_every_file_is_closed_to_others_whatever_the_umask_is(path: Path):
     assert any(name.endswith(".sst") for name in modes)
 
 
-def test_files_that_an_earlier_release_left_open_to_others_are_closed_to_them(path: Path):
-    with Queue.open(path, SMALL) as queue:
+def test_open_restricts_permissions_of_existing_files(path: Path):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x")
     for file in path.iterdir():
         file.chmod(0o644)
-    with Queue.open(path, SMALL):
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG):
         assert {file.stat().st_mode & 0o777 for file in path.iterdir()} == {0o600}

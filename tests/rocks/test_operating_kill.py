@@ -13,45 +13,45 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
-QUICK = QueueConfig(durability="os")
+OS_CONFIG = QueueConfig(durability="os")
 
 
-def told_by(child, lines):
-    """So many lines of a child, which is then killed, and what it wrote meanwhile."""
-    told = [child.stdout.readline() for _ in range(lines)]
+def read_and_kill(child, lines):
+    """Kill the child after `lines` output lines, and return the fields of every complete line."""
+    output = [child.stdout.readline() for _ in range(lines)]
     child.kill()
-    told += child.stdout.readlines()
+    output += child.stdout.readlines()
     child.wait()
-    return [line.split() for line in told if line.endswith("\n")]
+    return [line.split() for line in output if line.endswith("\n")]
 
 
 @pytest.mark.parametrize("lines", [30, 101, 500])
-def test_what_was_paused_is_so_after_kill_9(start, path, lines):
-    child = start(
+def test_pauses_survive_sigkill(start_child, path, lines):
+    child = start_child(
         """
 import random
 queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
 for n in range(10):
     queue.enqueue(ACME, f"k{n}")
-chance = random.Random(sys.argv[2])
+rng = random.Random(sys.argv[2])
 while True:
-    verb, n = chance.choice(("pause", "resume")), chance.randrange(10)
-    say("try", verb, n)
-    getattr(queue, verb)(ACME if n else None, f"k{n}")
-    say("ok", verb, n)
+    operation, n = rng.choice(("pause", "resume")), rng.randrange(10)
+    emit("try", operation, n)
+    getattr(queue, operation)(ACME if n else None, f"k{n}")
+    emit("ok", operation, n)
 """,
         random.randrange(2**32),
     )
-    paused, under_way = set(), None
-    for step, verb, number in told_by(child, lines):
-        under_way = (verb, f"k{number}") if step == "try" else None
-        if step == "ok":
-            (paused.add if verb == "pause" else paused.discard)(f"k{number}")
-    either = [paused]
-    if under_way is not None:
-        either.append(paused | {under_way[1]} if under_way[0] == "pause" else paused - {under_way[1]})
-    with Queue.open(path, QUICK) as queue:
-        assert {pause.kind for pause in queue.paused()} in either
+    paused, in_flight = set(), None
+    for phase, operation, number in read_and_kill(child, lines):
+        in_flight = (operation, f"k{number}") if phase == "try" else None
+        if phase == "ok":
+            (paused.add if operation == "pause" else paused.discard)(f"k{number}")
+    valid_states = [paused]
+    if in_flight is not None:
+        valid_states.append(paused | {in_flight[1]} if in_flight[0] == "pause" else paused - {in_flight[1]})
+    with Queue.open(path, OS_CONFIG) as queue:
+        assert {pause.kind for pause in queue.paused()} in valid_states
         assert all((pause.scope is None) == (pause.kind == "k0") for pause in queue.paused())
         kinds = {job.kind for job in queue.lease_many(None, 20, worker_id="w")}
         assert kinds == {f"k{n}" for n in range(10)} - {pause.kind for pause in queue.paused()}
@@ -59,21 +59,21 @@ while True:
 
 
 @pytest.mark.parametrize("after_batches", [1, 2])
-def test_a_bulk_action_that_is_killed_has_done_whole_writes_and_goes_on(start, path, after_batches):
-    child = start("""
+def test_killed_bulk_action_leaves_whole_batches_and_can_resume(start_child, path, after_batches):
+    child = start_child("""
 from telha_queue.bulk import JobFilter
 queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
 batches = [queue.enqueue_many(ACME, [JobSpec("x", b"p" * 300)] * 1000) for _ in range(5)]
-def tell():
+def report_batches():
     for batch in batches:
         queue.wait(ACME, batch[0].job_id, 30)
-        say("a write is done")
-threading.Thread(target=tell, daemon=True).start()
+        emit("batch written")
+threading.Thread(target=report_batches, daemon=True).start()
 queue.bulk("cancel", JobFilter(ACME), actor="alice")
 signal.pause()
 """)
-    told_by(child, after_batches)
-    with Queue.open(path, QUICK) as queue:
+    read_and_kill(child, after_batches)
+    with Queue.open(path, OS_CONFIG) as queue:
         done = queue.counts()[JobState.DEAD]
         assert done % 1000 == 0
         assert done >= 1000 * after_batches

@@ -1,4 +1,4 @@
-"""One owner: a second opener is refused, whatever else happens to the files; a closed queue holds nothing."""
+"""The owner lock admits one open queue per directory, and closing releases the lock and all descriptors."""
 
 from __future__ import annotations
 
@@ -14,132 +14,132 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
-QUICK = QueueConfig(durability="os")
+OS_CONFIG = QueueConfig(durability="os")
 
 OWNER = """
-queue = Queue.open(PATH, QUICK)
+queue = Queue.open(PATH, OS_CONFIG)
 queue.enqueue(ACME, "x")
-say("open")
+emit("open")
 signal.pause()
 """
-INTRUDER = """
+SECOND_OPEN = """
 try:
-    Queue.open(PATH, QUICK)
-    say("opened")
-except StoreLocked as refusal:
-    say(refusal.pid, refusal.path == PATH, f"process {refusal.pid}" in str(refusal))
+    Queue.open(PATH, OS_CONFIG)
+    emit("opened")
+except StoreLocked as error:
+    emit(error.pid, error.path == PATH, f"process {error.pid}" in str(error))
 """
 
 
 @pytest.fixture
-def owner(start):
+def owner(start_child):
     """Another process that has the queue open."""
-    child = start(OWNER)
+    child = start_child(OWNER)
     assert child.stdout.readline() == "open\n"
     return child
 
 
-def test_a_second_opener_in_another_process_is_refused_with_the_owners_pid(ended, path):
-    with Queue.open(path, QUICK) as queue:
-        assert ended(INTRUDER) == [f"{os.getpid()} True True"]
+def test_second_open_from_other_process_reports_owner_pid(run_child, path):
+    with Queue.open(path, OS_CONFIG) as queue:
+        assert run_child(SECOND_OPEN) == [f"{os.getpid()} True True"]
         queue.enqueue(ACME, "x")
-    assert ended(INTRUDER) == ["opened"]
+    assert run_child(SECOND_OPEN) == ["opened"]
 
 
-def test_a_second_opener_in_the_same_process_is_refused_with_its_own_pid(path):
-    with Queue.open(path, QUICK) as queue:
+def test_second_open_from_same_process_reports_own_pid(path):
+    with Queue.open(path, OS_CONFIG) as queue:
         for _ in range(3):
-            with pytest.raises(StoreLocked, match=f"process {os.getpid()}") as refusal:
-                Queue.open(path, QUICK)
-            assert (refusal.value.pid, refusal.value.path) == (os.getpid(), str(path))
+            with pytest.raises(StoreLocked, match=f"process {os.getpid()}") as error:
+                Queue.open(path, OS_CONFIG)
+            assert (error.value.pid, error.value.path) == (os.getpid(), str(path))
         queue.enqueue(ACME, "x")
         assert queue.counts()[JobState.PENDING] == 1
 
 
-def test_another_spelling_of_the_path_is_the_same_directory(path, monkeypatch):
-    with Queue.open(path, QUICK):
+def test_lock_applies_to_equivalent_paths(path, monkeypatch):
+    with Queue.open(path, OS_CONFIG):
         monkeypatch.chdir(path)
         for spelling in (".", f"{path}/", f"{path}/../{path.name}", f"{path}//."):
             with pytest.raises(StoreLocked):
-                Queue.open(spelling, QUICK)
+                Queue.open(spelling, OS_CONFIG)
 
 
-def test_a_killed_owner_leaves_the_directory_free(owner, path):
-    with pytest.raises(StoreLocked) as refusal:
-        Queue.open(path, QUICK)
-    assert refusal.value.pid == owner.pid
+def test_killed_owner_releases_lock(owner, path):
+    with pytest.raises(StoreLocked) as error:
+        Queue.open(path, OS_CONFIG)
+    assert error.value.pid == owner.pid
     owner.kill()
     owner.wait()
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, OS_CONFIG) as queue:
         assert queue.counts()[JobState.PENDING] == 1
 
 
-def test_a_refused_opener_leaves_every_file_as_it_was(owner, path):
+def test_rejected_open_changes_no_files(owner, path):
     before = {file.name: (file.stat().st_size, file.stat().st_mtime_ns) for file in path.iterdir()}
     with pytest.raises(StoreLocked):
-        Queue.open(path, QUICK)
+        Queue.open(path, OS_CONFIG)
     assert {file.name: (file.stat().st_size, file.stat().st_mtime_ns) for file in path.iterdir()} == before
     assert (path / "telha.lock").read_text() == str(owner.pid)
 
 
 @pytest.mark.parametrize("name", ["LOCK", "telha.lock"])
 @pytest.mark.parametrize("mode", ["rb", "r+b", "ab"])
-def test_opening_and_closing_a_lock_file_in_the_owner_does_not_drop_the_ownership(ended, path, name, mode):
-    with Queue.open(path, QUICK) as queue:
+def test_lock_survives_opening_and_closing_lock_file(run_child, path, name, mode):
+    with Queue.open(path, OS_CONFIG) as queue:
         for _ in range(3):
             with (path / name).open(mode) as file:
                 file.read() if mode == "rb" else None
-        assert ended(INTRUDER) == [f"{os.getpid()} True True"]
+        assert run_child(SECOND_OPEN) == [f"{os.getpid()} True True"]
         queue.enqueue(ACME, "x")
         assert queue.counts()[JobState.PENDING] == 1
 
 
-def test_copying_the_live_directory_keeps_the_ownership_and_the_copy_is_a_queue_of_its_own(ended, path):  # D1
+def test_copy_of_open_directory_is_independent(run_child, path):
     copy = path.with_name("copy")
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, OS_CONFIG) as queue:
         ids = [queue.enqueue(ACME, "x", b"y" * 5000).job_id for _ in range(20)]
         shutil.copytree(path, copy)
-        assert ended(INTRUDER) == [f"{os.getpid()} True True"]
-        with Queue.open(copy, QUICK) as other:
+        assert run_child(SECOND_OPEN) == [f"{os.getpid()} True True"]
+        with Queue.open(copy, OS_CONFIG) as other:
             assert [job.job_id for job in other.list()] == ids
             assert all(job.payload == b"y" * 5000 for job in other.list())
             other.lease_many(ACME, 20, worker_id="w")
         assert queue.counts()[JobState.PENDING] == 20
-        assert ended(INTRUDER, where=copy) == ["opened"]
+        assert run_child(SECOND_OPEN, directory=copy) == ["opened"]
 
 
-def test_a_lock_file_that_was_removed_does_not_let_a_second_owner_in(ended, path):
-    with Queue.open(path, QUICK) as queue:
+def test_deleted_lock_file_does_not_admit_second_owner(run_child, path):
+    with Queue.open(path, OS_CONFIG) as queue:
         queue.enqueue(ACME, "x")
         (path / "telha.lock").unlink()
-        told = ended(
-            "try:\n    Queue.open(PATH, QUICK)\n    say('opened')\nexcept JobError as e:\n    say(type(e).__name__)"
+        output = run_child(
+            "try:\n    Queue.open(PATH, OS_CONFIG)\n    emit('opened')\nexcept JobError as e:\n    emit(type(e).__name__)"
         )
-        assert told != ["opened"]
+        assert output != ["opened"]
         queue.enqueue(ACME, "y")
         assert queue.counts()[JobState.PENDING] == 2
 
 
-def test_a_lock_file_full_of_nonsense_is_no_obstacle_and_no_owner(path):
-    Queue.open(path, QUICK).close()
+def test_invalid_lock_file_contents_are_ignored(path):
+    Queue.open(path, OS_CONFIG).close()
     (path / "telha.lock").write_bytes(b"\xff nonsense\n" * 1000)
-    with Queue.open(path, QUICK):
+    with Queue.open(path, OS_CONFIG):
         assert (path / "telha.lock").read_text() == str(os.getpid())
         (path / "telha.lock").write_bytes(b"nonsense")
-        with pytest.raises(StoreLocked) as refusal:
-            Queue.open(path, QUICK)
-        assert refusal.value.pid is None
+        with pytest.raises(StoreLocked) as error:
+            Queue.open(path, OS_CONFIG)
+        assert error.value.pid is None
 
 
-def test_a_refused_opener_is_let_in_once_the_owner_has_closed(path):
+def test_rejected_open_succeeds_after_owner_closes(path):
     for _ in range(10):
-        with Queue.open(path, QUICK), pytest.raises(StoreLocked):
-            Queue.open(path, QUICK)
-    Queue.open(path, QUICK).close()
+        with Queue.open(path, OS_CONFIG), pytest.raises(StoreLocked):
+            Queue.open(path, OS_CONFIG)
+    Queue.open(path, OS_CONFIG).close()
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-def test_a_closed_queue_holds_no_descriptor(ended, durability):
+def test_close_releases_all_descriptors(run_child, durability):
     program = """
 def descriptors():
     return len(os.listdir("/proc/self/fd"))
@@ -153,4 +153,4 @@ assert descriptors() > before
 queue.close()
 assert descriptors() == before
 """
-    ended(program, durability)
+    run_child(program, durability)

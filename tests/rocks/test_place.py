@@ -1,4 +1,4 @@
-"""An open queue is its directory, not its path: whatever the path comes to mean, nothing is made or removed there."""
+"""An open queue stays bound to its directory, even if its path later resolves to another one."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from telha_queue import Queue, QueueConfig, Scope, restore
 from telha_queue.errors import InvalidPath, StorageError, StoreLocked
 
 ACME = Scope.named("acme")
-SMALL = QueueConfig(durability="os", memtable_bytes=65536)
+SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 
-USE = """
+WORKLOAD_PREAMBLE = """
 import subprocess
-def opened(path):
+def open_queue(path):
     queue = Queue.open(path, QueueConfig(durability=sys.argv[2], memtable_bytes=65536))
     for n in range(30):
         queue.enqueue(ACME, f"early{n}")
     return queue
-def use(queue):  # so much that it begins new logs, writes table files and removes old logs
+def run_workload(queue):  # writes enough to rotate WALs, create SST files and delete old WALs
     for n in range(300):
         queue.enqueue(ACME, f"late{n}", os.urandom(1000))
     queue.flush()
@@ -39,145 +39,150 @@ def durability(request):
 
 @pytest.fixture
 def root(tmp_path) -> Path:
-    """With the folders `one` and `two`, and a closed queue `two/jobs`."""
+    """A directory with subdirectories `one` and `two`, and a closed queue at `two/jobs`."""
     (tmp_path / "one").mkdir()
     (tmp_path / "two").mkdir()
-    fill(tmp_path / "two" / "jobs")
+    populate(tmp_path / "two" / "jobs")
     return tmp_path
 
 
-def fill(path: Path) -> None:
-    with Queue.open(path, SMALL) as queue:
+def populate(path: Path) -> None:
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG) as queue:
         for n in range(50):
             queue.enqueue(ACME, f"other{n}", os.urandom(100))
 
 
-def write_on(queue: Queue) -> None:
-    """So much that it needs another file."""
+def force_new_file(queue: Queue) -> None:
+    """Write enough to make RocksDB create a file."""
     for _ in range(1000):
         queue.enqueue(ACME, "x", bytes(1000))
 
 
-def files(path: Path) -> dict[str, bytes]:
-    """What is in a directory, but for who owned it last."""
-    return {found.name: found.read_bytes() for found in path.iterdir() if found.name != "telha.lock"}
+def read_files(path: Path) -> dict[str, bytes]:
+    """Return the contents of every file except the lock file, which changes with the owner."""
+    return {file.name: file.read_bytes() for file in path.iterdir() if file.name != "telha.lock"}
 
 
-def kinds(path: Path) -> list[str]:
-    """Of all jobs of a queue that is sound."""
-    with Queue.open(path, SMALL, create=False) as queue:
+def stored_kinds(path: Path) -> list[str]:
+    """Assert that fsck finds nothing, and return the kind of every job."""
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG, create=False) as queue:
         assert queue.fsck().found == {}
         return [job.kind for job in queue.list(limit=1000)]
 
 
-LATER = [f"early{n}" for n in range(30)] + [f"late{n}" for n in range(300)] + ["last"]
-OTHER = [f"other{n}" for n in range(50)]
+WORKLOAD_KINDS = [f"early{n}" for n in range(30)] + [f"late{n}" for n in range(300)] + ["last"]
+OTHER_KINDS = [f"other{n}" for n in range(50)]
 
 
-def test_a_relative_path_works_on_when_the_process_changes_its_directory(ended, tmp_path, durability):
-    ended(USE + "os.chdir(PATH)\nqueue = opened('jobs')\nos.chdir('/')\nuse(queue)", durability, where=tmp_path)
-    assert kinds(tmp_path / "jobs") == LATER
-    restore(tmp_path / "snapshot", tmp_path / "restored")
-    assert kinds(tmp_path / "restored") == LATER
-
-
-@pytest.mark.parametrize("way", ["the process changes its directory", "a link in its path is turned"])
-def test_another_queue_that_its_path_comes_to_mean_is_left_alone(ended, root, durability, way):
-    before = files(root / "two" / "jobs")
-    turn = "os.unlink('current'), os.symlink('two', 'current')"
-    ended(
-        USE + "os.chdir(PATH)\nos.symlink('one', 'current')\n"
-        f"queue = opened(PATH + '/current/jobs')\n{turn}\nuse(queue)"
-        if way.startswith("a link")
-        else USE + "os.chdir(PATH + '/one')\nqueue = opened('jobs')\nos.chdir(PATH + '/two')\nuse(queue)",
+def test_relative_path_survives_chdir(run_child, tmp_path, durability):
+    run_child(
+        WORKLOAD_PREAMBLE + "os.chdir(PATH)\nqueue = open_queue('jobs')\nos.chdir('/')\nrun_workload(queue)",
         durability,
-        where=root,
+        directory=tmp_path,
     )
-    assert files(root / "two" / "jobs") == before
-    assert kinds(root / "one" / "jobs") == LATER
-    assert kinds(root / "two" / "jobs") == OTHER
+    assert stored_kinds(tmp_path / "jobs") == WORKLOAD_KINDS
+    restore(tmp_path / "snapshot", tmp_path / "restored")
+    assert stored_kinds(tmp_path / "restored") == WORKLOAD_KINDS
 
 
-def test_another_owner_at_its_path_and_a_queue_elsewhere_do_not_meet(ended, root, durability):
-    ended(
-        USE
+@pytest.mark.parametrize("redirection", ["chdir", "symlink"])
+def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redirection):
+    before = read_files(root / "two" / "jobs")
+    retarget_link = "os.unlink('current'), os.symlink('two', 'current')"
+    run_child(
+        WORKLOAD_PREAMBLE + "os.chdir(PATH)\nos.symlink('one', 'current')\n"
+        f"queue = open_queue(PATH + '/current/jobs')\n{retarget_link}\nrun_workload(queue)"
+        if redirection == "symlink"
+        else WORKLOAD_PREAMBLE
+        + "os.chdir(PATH + '/one')\nqueue = open_queue('jobs')\nos.chdir(PATH + '/two')\nrun_workload(queue)",
+        durability,
+        directory=root,
+    )
+    assert read_files(root / "two" / "jobs") == before
+    assert stored_kinds(root / "one" / "jobs") == WORKLOAD_KINDS
+    assert stored_kinds(root / "two" / "jobs") == OTHER_KINDS
+
+
+def test_queues_with_same_relative_path_are_independent(run_child, root, durability):
+    run_child(
+        WORKLOAD_PREAMBLE
         + """
 os.chdir(PATH + "/two")
-other = Queue.open("jobs", QUICK)
+other = Queue.open("jobs", OS_CONFIG)
 os.chdir(PATH + "/one")
-queue = opened("jobs")
+queue = open_queue("jobs")
 os.chdir(PATH + "/two")
-use(queue)
+run_workload(queue)
 other.reopen()
 other.enqueue(ACME, "more")
 os.kill(os.getpid(), signal.SIGKILL)
 """,
         durability,
-        where=root,
+        directory=root,
         code=-9,
     )
-    assert kinds(root / "one" / "jobs") == LATER
-    assert kinds(root / "two" / "jobs") == [*OTHER, "more"]
+    assert stored_kinds(root / "one" / "jobs") == WORKLOAD_KINDS
+    assert stored_kinds(root / "two" / "jobs") == [*OTHER_KINDS, "more"]
 
 
-def test_a_queue_that_is_moved_away_goes_on_where_it_is_and_another_may_take_its_place(ended, root, durability):
-    queue, bad = root / "jobs", root / "jobs.bad"
-    with Queue.open(root / "two" / "jobs", SMALL) as other:
+def test_renamed_queue_keeps_working_and_frees_old_path(run_child, root, durability):
+    queue, renamed = root / "jobs", root / "jobs.bad"
+    with Queue.open(root / "two" / "jobs", SMALL_MEMTABLE_CONFIG) as other:
         other.snapshot(root / "saved")
-    ended(
-        USE
+    run_child(
+        WORKLOAD_PREAMBLE
         + """
 from telha_queue import restore
 jobs = os.path.join(PATH, "jobs")
-queue = opened(jobs)
+queue = open_queue(jobs)
 os.rename(jobs, jobs + ".bad")
 restore(os.path.join(PATH, "saved"), jobs)
 with Queue.open(jobs) as other:
-    use(queue)
+    run_workload(queue)
     other.enqueue(ACME, "more")
 try:
     Queue.open(jobs + ".bad")
-except StoreLocked as refusal:
-    say(refusal.pid == os.getpid())
+except StoreLocked as error:
+    emit(error.pid == os.getpid())
 os.kill(os.getpid(), signal.SIGKILL)
 """,
         durability,
-        where=root,
+        directory=root,
         code=-9,
     )
-    assert kinds(queue) == [*OTHER, "more"]
-    assert kinds(bad) == LATER
+    assert stored_kinds(queue) == [*OTHER_KINDS, "more"]
+    assert stored_kinds(renamed) == WORKLOAD_KINDS
 
 
-def test_a_queue_that_was_removed_makes_nothing_and_fails_when_it_needs_another_file(tmp_path):
+def test_deleted_queue_fails_without_touching_its_replacement(tmp_path):
     path = tmp_path / "jobs"
-    queue = Queue.open(path, SMALL)
+    queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)
     shutil.rmtree(path)
-    fill(path)
-    before = files(path)
+    populate(path)
+    before = read_files(path)
     with pytest.raises(StorageError, match=r"jobs \(deleted\)"):
-        write_on(queue)
+        force_new_file(queue)
     with pytest.raises(StorageError):
         queue.reopen()
     with pytest.raises(StorageError):
         queue.snapshot(tmp_path / "snapshot")
     queue.close()
-    assert files(path) == before
-    assert kinds(path) == OTHER
+    assert read_files(path) == before
+    assert stored_kinds(path) == OTHER_KINDS
 
 
-def test_it_stays_owned_and_refuses_a_snapshot_inside_of_it_where_it_was_moved_to(tmp_path):
-    with Queue.open(tmp_path / "jobs", SMALL) as queue:
+def test_renamed_queue_stays_locked_and_rejects_nested_snapshot(tmp_path):
+    with Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG) as queue:
         (tmp_path / "jobs").rename(tmp_path / "moved")
         with pytest.raises(StoreLocked, match="moved"):
-            Queue.open(tmp_path / "moved", SMALL)
+            Queue.open(tmp_path / "moved", SMALL_MEMTABLE_CONFIG)
         with pytest.raises(InvalidPath, match="moved"):
             queue.snapshot(tmp_path / "moved" / "snapshot")
-        assert Queue.open(tmp_path / "jobs", SMALL).close() is None
+        assert Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG).close() is None
 
 
-def test_an_error_names_the_directory_that_it_is_about(tmp_path):
-    with Queue.open(tmp_path / "jobs", SMALL) as queue:
+def test_errors_report_real_directory_path(tmp_path):
+    with Queue.open(tmp_path / "jobs", SMALL_MEMTABLE_CONFIG) as queue:
         (tmp_path / "jobs").rename(tmp_path / "moved")
         (tmp_path / "moved" / "CURRENT").write_text("nonsense")
         with pytest.raises(StorageError) as caught:
@@ -186,5 +191,5 @@ def test_an_error_names_the_directory_that_it_is_about(tmp_path):
     (tmp_path / "moved" / "CURRENT").unlink()
     (tmp_path / "moved" / "CURRENT").mkdir()
     with pytest.raises(StorageError, match=f"^{tmp_path}/moved: ") as caught:
-        Queue.open(tmp_path / "moved", SMALL)
+        Queue.open(tmp_path / "moved", SMALL_MEMTABLE_CONFIG)
     assert "/proc" not in str(caught.value)

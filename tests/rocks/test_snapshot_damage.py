@@ -1,4 +1,4 @@
-"""A snapshot that is no longer whole makes no queue, and a queue that was made of one keeps its fence."""
+"""restore() rejects a corrupt snapshot, and a restored queue keeps its generation floor even if its WAL is lost."""
 
 from __future__ import annotations
 
@@ -6,21 +6,21 @@ import os
 from pathlib import Path
 
 import pytest
-from marks import crc32c, read_mark
+from sync_mark import crc32c, read_sync_mark
 
 from telha_queue import JobState, Queue, QueueConfig, Scope, restore
 from telha_queue.engines.rocks.snapshots import label
 from telha_queue.errors import CorruptionError, StorageError
 
 ACME = Scope.named("acme")
-SMALL = QueueConfig(durability="os", memtable_bytes=65536)
-CUTS = (0, 1, 0.3, 0.7, -1)
-"""Bytes that are left: so many, such a share, or so many less than all."""
+SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
+TRUNCATED_SIZES = (0, 1, 0.3, 0.7, -1)
+"""Sizes to truncate to: a byte count, a fraction of the file, or, if negative, an offset from its end."""
 
 
-def cut(file: Path, left: float) -> None:
+def truncate(file: Path, new_size: float) -> None:
     size = file.stat().st_size
-    os.truncate(file, int(left * size) if 0 < left < 1 else int(left) % size)
+    os.truncate(file, int(new_size * size) if 0 < new_size < 1 else int(new_size) % size)
 
 
 def remove(file: Path, _: float) -> None:
@@ -33,8 +33,8 @@ def overwrite(file: Path, _: float) -> None:
 
 @pytest.fixture
 def snapshot(quick_path) -> Path:
-    """A snapshot of a queue with rows in several table files."""
-    with Queue.open(quick_path / "queue", SMALL) as queue:
+    """A snapshot with rows in several SST files."""
+    with Queue.open(quick_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
         for number in range(300):
             queue.enqueue(ACME, "x", bytes([number % 256]) * 900, idempotency_key=str(number))
         queue.reopen()
@@ -43,103 +43,107 @@ def snapshot(quick_path) -> Path:
     return quick_path / "snapshot"
 
 
-@pytest.mark.parametrize(("harm", "left"), [*((cut, left) for left in CUTS), (remove, 0), (overwrite, 0)])
+@pytest.mark.parametrize(
+    ("corrupt", "new_size"), [*((truncate, new_size) for new_size in TRUNCATED_SIZES), (remove, 0), (overwrite, 0)]
+)
 @pytest.mark.parametrize("name", ["CURRENT", "MANIFEST-*", "*.sst"])
-def test_a_file_that_is_missing_short_or_overwritten_is_found_by_a_restore(snapshot, name, harm, left):
+def test_restore_rejects_missing_truncated_or_overwritten_file(snapshot, name, corrupt, new_size):
     for file in sorted(snapshot.glob(name)):
-        whole = file.read_bytes()
-        harm(file, left)
+        original = file.read_bytes()
+        corrupt(file, new_size)
         with pytest.raises(CorruptionError) as caught:
             restore(snapshot, snapshot.with_name("restored"))
         assert ".tmp" not in str(caught.value)
         file.unlink(missing_ok=True)
-        file.write_bytes(whole)
+        file.write_bytes(original)
         assert sorted(os.listdir(snapshot.parent)) == ["queue", "snapshot"]
     assert restore(snapshot, snapshot.with_name("restored")).jobs == 300
 
 
-@pytest.mark.parametrize(("harm", "left"), [(cut, 0), (cut, 1), (cut, 0.3), (remove, 0), (overwrite, 0)])
-def test_so_is_a_mark_that_is_missing_or_says_nothing(snapshot, harm, left):
-    harm(snapshot / "telha.mark", left)
+@pytest.mark.parametrize(
+    ("corrupt", "new_size"), [(truncate, 0), (truncate, 1), (truncate, 0.3), (remove, 0), (overwrite, 0)]
+)
+def test_restore_rejects_missing_or_corrupt_sync_mark(snapshot, corrupt, new_size):
+    corrupt(snapshot / "telha.mark", new_size)
     with pytest.raises(CorruptionError, match=r"telha\.mark"):
         restore(snapshot, snapshot.with_name("restored"))
     assert sorted(os.listdir(snapshot.parent)) == ["queue", "snapshot"]
 
 
-@pytest.mark.parametrize("half", [0, 1])
-def test_half_of_its_mark_says_all(snapshot, half):
+@pytest.mark.parametrize("slot", [0, 1])
+def test_either_sync_mark_slot_is_sufficient(snapshot, slot):
     mark = bytearray((snapshot / "telha.mark").read_bytes())
-    mark[half * 4096 : half * 4096 + 4096] = b"?" * 4096
+    mark[slot * 4096 : slot * 4096 + 4096] = b"?" * 4096
     (snapshot / "telha.mark").write_bytes(mark)
     assert restore(snapshot, snapshot.with_name("restored")).jobs == 300
-    cut(next(snapshot.glob("MANIFEST-*")), 0.7)
+    truncate(next(snapshot.glob("MANIFEST-*")), 0.7)
     with pytest.raises(CorruptionError, match="MANIFEST"):
         restore(snapshot, snapshot.with_name("again"))
 
 
-def refused_for_its_label(snapshot: Path, text: bytes) -> None:
+def assert_label_rejected(snapshot: Path, text: bytes) -> None:
     (snapshot / "telha.snapshot").write_bytes(text)
     with pytest.raises(CorruptionError, match=r"telha\.snapshot is damaged"):
         restore(snapshot, snapshot.with_name("restored"))
     assert sorted(os.listdir(snapshot.parent)) == ["queue", "snapshot"]
 
 
-def test_what_it_says_of_itself_is_whole_or_damaged(snapshot):
+def test_restore_rejects_any_change_to_label(snapshot):
     text = (snapshot / "telha.snapshot").read_bytes()
     lines, _, crc = text.partition(b"crc32c ")
     assert int(crc, 16) == crc32c(lines)
-    for at in range(len(text)):
-        refused_for_its_label(snapshot, text[:at])
+    for offset in range(len(text)):
+        assert_label_rejected(snapshot, text[:offset])
         for bit in range(8):
-            refused_for_its_label(snapshot, text[:at] + bytes([text[at] ^ 1 << bit]) + text[at + 1 :])
+            assert_label_rejected(snapshot, text[:offset] + bytes([text[offset] ^ 1 << bit]) + text[offset + 1 :])
     for other in (text + b"\n", text + text, lines, b"\n" + text, text.replace(b"\n", b"\r\n"), bytes(1 << 20)):
-        refused_for_its_label(snapshot, other)
+        assert_label_rejected(snapshot, other)
 
 
 @pytest.mark.parametrize(
-    "seen", [b"", b"-1", b"+1", b"01", b" 1", b"1_0", "\u0661".encode(), b"1.0", str(2**63).encode(), b"9" * 5000]
+    "timestamp", [b"", b"-1", b"+1", b"01", b" 1", b"1_0", "\u0661".encode(), b"1.0", str(2**63).encode(), b"9" * 5000]
 )
-def test_a_time_that_is_none_is_refused_though_its_checksum_is_right(snapshot, seen):
-    lines = b"telha snapshot 1\nseen_us %s\n" % seen
-    refused_for_its_label(snapshot, b"%scrc32c %08x\n" % (lines, crc32c(lines)))
+def test_restore_rejects_invalid_timestamp_with_valid_checksum(snapshot, timestamp):
+    lines = b"telha snapshot 1\nseen_us %s\n" % timestamp
+    assert_label_rejected(snapshot, b"%scrc32c %08x\n" % (lines, crc32c(lines)))
 
 
 @pytest.mark.parametrize("seen_us", [0, 2**63 - 1])
-def test_the_first_and_the_last_time_are_times(snapshot, seen_us):
+def test_restore_accepts_extreme_timestamps(snapshot, seen_us):
     (snapshot / "telha.snapshot").write_bytes(label(seen_us))
     assert restore(snapshot, snapshot.with_name("restored")).jobs == 300
 
 
-def linked(file: Path) -> None:
+def replace_with_symlink(file: Path) -> None:
     os.rename(file, file.parents[1] / "queue" / "elsewhere")
     file.symlink_to(file.parents[1] / "queue" / "elsewhere")
 
 
-def a_directory(file: Path) -> None:
+def replace_with_directory(file: Path) -> None:
     file.unlink(missing_ok=True)
     file.mkdir()
 
 
-def a_pipe(file: Path) -> None:
+def replace_with_fifo(file: Path) -> None:
     file.unlink(missing_ok=True)
     os.mkfifo(file)
 
 
-@pytest.mark.parametrize("harm", [linked, a_directory, a_pipe])
+@pytest.mark.parametrize("corrupt", [replace_with_symlink, replace_with_directory, replace_with_fifo])
 @pytest.mark.parametrize("name", ["telha.mark", "telha.snapshot", "CURRENT", "MANIFEST-*", "*.sst", "OPTIONS-*"])
-def test_a_file_in_it_that_is_no_regular_file_is_refused(snapshot, name, harm):
+def test_restore_rejects_non_regular_file(snapshot, name, corrupt):
     file = next(snapshot.glob(name))
-    harm(file)
+    corrupt(file)
     with pytest.raises(CorruptionError, match=f"{file.name} is not a regular file"):
         restore(snapshot, snapshot.with_name("restored"))
     assert sorted(os.listdir(snapshot.parent)) == ["queue", "snapshot"]
 
 
-def test_so_is_one_of_links_alone_and_one_with_something_more(snapshot):
-    a_directory(snapshot / "more")
-    with pytest.raises(CorruptionError, match="more is not a regular file"):
+def test_restore_rejects_extra_directory_and_symlink_farm(snapshot):
+    replace_with_directory(snapshot / "extra")
+    with pytest.raises(CorruptionError, match="extra is not a regular file"):
         restore(snapshot, snapshot.with_name("restored"))
-    (snapshot / "more").rmdir()
+    (snapshot / "extra").rmdir()
     links = snapshot.with_name("links")
     links.mkdir()
     for file in snapshot.iterdir():
@@ -149,8 +153,8 @@ def test_so_is_one_of_links_alone_and_one_with_something_more(snapshot):
     assert sorted(os.listdir(snapshot.parent)) == ["links", "queue", "snapshot"]
 
 
-def test_its_mark_demands_every_byte_of_its_logs_and_its_manifest(snapshot):
-    mark = read_mark(snapshot)
+def test_sync_mark_covers_entire_wal_and_manifest(snapshot):
+    mark = read_sync_mark(snapshot)
     assert mark.files == {
         file.name: file.stat().st_size
         for file in snapshot.iterdir()
@@ -159,48 +163,48 @@ def test_its_mark_demands_every_byte_of_its_logs_and_its_manifest(snapshot):
     assert mark.sequence > 300
 
 
-def test_the_mark_is_the_last_that_is_made_of_it_and_the_rest_is_on_disk_by_then(quick_path, monkeypatch):
+def test_sync_mark_is_written_after_all_files_are_synced(quick_path, monkeypatch):
     from telha_queue.engines.rocks import snapshots
 
-    synced, made = set(), []
+    synced, sequences = set(), []
     monkeypatch.setattr(snapshots, "sync", lambda path: synced.add(os.path.basename(path)))
 
     def mark_copy(path: bytes, sequence: int) -> None:
-        made.append(sequence)
+        sequences.append(sequence)
         assert synced >= {os.fsdecode(name) for name in os.listdir(path)} | {"made"}
 
     monkeypatch.setattr(snapshots, "mark_copy", mark_copy)
-    with Queue.open(quick_path / "queue", SMALL) as queue:
+    with Queue.open(quick_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x")
         queue.snapshot(quick_path / "snapshot")
-    assert len(made) == 1
+    assert len(sequences) == 1
 
 
-def test_its_files_are_demanded_by_whatever_opens_it_as_a_queue(snapshot):
+def test_open_enforces_sync_mark_of_snapshot(snapshot):
     (snapshot / "telha.lock").touch()
-    cut(next(snapshot.glob("MANIFEST-*")), 0.7)
+    truncate(next(snapshot.glob("MANIFEST-*")), 0.7)
     with pytest.raises(CorruptionError, match="MANIFEST"):
-        Queue.open(snapshot, SMALL)
+        Queue.open(snapshot, SMALL_MEMTABLE_CONFIG)
 
 
-def test_a_restored_queue_without_its_log_still_has_its_fence(snapshot):
+def test_generation_floor_survives_wal_loss(snapshot):
     restored = snapshot.with_name("restored")
     report = restore(snapshot, restored)
     assert report.leases_ended == 20
-    logs = list(restored.glob("*.log"))
-    assert any(log.stat().st_size for log in logs)
-    for log in logs:
-        log.unlink()
+    wals = list(restored.glob("*.log"))
+    assert any(wal.stat().st_size for wal in wals)
+    for wal in wals:
+        wal.unlink()
     with pytest.raises(StorageError):
-        Queue.open(restored, SMALL)
-    with Queue.open(restored, SMALL, recover="point_in_time") as queue:
+        Queue.open(restored, SMALL_MEMTABLE_CONFIG)
+    with Queue.open(restored, SMALL_MEMTABLE_CONFIG, recover="point_in_time") as queue:
         assert queue.counts()[JobState.PENDING] == 300
         assert queue.lease_next(ACME, worker_id="w").lease_generation >= report.generation_floor
 
 
-def test_a_restored_queue_is_marked_whole(snapshot):
+def test_sync_mark_covers_restored_queue(snapshot):
     restored = snapshot.with_name("restored")
     restore(snapshot, restored)
-    marked = read_mark(restored).files
-    assert {name: (restored / name).stat().st_size for name in marked} == marked
-    assert len(marked) == 2
+    synced_sizes = read_sync_mark(restored).files
+    assert {name: (restored / name).stat().st_size for name in synced_sizes} == synced_sizes
+    assert len(synced_sizes) == 2

@@ -1,6 +1,7 @@
-"""The windows that leases go through answer as the plain scan does, which is what defines the order of jobs.
+"""Leasing through ready windows returns the same jobs as the reference scan, which defines queue order.
 
-Windows here are as small as they may be, so that they overflow, forget and scan again all the time.
+The state machine uses the minimum window size to force frequent overflows, evictions and rescans. Regression tests
+for the ready windows and the other in-memory indexes follow it.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from telha_queue.testing import ManualClock
 from tests.counted import oldest
 
 EXAMPLES = int(os.environ.get("TELHA_WINDOW_EXAMPLES", "40"))
-SMALL = QueueConfig(durability="os", window_jobs=16, backoff_base_secs=2, backoff_factor=2, max_attempts=4)
+MACHINE_CONFIG = QueueConfig(durability="os", window_jobs=16, backoff_base_secs=2, backoff_factor=2, max_attempts=4)
 SCOPES = [
     Scope.SYSTEM,
     Scope.named("acme"),
@@ -35,20 +36,20 @@ scopes = st.sampled_from(SCOPES)
 filters = st.sampled_from(FILTERS)
 
 
-def place(job: JobRecord | None) -> bytes | None:
-    """What decides when a job is leased: priority, created_at and id, as its key has them."""
+def order_key(job: JobRecord | None) -> bytes | None:
+    """Return the part of the job key that determines queue order: priority, created_at and id."""
     return None if job is None else job.key[33:]
 
 
-class Windows(RuleBasedStateMachine):
-    """Leases through small windows, each checked against the scan just before it."""
+class ReadyWindowMachine(RuleBasedStateMachine):
+    """Runs random operations and compares each lease with a scan made just before it."""
 
     def __init__(self) -> None:
         super().__init__()
-        self.folder = tempfile.TemporaryDirectory(prefix="telha-window-")
+        self.directory = tempfile.TemporaryDirectory(prefix="telha-window-")
         self.clock = ManualClock(1_750_000_000_000_000)
-        self.queue = Queue.open(self.folder.name + "/queue", SMALL, self.clock)
-        self.held = []
+        self.queue = Queue.open(self.directory.name + "/queue", MACHINE_CONFIG, self.clock)
+        self.leases = []
         self.jobs = 0
 
     def teardown(self) -> None:
@@ -58,16 +59,18 @@ class Windows(RuleBasedStateMachine):
                 self.queue.resume(paused.scope, paused.kind)
             while (job := self.queue.lease_next_any(worker_id="w")) is not None:
                 self.queue.complete(job)
-            left = self.queue.list(state=JobState.PENDING, limit=1000)
-            assert all(job.expires_at or job.is_held for job in left), "a job that is due stands in no window"
+            pending = self.queue.list(state=JobState.PENDING, limit=1000)
+            assert all(job.expires_at or job.is_held for job in pending), "a ready job is missing from the windows"
         finally:
             self.queue.close()
-            self.folder.cleanup()
+            self.directory.cleanup()
 
     def expected(self, scope, kinds) -> bytes | None:
-        wanted, now_us = kind_filter(kinds), self.clock()
-        jobs = [self.queue._engine.next_by_scan(each.key, wanted, now_us) for each in ([scope] if scope else SCOPES)]
-        return min((place(job) for job in jobs if job is not None), default=None)
+        parsed_kinds, now_us = kind_filter(kinds), self.clock()
+        jobs = [
+            self.queue._engine.next_by_scan(each.key, parsed_kinds, now_us) for each in ([scope] if scope else SCOPES)
+        ]
+        return min((order_key(job) for job in jobs if job is not None), default=None)
 
     @rule(
         scope=scopes,
@@ -83,11 +86,13 @@ class Windows(RuleBasedStateMachine):
         self.jobs += n
 
     @rule(scope=scopes, kind=st.sampled_from(KINDS), n=st.integers(1, 3), delay_secs=st.sampled_from([None, 5]))
-    def enqueue_behind(self, scope, kind, n, delay_secs):
-        others = self.queue.list(scope, state=JobState.PENDING)[:n] + self.queue.list(scope, state=JobState.LEASED)[:n]
+    def enqueue_dependent(self, scope, kind, n, delay_secs):
+        dependencies = (
+            self.queue.list(scope, state=JobState.PENDING)[:n] + self.queue.list(scope, state=JobState.LEASED)[:n]
+        )
         for _ in range(n):
             self.queue.enqueue(
-                scope, kind, priority=0, delay_secs=delay_secs, depends_on=others, dependency_policy="proceed"
+                scope, kind, priority=0, delay_secs=delay_secs, depends_on=dependencies, dependency_policy="proceed"
             )
         self.jobs += n
 
@@ -99,24 +104,24 @@ class Windows(RuleBasedStateMachine):
                 job = self.queue.lease_next_any(kinds, worker_id="w", lease_ttl_secs=10)
             else:
                 job = self.queue.lease_next(scope, kinds, worker_id="w", lease_ttl_secs=10)
-            assert place(job) == expected
+            assert order_key(job) == expected
             if job is None:
                 return
-            self.held.append(job)
+            self.leases.append(job)
 
     @rule(scope=st.none() | scopes, kinds=filters)
-    def ask_for_the_oldest(self, scope, kinds):
+    def oldest_ready(self, scope, kinds):
         assert self.queue.oldest_ready(scope, kinds) == oldest(self.queue, scope, kinds)
 
     @rule(scope=scopes, kinds=filters, n=st.integers(2, 50))
     def lease_many(self, scope, kinds, n):
         first = self.expected(scope, kinds)
         jobs = self.queue.lease_many(scope, n, kinds, worker_id="w", lease_ttl_secs=10)
-        places = [place(job) for job in jobs]
-        assert places == sorted(places)
-        assert (places[0] if places else None) == first
+        order_keys = [order_key(job) for job in jobs]
+        assert order_keys == sorted(order_keys)
+        assert (order_keys[0] if order_keys else None) == first
         assert len(jobs) == n or self.expected(scope, kinds) is None
-        self.held += jobs
+        self.leases += jobs
 
     @rule(scope=st.none() | scopes, kinds=filters, n=st.integers(1, 20))
     def lease_and_fail(self, scope, kinds, n):
@@ -124,25 +129,25 @@ class Windows(RuleBasedStateMachine):
             self.queue.fail(job, "error")
 
     @rule(n=st.integers(1, 4), priority=st.sampled_from([0, 128]))
-    def enqueue_everywhere(self, n, priority):
+    def enqueue_in_all_scopes(self, n, priority):
         for scope in SCOPES:
             for _ in range(n):
                 self.queue.enqueue(scope, "embed", priority=priority)
         self.jobs += n * len(SCOPES)
 
-    @precondition(lambda self: self.held)
-    @rule(data=st.data(), how=st.sampled_from(["complete", "fail", "release", "release later", "bury and retry"]))
-    def give_back(self, data, how):
-        job = self.held.pop(data.draw(st.integers(0, len(self.held) - 1)))
-        act = {
+    @precondition(lambda self: self.leases)
+    @rule(data=st.data(), outcome=st.sampled_from(["complete", "fail", "release", "release later", "fail and retry"]))
+    def end_lease(self, data, outcome):
+        job = self.leases.pop(data.draw(st.integers(0, len(self.leases) - 1)))
+        actions = {
             "complete": lambda: self.queue.complete(job),
             "fail": lambda: self.queue.fail(job, "error"),
             "release": lambda: self.queue.release(job),
             "release later": lambda: self.queue.release(job, delay_secs=3),
-            "bury and retry": lambda: self.queue.retry(job.scope, self.queue.fail(job, "no", retryable=False).job_id),
+            "fail and retry": lambda: self.queue.retry(job.scope, self.queue.fail(job, "no", retryable=False).job_id),
         }
-        with contextlib.suppress(LeaseConflict):  # the reaper may have come first
-            act[how]()
+        with contextlib.suppress(LeaseConflict):  # the lease may have been reaped
+            actions[outcome]()
 
     @rule(
         scope=scopes,
@@ -182,14 +187,14 @@ class Windows(RuleBasedStateMachine):
     @rule()
     def reopen(self):
         self.queue.close()
-        self.queue = Queue.open(self.folder.name + "/queue", SMALL, self.clock)
+        self.queue = Queue.open(self.directory.name + "/queue", MACHINE_CONFIG, self.clock)
 
     @invariant()
     def no_job_is_lost(self):
         assert sum(self.queue.counts().values()) == self.jobs
 
 
-Windows.TestCase.settings = settings(
+ReadyWindowMachine.TestCase.settings = settings(
     max_examples=EXAMPLES, stateful_step_count=40, deadline=None, suppress_health_check=list(HealthCheck)
 )
-TestWindows = Windows.TestCase
+TestReadyWindow = ReadyWindowMachine.TestCase
