@@ -211,7 +211,8 @@ class UninitializedEngine(RocksEngine):
         pass
 engine = UninitializedEngine()
 operations = [engine.scopes, engine.wake, engine.last_seen_us, engine.close, lambda: engine.counts(None, None)]
-operations += [lambda: engine.purge_many(bytes(32), [bytes(16)]), engine.archived_estimate, lambda: engine.reap_expired(0)]
+operations += [lambda: engine.purge_many(bytes(32), [bytes(16)]), engine.archived_estimate]
+operations += [lambda: engine.reap_expired(0)]
 for operation in operations:
     try:
         operation()

@@ -113,7 +113,8 @@ def test_deleted_lock_file_does_not_admit_second_owner(run_child, path):
         queue.enqueue(ACME, "x")
         (path / "telha.lock").unlink()
         output = run_child(
-            "try:\n    Queue.open(PATH, OS_CONFIG)\n    emit('opened')\nexcept JobError as e:\n    emit(type(e).__name__)"
+            "try:\n    Queue.open(PATH, OS_CONFIG)\n    emit('opened')\n"
+            "except JobError as e:\n    emit(type(e).__name__)"
         )
         assert output != ["opened"]
         queue.enqueue(ACME, "y")

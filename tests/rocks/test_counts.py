@@ -5,17 +5,22 @@ Counts are loaded from the last clean close or rebuilt by one scan. TELHA_KILL_C
 
 from __future__ import annotations
 
+import random
 import shutil
+from pathlib import Path
 
 import pytest
+from test_kill import CYCLES
 
 from telha_queue import Exact, JobSpec, JobState, Queue, QueueConfig, Scope, restore
 from telha_queue.engines.rocks import RocksEngine
 from telha_queue.testing import ManualClock
 from tests.counted import EMPTY, agree
+from tests.seed import SEED
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
+WORKER = Path(__file__).with_name("counts_worker.py")
 
 
 @pytest.fixture
@@ -188,3 +193,16 @@ def test_oldest_ready_uses_clock_when_created_at_runs_ahead(path):
         assert queue.oldest_ready(ACME) is None
         clock.advance_us(1000)
         assert queue.oldest_ready(ACME) == min(max(job.created_at, job.not_before) for job in queue.list(limit=1000))
+
+
+@pytest.mark.timeout(60 + 10 * CYCLES)
+def test_counts_match_scan_after_random_operations_and_kills(path, run_and_kill):
+    rng = random.Random(SEED)
+    for cycle in range(CYCLES):
+        durability = rng.choice(("sync", "group", "os"))
+        output = run_and_kill([WORKER, path, durability, f"{SEED}.{cycle}"], rng.randrange(1, 6))
+        assert set(output) == {"consistent\n"}
+        if rng.random() < 0.5:  # otherwise the next worker performs the crash recovery
+            with Queue.open(path, QueueConfig(durability="os")) as queue:
+                agree(queue)
+                assert queue.fsck().is_clean

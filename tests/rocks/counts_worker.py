@@ -41,9 +41,10 @@ class Worker:
         self.queue = queue
         self.random = random.Random(seed)
         self.actions: list[Callable[[], object]] = [
-            self.enqueue, self.enqueue, self.enqueue_many, self.enqueue_unique, self.enqueue_dependent, self.chain, self.complete,
-            self.complete, self.fail, self.release, self.complete_many, self.retry, self.cancel, self.reschedule,
-            self.archive, self.purge, self.pause, self.resume, self.bulk, queue.reap_expired, queue.counts,
+            self.enqueue, self.enqueue, self.enqueue_many, self.enqueue_unique, self.enqueue_dependent, self.chain,
+            self.complete, self.complete, self.fail, self.release, self.complete_many, self.retry, self.cancel,
+            self.reschedule, self.archive, self.purge, self.pause, self.resume, self.bulk, queue.reap_expired,
+            queue.counts,
         ]  # fmt: skip
 
     def work(self) -> None:

@@ -7,11 +7,12 @@ any pending release of dependents, so that no job stays blocked by a dependency 
 from __future__ import annotations
 
 import signal
+from functools import partial
 
 import pytest
 
 from telha_queue.config import QueueConfig
-from telha_queue.job import JobState
+from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from tests.torture import trace
@@ -36,6 +37,14 @@ FAIL_PERMANENTLY = 'queue.fail(lease, "boom", retryable=False)\n'
 RETRY = "queue.retry(ACME, lease.job_id)\n"
 COMPLETE = "queue.complete(lease)\n"
 STATES_AFTER_FAILURE = {"root": 4, "other": 0, "blocked": 0, "cancels": 4, "cascades": 4, "proceeds": 0}
+PAGES = 200
+COMPLETE_ALL = f"""
+queue = Queue.open(PATH, QueueConfig(durability="sync"))
+pages = [JobSpec("page")] * {PAGES}
+queue.enqueue_many(ACME, [*pages, JobSpec("join", depends_on=pages[:1])], atomic=True)
+queue.complete_many(queue.lease_many(ACME, {PAGES}, "page", worker_id="w"))
+assert queue.lease_next(ACME, worker_id="w").kind == "join"
+"""
 
 
 @pytest.fixture
@@ -149,3 +158,41 @@ def test_dependencies_survive_snapshot_and_restore(path, clock, tmp_path, open_r
     assert copy.lease_next(ACME, "blocked", worker_id="w") is None
     copy.complete(copy.lease_next(ACME, "root", worker_id="w"))
     assert copy.lease_next(ACME, "blocked", worker_id="w").waits_for == ()
+
+
+def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
+    root, trace_file = tmp_path / "root", tmp_path / "trace"
+    root.mkdir()
+    child = start_child(
+        COMPLETE_ALL, directory=root / "queue", extra_env=Shim(tmp_path, root).environment(trace=trace_file)
+    )
+    assert child.wait(60) == 0, child.stderr.read()
+    assert trace.kinds(trace_file).count("sync") < PAGES / 2
+
+
+def test_blocked_job_does_not_wake_waiters(path):
+    with Queue.open(path, QueueConfig(durability="os")) as queue:
+        first, second = queue.enqueue_many(ACME, [JobSpec("page")] * 2)
+        leases = queue.lease_many(ACME, 2, worker_id="w")
+        ready_ticket = partial(queue._engine.ready_ticket, ACME.key)
+        ticket = ready_ticket()
+        queue.enqueue(ACME, "join", depends_on=[first, second])
+        queue.complete(leases[0])
+        assert ready_ticket() == ticket
+        queue.complete(leases[1])
+        assert ready_ticket() > ticket
+
+
+def test_corrupt_dependency_does_not_block_other_pending_releases(path, ldb):
+    with Queue.open(path, QueueConfig(durability="os")) as queue:
+        pages = queue.enqueue_many(ACME, [JobSpec("page")] * 2)
+        joins = [queue.enqueue(ACME, "join", depends_on=[page]) for page in pages]
+        for page in pages:
+            queue.cancel(ACME, page.job_id)
+    row = ldb.rows("ids")[pages[0].job_id.bytes]
+    ldb.put("ids", pages[0].job_id.bytes, row[:-1])
+    for page in pages:
+        ldb.put("links", b"\2" + page.job_id.bytes, b"12345678")
+    with Queue.open(path, QueueConfig(durability="os")) as queue:
+        assert all(queue.find(join.job_id).is_held for join in joins)
+    assert [key[1:] for key in ldb.rows("links") if key[0] == 2] == [pages[0].job_id.bytes]
