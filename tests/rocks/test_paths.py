@@ -11,12 +11,10 @@ from pathlib import Path
 import pytest
 
 from telha_queue import Queue, QueueConfig, Scope, restore
-from telha_queue.config import QueueConfig
 from telha_queue.errors import InvalidPath, InvalidType, StorageError, StorageFull, StoreLocked, path_error
-from telha_queue.queue import Queue
 
 OS_CONFIG = QueueConfig(durability="os")
-NOBODY_ID = 65534
+UNPRIVILEGED_ID = 65534
 ACME = Scope.named("acme")
 SPACE_ERRORS = {errno.ENOSPC: StorageFull, errno.EDQUOT: StorageFull}
 IO_ERRORS = {errno.EIO: StorageError, errno.EROFS: StorageError, errno.EMFILE: StorageError, errno.ENOMEM: StorageError}
@@ -179,7 +177,7 @@ def test_open_without_permission_creates_nothing(run_child, tmp_path, case):
     program = f"""
 import telha_queue.engines.rocks  # before setuid: the other user may not be able to read this source tree
 if os.getuid() == 0:
-    os.setgroups([]), os.setgid({NOBODY_ID}), os.setuid({NOBODY_ID})
+    os.setgroups([]), os.setgid({UNPRIVILEGED_ID}), os.setuid({UNPRIVILEGED_ID})
 try:
     Queue.open(PATH, OS_CONFIG)
 except InvalidPath as error:
@@ -198,7 +196,7 @@ def test_open_rejects_queue_of_another_user(run_child, tmp_path):
         pytest.skip("needs a second user")
     program = f"""
 import telha_queue.engines.rocks
-os.setgroups([]), os.setgid({NOBODY_ID}), os.setuid({NOBODY_ID})
+os.setgroups([]), os.setgid({UNPRIVILEGED_ID}), os.setuid({UNPRIVILEGED_ID})
 try:
     Queue.open(PATH, OS_CONFIG)
 except InvalidPath as error:
@@ -208,7 +206,7 @@ except InvalidPath as error:
 
 
 def _owner() -> tuple[int, int]:
-    return (NOBODY_ID, NOBODY_ID) if os.getuid() == 0 else (os.getuid(), os.getgid())
+    return (UNPRIVILEGED_ID, UNPRIVILEGED_ID) if os.getuid() == 0 else (os.getuid(), os.getgid())
 
 
 def _make_world_accessible(tmp_path: Path) -> Path:
