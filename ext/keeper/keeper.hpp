@@ -24,43 +24,42 @@
 
 namespace telha {
 
-// A sleep of one thread that others may cut short, and that knows of clocks that are set and of suspends.
-
-// A timer of the kernel on the wall clock. It also rings when that clock is set, in either direction, and when the
-// machine wakes up: whoever sleeps by it then looks at the time again. Methods but open() want what it wakes held by
-// the caller's mutex, save wait().
+// An interruptible sleep for one thread, based on a wall-clock timerfd. It also fires when the clock is stepped in
+// either direction or the machine resumes from suspend, so that the thread can recompute its deadlines.
+//
+// Call set() under the mutex that guards those deadlines, and wait() without it.
 class Alarm {
  public:
   Alarm() noexcept = default;
   Alarm(const Alarm&) = delete;
   Alarm& operator=(const Alarm&) = delete;
   ~Alarm() {
-    if (timer_ >= 0) ::close(timer_);
+    if (fd_ >= 0) ::close(fd_);
   }
 
   // Returns 0 or an errno.
   int open() noexcept {
-    if (timer_ < 0) timer_ = ::timerfd_create(CLOCK_REALTIME, TFD_CLOEXEC);
-    return timer_ < 0 ? errno : 0;
+    if (fd_ < 0) fd_ = ::timerfd_create(CLOCK_REALTIME, TFD_CLOEXEC);
+    return fd_ < 0 ? errno : 0;
   }
 
-  // To ring after so many microseconds, at once for none, never for kNever. What was set before is forgotten.
-  void set(int64_t left_us) noexcept {
-    constexpr int kOnSet = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
-    for (int flags = kOnSet;;) {
+  // Arms the timer, replacing the previous setting. A delay <= 0 fires immediately, and kNever disarms it.
+  void set(int64_t delay_us) noexcept {
+    constexpr int kCancelOnSet = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
+    for (int flags = kCancelOnSet;;) {
       int64_t wall_us = 0, monotonic_ns = 0;
       read_system_clocks(&wall_us, &monotonic_ns);
       itimerspec at{};
-      if (left_us <= 0) {
-        at.it_value.tv_nsec = 1;  // long past
-      } else if (left_us != kNever) {
-        const int64_t ring_us = wall_us + (left_us < kMaxSleepUs ? left_us : kMaxSleepUs);
-        at.it_value.tv_sec = ring_us / 1'000'000;
-        at.it_value.tv_nsec = ring_us % 1'000'000 * 1000;
+      if (delay_us <= 0) {
+        at.it_value.tv_nsec = 1;  // a time in the past; zero would disarm the timer
+      } else if (delay_us != kNever) {
+        const int64_t fire_at_us = wall_us + (delay_us < kMaxSleepUs ? delay_us : kMaxSleepUs);
+        at.it_value.tv_sec = fire_at_us / 1'000'000;
+        at.it_value.tv_nsec = fire_at_us % 1'000'000 * 1000;
       }
-      if (::timerfd_settime(timer_, flags, &at, nullptr) == 0) return;
-      // ECANCELED: the clock was set meanwhile. EINVAL: a kernel that cannot tell.
-      if (errno == EINVAL && flags == kOnSet) {
+      if (::timerfd_settime(fd_, flags, &at, nullptr) == 0) return;
+      // ECANCELED: the clock was stepped, so retry. EINVAL: the kernel lacks TFD_TIMER_CANCEL_ON_SET.
+      if (errno == EINVAL && flags == kCancelOnSet) {
         flags = TFD_TIMER_ABSTIME;
       } else if (errno != ECANCELED) {
         return;
@@ -68,42 +67,41 @@ class Alarm {
     }
   }
 
-  // Sleeps until it rings; may return early.
+  // Blocks until the timer fires. May return spuriously.
   void wait() noexcept {
-    uint64_t rung = 0;
-    (void)!::read(timer_, &rung, sizeof rung);
+    uint64_t expirations = 0;
+    (void)!::read(fd_, &expirations, sizeof expirations);
   }
 
   static constexpr int64_t kNever = INT64_MAX;
 
  private:
-  static constexpr int64_t kMaxSleepUs = int64_t{24 * 3600} * 1'000'000;  // whoever wakes looks again
+  static constexpr int64_t kMaxSleepUs = int64_t{24 * 3600} * 1'000'000;  // longer delays wake early
 
-  int timer_ = -1;
+  int fd_ = -1;
 };
-
-// One lease that a keeper keeps: its token, when it is to be renewed, and when no longer. See keeper/keeper.hpp.
 
 enum class RenewResult : int { kRenewed, kLost, kCompleted, kFailed };
 
-// One lease to renew, and what became of it. The spans live as long as the call.
+// A request to renew one lease, and its result. The pointers are valid only during the call that receives it.
 struct Renewal {
-  const char* scope;      // 32 bytes, or null for any
+  const char* scope;      // 32 bytes, or null for any scope
   const char* job_id;     // 16 bytes
   const char* known_key;  // 58 bytes, or null
   Bytes worker_id;
   uint64_t lease_generation;
   RenewResult result = RenewResult::kFailed;
-  int64_t deadline_us = 0;  // of a lease that was kept, here and below
-  int64_t ttl_us = 0;
+  int64_t deadline_us = 0;  // set on kRenewed
+  int64_t ttl_us = 0;       // set on kRenewed
 };
 
 enum class StopReason : int { kNone, kLost, kTimeout, kStalled, kEnded };
 
-// One lease that is kept.
+// A lease registered with a Keeper: its token, its next renewal time, and the limits at which renewal stops.
 class Hold {
  public:
-  // Copies what it is given. A deadline below 0 is not known.
+  // Copies the data in `lease`. A negative deadline means unknown and causes an immediate renewal. Renewal stops after
+  // `timeout_us`, or after `progress_us` without a call to progress().
   Hold(const Renewal& lease, int64_t timeout_us, int64_t progress_us) noexcept
       : worker_id_(lease.worker_id.data, lease.worker_id.size),
         lease_generation_(lease.lease_generation),
@@ -121,12 +119,12 @@ class Hold {
 
   StopReason stop_reason() const noexcept { return stop_reason_.load(std::memory_order_acquire); }
 
-  // The holder is getting on. Any thread may say so at any time.
+  // Restarts the stall timeout. Thread-safe.
   void progress() noexcept {
     if (progress_us_ >= 0) stalls_at_us_.store(monotonic_us() + progress_us_, std::memory_order_relaxed);
   }
 
-  void* wrapper = nullptr;  // whoever made it may keep something here
+  void* wrapper = nullptr;  // opaque pointer for use by the creator
 
   static int64_t monotonic_us() noexcept {
     int64_t wall_us = 0, monotonic_ns = 0;
@@ -137,7 +135,7 @@ class Hold {
  private:
   friend class Keeper;
 
-  // All below is guarded by the keeper's mutex, save what never changes.
+  // A lease is renewed once a third of its TTL has elapsed.
   static int64_t renew_time_us(int64_t deadline_us, int64_t ttl_us) noexcept {
     return deadline_us - ttl_us + ttl_us / 3;
   }
@@ -150,11 +148,12 @@ class Hold {
             .lease_generation = lease_generation_};
   }
 
-  // When a bound is reached.
+  // The monotonic time at which the hold times out or stalls, whichever comes first.
   int64_t limit_us() const noexcept {
     return std::min(times_out_at_us_, stalls_at_us_.load(std::memory_order_relaxed));
   }
 
+  // Non-atomic members that change after registration are guarded by the keeper's mutex.
   char job_id_[16];
   char key_[58];
   bool has_scope_ = false, has_key_ = false;
@@ -163,11 +162,11 @@ class Hold {
   int64_t ttl_us_;
   int64_t renew_at_us_;
   const int64_t times_out_at_us_;
-  const int64_t progress_us_;  // below 0: without
+  const int64_t progress_us_;  // stall timeout; negative disables it
   std::atomic<int64_t> stalls_at_us_{INT64_MAX};
   std::atomic<StopReason> stop_reason_{StopReason::kNone};
   const void* keeper_ = nullptr;
-  size_t index_ = 0;  // among the keeper's holds, while it is not over
+  size_t index_ = 0;  // position in Keeper::holds_, until the hold stops
 };
 
 using HoldPtr = std::shared_ptr<Hold>;
@@ -176,28 +175,28 @@ inline HoldPtr make_hold(const Renewal& lease, int64_t timeout_us, int64_t progr
   return std::make_shared<Hold>(lease, timeout_us, progress_us);
 }
 
-// A thread that renews leases while their holders work, in need of nobody: no handler, no interpreter.
-//
-// telha_queue/keeper_thread.py is its readable twin. It knows tokens, deadlines and clocks, and how a store is reached
-// is told to it: it knows nothing of RocksDB, and nothing of Python. Leases run on the time of the queue, bounds on the
-// monotonic clock, for which a suspended machine does not age.
-
-// How a keeper reaches a store.
+// The callbacks through which a Keeper accesses a store.
 struct Renewer {
   void* store = nullptr;
-  // Renews up to kMaxBatch in one write, without a lock of the keeper's. False when the store is closed, for good.
+  // Renews up to kMaxBatch leases in one write. Called without the keeper's mutex. Returns false if the store is
+  // permanently closed.
   bool (*renew)(void* store, Renewal* renewals, size_t count, int64_t now_us) = nullptr;
-  // The latest time that the store has seen; takes no lock.
+  // Returns the latest queue time that the store has seen. Called with the keeper's mutex held, so it must not lock.
   int64_t (*seen_us)(void* store) = nullptr;
 };
 
-// Safe to use from many threads. In a forked child, which has not its thread, nothing may be called but is_forked().
+// Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/keeper_thread.py
+// is the reference implementation.
+//
+// Lease deadlines use queue time. Timeouts and stall detection use the monotonic clock, which stops during a suspend.
+//
+// Thread-safe. A forked child has no keeper thread and may call only is_forked().
 class Keeper {
  public:
   static constexpr size_t kMaxBatch = 1000;
-  static constexpr int64_t kMinRenewIntervalUs = 1000;  // between two renewals, however short a ttl is
+  static constexpr int64_t kMinRenewIntervalUs = 1000;  // per lease, however short its TTL
 
-  // The store outlives it. `now_us`: the time of the queue.
+  // The store must outlive the keeper. `now_us` is the current queue time.
   Keeper(const Renewer& renewer, int64_t now_us) noexcept : renewer_(renewer) {
     int64_t wall_us = 0;
     time_.now_us = now_us;
@@ -209,45 +208,46 @@ class Keeper {
 
   bool is_forked() const noexcept { return ::getpid() != pid_; }
 
-  // Begins to renew; the first call starts the thread. Returns 0, the errno that is in the way of it, or kClosed.
+  // Starts renewing the holds. The first call starts the thread. Returns 0, kClosed, or an errno if it cannot start.
   int hold(const HoldPtr* holds, size_t count) noexcept {
     std::lock_guard lock(mutex_);
     if (is_closed_) return kClosed;
     if (const int error = start(); error != 0) return error;
-    int64_t first_us = INT64_MAX;
-    const int64_t now_us = now(), bounds_us = Hold::monotonic_us();
+    int64_t wait_us = INT64_MAX;
+    const int64_t now_us = now(), monotonic_us = Hold::monotonic_us();
     for (size_t i = 0; i < count; ++i) {
       holds[i]->keeper_ = this;
       holds[i]->index_ = holds_.size();
       holds_.push_back(holds[i]);
-      first_us = std::min(first_us, left_us(*holds[i], now_us, bounds_us));
+      wait_us = std::min(wait_us, next_delay_us(*holds[i], now_us, monotonic_us));
     }
-    if (bounds_us + std::max<int64_t>(first_us, 0) < wakes_at_us_) wake_in(first_us);
+    if (monotonic_us + std::max<int64_t>(wait_us, 0) < wakes_at_us_) wake_in(wait_us);
     return 0;
   }
 
-  // Stops to renew: no renewal begins afterwards. One that is over already is not told of any more.
-  void end(const HoldPtr& held) noexcept {
-    if (held->keeper_ != this) return;
+  // Stops renewing a hold; a renewal in progress may still finish. If the hold had already stopped, wait() no longer
+  // reports it.
+  void end(const HoldPtr& entry) noexcept {
+    if (entry->keeper_ != this) return;
     std::lock_guard lock(mutex_);
-    if (held->stop_reason() == StopReason::kNone) {
-      stop(held, StopReason::kEnded);
+    if (entry->stop_reason() == StopReason::kNone) {
+      stop(entry, StopReason::kEnded);
     } else {
-      std::erase(stopped_, held);
+      std::erase(stopped_, entry);
     }
   }
 
-  // Fills in what came to be over and was not ended, each once; sleeps until there is some, for at most `timeout_us`.
-  // False when it is closed and there is none.
-  bool wait(int64_t timeout_us, std::vector<HoldPtr>* found) noexcept {
+  // Waits up to `timeout_us` for holds that were lost, timed out or stalled, and moves them to `stopped`, which must be
+  // empty. Each is reported once. Returns false if the keeper is closed and has nothing to report.
+  bool wait(int64_t timeout_us, std::vector<HoldPtr>* stopped) noexcept {
     std::unique_lock lock(mutex_);
     stopped_cv_.wait_for(lock, std::chrono::microseconds(timeout_us),
                          [this] { return is_closed_ || !stopped_.empty(); });
-    found->swap(stopped_);
-    return !is_closed_ || !found->empty();
+    stopped->swap(stopped_);
+    return !is_closed_ || !stopped->empty();
   }
 
-  // Ends all holds, wakes those who wait, and waits for the thread.
+  // Ends all holds, wakes callers of wait() and joins the thread. Idempotent.
   void close() noexcept {
     {
       std::lock_guard lock(mutex_);
@@ -261,12 +261,14 @@ class Keeper {
   static constexpr int kClosed = -1;
 
  private:
+  // Except for run(), the non-static methods below require mutex_.
+
   int start() noexcept {
     if (is_started_) return 0;
     if (const int error = alarm_.open(); error != 0) return error;
     try {
       thread_ = std::thread([this] { run(); });
-    } catch (const std::system_error& error) {  // no room for another thread
+    } catch (const std::system_error& error) {  // out of threads or memory
       return error.code().value();
     }
     is_started_ = true;
@@ -279,16 +281,16 @@ class Keeper {
     std::vector<Renewal> renewals;
     std::unique_lock lock(mutex_);
     while (!is_closed_) {
-      wakes_at_us_ = 0;  // it is awake: nobody need wake it
-      const int64_t now_us = now(), bounds_us = Hold::monotonic_us();
-      stop_timed_out(bounds_us);
+      wakes_at_us_ = 0;  // awake, so hold() need not set the alarm
+      const int64_t now_us = now(), monotonic_us = Hold::monotonic_us();
+      stop_timed_out(monotonic_us);
       find_due(now_us, &due);
       renewals.clear();
-      for (const HoldPtr& held : due) renewals.push_back(held->renewal());
+      for (const HoldPtr& entry : due) renewals.push_back(entry->renewal());
       if (due.empty()) {
-        int64_t first_us = INT64_MAX;
-        for (const HoldPtr& held : holds_) first_us = std::min(first_us, left_us(*held, now_us, bounds_us));
-        wake_in(first_us);
+        int64_t wait_us = INT64_MAX;
+        for (const HoldPtr& entry : holds_) wait_us = std::min(wait_us, next_delay_us(*entry, now_us, monotonic_us));
+        wake_in(wait_us);
         lock.unlock();
         alarm_.wait();
         lock.lock();
@@ -304,7 +306,7 @@ class Keeper {
     }
   }
 
-  // The time of the queue.
+  // Returns the current queue time.
   int64_t now() noexcept {
     int64_t wall_us = 0, monotonic_ns = 0;
     read_system_clocks(&wall_us, &monotonic_ns);
@@ -312,30 +314,32 @@ class Keeper {
     return time_.at(wall_us, monotonic_ns);
   }
 
-  static int64_t left_us(const Hold& hold, int64_t now_us, int64_t bounds_us) noexcept {
-    return std::min(hold.renew_at_us_ - now_us, hold.limit_us() - bounds_us);
+  // Returns the time until the hold must be renewed or stopped.
+  static int64_t next_delay_us(const Hold& hold, int64_t now_us, int64_t monotonic_us) noexcept {
+    return std::min(hold.renew_at_us_ - now_us, hold.limit_us() - monotonic_us);
   }
 
-  void wake_in(int64_t left_us) noexcept {
-    const bool is_bounded = left_us < INT64_MAX / 2;
-    wakes_at_us_ = is_bounded ? Hold::monotonic_us() + std::max<int64_t>(left_us, 0) : INT64_MAX;
-    alarm_.set(is_bounded ? left_us : Alarm::kNever);
+  void wake_in(int64_t delay_us) noexcept {
+    const bool is_finite = delay_us < INT64_MAX / 2;
+    wakes_at_us_ = is_finite ? Hold::monotonic_us() + std::max<int64_t>(delay_us, 0) : INT64_MAX;
+    alarm_.set(is_finite ? delay_us : Alarm::kNever);
   }
 
-  void stop_timed_out(int64_t bounds_us) noexcept {
-    for (size_t i = holds_.size(); i-- > 0;) {  // backwards: the last one takes the place of one that is taken out
-      const HoldPtr held = holds_[i];
-      if (held->limit_us() > bounds_us) continue;
-      stop(held, held->times_out_at_us_ <= bounds_us ? StopReason::kTimeout : StopReason::kStalled);
+  void stop_timed_out(int64_t monotonic_us) noexcept {
+    for (size_t i = holds_.size(); i-- > 0;) {  // backwards, because stop() moves the last hold into the freed slot
+      const HoldPtr entry = holds_[i];
+      if (entry->limit_us() > monotonic_us) continue;
+      stop(entry, entry->times_out_at_us_ <= monotonic_us ? StopReason::kTimeout : StopReason::kStalled);
     }
   }
 
-  // Those to renew now, and with them those that would be next, the longest due first.
+  // If any hold is due, collects all that are due within a tenth of their TTL, so that they share one write. Keeps the
+  // kMaxBatch most overdue.
   void find_due(int64_t now_us, std::vector<HoldPtr>* due) noexcept {
-    const auto is_due = [now_us](const HoldPtr& held) { return held->renew_at_us_ <= now_us; };
+    const auto is_due = [now_us](const HoldPtr& entry) { return entry->renew_at_us_ <= now_us; };
     if (std::none_of(holds_.begin(), holds_.end(), is_due)) return;
-    for (const HoldPtr& held : holds_) {
-      if (held->renew_at_us_ <= now_us + held->ttl_us_ / 10) due->push_back(held);
+    for (const HoldPtr& entry : holds_) {
+      if (entry->renew_at_us_ <= now_us + entry->ttl_us_ / 10) due->push_back(entry);
     }
     if (due->size() <= kMaxBatch) return;
     const auto end = due->begin() + kMaxBatch;
@@ -345,28 +349,30 @@ class Keeper {
     due->erase(end, due->end());
   }
 
-  // What became of a renewal; of one that was ended meanwhile that is nobody's concern.
-  void apply_result(const HoldPtr& held, const Renewal& renewal, int64_t now_us) noexcept {
-    if (held->stop_reason() != StopReason::kNone) return;
+  // Reschedules or stops a hold after a renewal. Ignores a hold that was ended while the renewal was in progress.
+  void apply_result(const HoldPtr& entry, const Renewal& renewal, int64_t now_us) noexcept {
+    if (entry->stop_reason() != StopReason::kNone) return;
     switch (renewal.result) {
       case RenewResult::kRenewed:
-        if (renewal.ttl_us > 0) held->ttl_us_ = renewal.ttl_us;  // a record of an older writer has none
-        held->renew_at_us_ =
-            std::max(Hold::renew_time_us(renewal.deadline_us, held->ttl_us_), now_us + kMinRenewIntervalUs);
+        if (renewal.ttl_us > 0) entry->ttl_us_ = renewal.ttl_us;  // records from older releases have no TTL
+        entry->renew_at_us_ =
+            std::max(Hold::renew_time_us(renewal.deadline_us, entry->ttl_us_), now_us + kMinRenewIntervalUs);
         break;
-      case RenewResult::kFailed: held->renew_at_us_ = now_us + std::max(held->ttl_us_ / 10, kMinRenewIntervalUs); break;
-      case RenewResult::kLost: stop(held, StopReason::kLost); break;
-      case RenewResult::kCompleted: stop(held, StopReason::kEnded); break;
+      case RenewResult::kFailed:
+        entry->renew_at_us_ = now_us + std::max(entry->ttl_us_ / 10, kMinRenewIntervalUs);
+        break;
+      case RenewResult::kLost: stop(entry, StopReason::kLost); break;
+      case RenewResult::kCompleted: stop(entry, StopReason::kEnded); break;
     }
   }
 
-  void stop(HoldPtr held, StopReason why) noexcept {
-    held->stop_reason_.store(why, std::memory_order_release);
-    holds_.back()->index_ = held->index_;
-    std::swap(holds_[held->index_], holds_.back());
+  void stop(HoldPtr entry, StopReason reason) noexcept {
+    entry->stop_reason_.store(reason, std::memory_order_release);
+    holds_.back()->index_ = entry->index_;
+    std::swap(holds_[entry->index_], holds_.back());
     holds_.pop_back();
-    if (why == StopReason::kEnded) return;
-    stopped_.push_back(std::move(held));
+    if (reason == StopReason::kEnded) return;
+    stopped_.push_back(std::move(entry));
     stopped_cv_.notify_all();
   }
 
@@ -378,14 +384,14 @@ class Keeper {
 
   const Renewer renewer_;
   const pid_t pid_ = ::getpid();
-  std::mutex join_mutex_;
-  std::mutex mutex_;  // guards what follows; never held while a renewal is under way
+  std::mutex join_mutex_;  // serializes joining thread_
+  std::mutex mutex_;       // guards the members below; never held during a renewal
   std::condition_variable stopped_cv_;
   Alarm alarm_;
   std::thread thread_;
   MonotonicTime time_;
   std::vector<HoldPtr> holds_;
-  std::vector<HoldPtr> stopped_;  // and not told yet
+  std::vector<HoldPtr> stopped_;  // not yet reported by wait()
   int64_t wakes_at_us_ = 0;       // on the monotonic clock
   bool is_started_ = false;
   bool is_closed_ = false;

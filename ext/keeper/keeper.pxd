@@ -1,4 +1,4 @@
-"""The keeper of leases, as Cython sees it. keeper/keeper.hpp says the rest."""
+"""Cython declarations for keeper/keeper.hpp."""
 
 from libc.stdint cimport int64_t, uint64_t
 from libcpp cimport bool
@@ -49,6 +49,6 @@ cdef extern from "keeper/keeper.hpp" namespace "telha" nogil:
         Keeper(const Renewer& renewer, int64_t now_us) noexcept
         bint is_forked() noexcept
         int hold(const HoldPtr* holds, size_t count) noexcept
-        void end(const HoldPtr& held) noexcept
-        bint wait(int64_t timeout_us, vector[HoldPtr]* found) noexcept
+        void end(const HoldPtr& entry) noexcept
+        bint wait(int64_t timeout_us, vector[HoldPtr]* stopped) noexcept
         void close() noexcept

@@ -1,4 +1,4 @@
-"""Heartbeats for a keeper of leases, which asks for them from a thread of its own: see keeper/keeper.hpp."""
+"""The store's Renewer callbacks, which the lease keeper calls without the GIL. See keeper/keeper.hpp."""
 
 from libc.stdint cimport int64_t
 from libcpp cimport bool
@@ -13,42 +13,42 @@ from storage.storage cimport CODE_CLOSED, CODE_FORKED, CODE_LEASE_CONFLICT, CODE
 from store.store cimport Store, decode_row
 
 
-cdef inline bool renew_leases(void* to, Renewal* renewals, size_t count, int64_t now_us) noexcept nogil:
-    """Extend leases by their own ttls in one write. False when the store is closed."""
-    cdef Store* store = <Store*>to
-    cdef List[JobUpdate] moves
-    cdef List[Outcome] out
+cdef inline bool renew_leases(void* context, Renewal* renewals, size_t count, int64_t now_us) noexcept nogil:
+    """Extend each lease by its own TTL, in one write. Return False if the store is closed or the process has forked."""
+    cdef Store* store = <Store*>context
+    cdef List[JobUpdate] updates
+    cdef List[Outcome] outcomes
     cdef Status status
     cdef size_t i
-    moves.resize(count)
+    updates.resize(count)
     for i in range(count):
-        moves.at(i).scope = renewals[i].scope
-        moves.at(i).job_id = renewals[i].job_id
-        moves.at(i).known_key = renewals[i].known_key
-        moves.at(i).expected_row = NULL
-        moves.at(i).command = make_command(EXTEND)
-        moves.at(i).command.worker_id = renewals[i].worker_id
-        moves.at(i).command.lease_generation = renewals[i].lease_generation
+        updates.at(i).scope = renewals[i].scope
+        updates.at(i).job_id = renewals[i].job_id
+        updates.at(i).known_key = renewals[i].known_key
+        updates.at(i).expected_row = NULL
+        updates.at(i).command = make_command(EXTEND)
+        updates.at(i).command.worker_id = renewals[i].worker_id
+        updates.at(i).command.lease_generation = renewals[i].lease_generation
     store.acquire_turn()
-    status = update_jobs(store, moves.at(0), count, False, now_us, &out)
+    status = update_jobs(store, updates.at(0), count, False, now_us, &outcomes)
     store.release_turn()
     if status.ok():
         for i in range(count):
-            renewals[i].result = _renew_result(out.at(i), &renewals[i])
+            renewals[i].result = _renew_result(outcomes.at(i), &renewals[i])
     return status.code != CODE_CLOSED and status.code != CODE_FORKED
 
 
-cdef inline RenewResult _renew_result(Outcome* extended, Renewal* renewal) noexcept nogil:
+cdef inline RenewResult _renew_result(Outcome* outcome, Renewal* renewal) noexcept nogil:
     cdef RecordView job
-    cdef Status* status = &extended.status
+    cdef Status* status = &outcome.status
     if status.code == CODE_NOT_FOUND:
         return RENEW_LOST
     if status.code == CODE_LEASE_CONFLICT:
-        # Completed under the very lease that was to be renewed: by its holder, then.
+        # The job was completed under this same lease, so its holder finished it and the lease was not lost.
         if status.state == COMPLETED and status.generation == renewal.lease_generation:
             return RENEW_COMPLETED
         return RENEW_LOST
-    if not status.ok() or not decode_row(extended.row.key(), extended.row.value(), &job).ok():
+    if not status.ok() or not decode_row(outcome.row.key(), outcome.row.value(), &job).ok():
         return RENEW_FAILED
     renewal.deadline_us = job.lease_deadline
     renewal.ttl_us = job.lease_ttl_us
@@ -56,5 +56,5 @@ cdef inline RenewResult _renew_result(Outcome* extended, Renewal* renewal) noexc
 
 
 cdef inline int64_t last_seen_of(void* store) noexcept nogil:
-    """The latest time that the store has seen."""
+    """Return the latest queue time that the store has seen."""
     return <int64_t>(<Store*>store).last_seen_us()

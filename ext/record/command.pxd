@@ -1,4 +1,4 @@
-"""What may be asked of a job, and what comes of it: telha_queue/model/transitions.py without Python objects."""
+"""Inputs and outputs of the job state machine. Mirrors telha_queue/model/transitions.py without Python objects."""
 
 from libc.stdint cimport int16_t, int64_t, uint64_t
 
@@ -35,9 +35,9 @@ cdef enum Rejection:
     NOT_DUE = 3
 
 
-# What a pending job takes of another one that is not stored.
+# The fields that a pending job takes from a new job that is coalesced into it instead of being stored.
 cdef struct CoalescedFields:
-    Bytes payload  # nil: it stands in its own row
+    Bytes payload  # nil if stored in a separate row
     uint64_t payload_bytes
     Bytes headers
 
@@ -51,32 +51,32 @@ cdef struct Command:
     Bytes continuation
     bint retryable
     bint accept_late
-    int64_t delay_us  # -1: what the verb has for it, no delay after a release, backoff after fail
+    int64_t delay_us  # -1 selects the default: no delay for RELEASE, backoff for FAIL
     Cause cause
-    int64_t not_before  # of reschedule: -1 keeps it, 0 takes it away
-    int16_t priority  # likewise
-    bint durable  # of checkpoint: into the slot that outlives the lease
+    int64_t not_before  # RESCHEDULE: -1 leaves it unchanged, 0 clears it
+    int16_t priority  # RESCHEDULE: -1 leaves it unchanged
+    bint durable  # CHECKPOINT: store in durable_continuation, which outlives the lease
     int64_t progress
     Bytes result
-    int64_t result_bytes  # -1 for none
-    Bytes external_result  # of complete: the result if it stands in its own row; no rule looks at it
-    const CoalescedFields* coalesced  # of coalesce
-    Bytes waits_for  # of settle and retry: the ids that the job waits for then; none and nil are the same
-    bint is_dead  # of settle: how the one has ended that it waited for
+    int64_t result_bytes  # -1 if there is no result
+    Bytes external_result  # COMPLETE: a result to store in a separate row; the state machine ignores it
+    const CoalescedFields* coalesced  # COALESCE only
+    Bytes waits_for  # SETTLE, RETRY: ids of the dependencies that still block the job; empty is the same as nil
+    bint is_dead  # SETTLE: the dependency is dead rather than completed
 
 
-# The event of a move. `event.detail` may point into `digits`, so a Step stays where it was filled.
+# The event that a transition produces. Do not copy it once filled: `event.detail` may point into `digits`.
 cdef struct TransitionEvent:
     NewEvent event
     char[20] digits
 
 
-cdef inline Command make_command(Operation verb) noexcept nogil:
+cdef inline Command make_command(Operation operation) noexcept nogil:
     cdef Command command
     cdef Bytes nil
     nil.data = NULL
     nil.size = 0
-    command.operation = verb
+    command.operation = operation
     command.worker_id = command.detail = command.continuation = command.result = nil
     command.lease_generation = 0
     command.ttl_us = 0

@@ -1,7 +1,6 @@
-// The events of a job, kept as the bytes they are stored in. Knows how events are read, merged, bounded and
-// appended; knows nothing of the record around them.
+// A job's event trail: parsing, appending, merging heartbeats and enforcing size limits.
 //
-// Appending copies the old events in one piece; only what must change is written anew.
+// The trail stays in encoded form. Appending copies the existing events in bulk and encodes only what changes.
 #pragma once
 
 #include <algorithm>
@@ -14,37 +13,37 @@ using msgpack::Reader;
 using msgpack::Writer;
 
 constexpr uint64_t kMaxTime = INT64_MAX;
-constexpr uint64_t kTrailEvents = 256;                 // the newest events kept besides the first
-constexpr uint64_t kTrailBytes = uint64_t{64} * 1024;  // and never more detail text than this in all
+constexpr uint64_t kTrailEvents = 256;                 // newest events retained, in addition to the first
+constexpr uint64_t kTrailBytes = uint64_t{64} * 1024;  // limit on the total size of event details
 constexpr uint64_t kMaxMerged = UINT32_MAX;
 constexpr uint32_t kEventFields = 3;        // at, transition, detail
-constexpr uint32_t kMergedEventFields = 5;  // and count, last_at
-constexpr int kEventDepth = 3;              // record, events, event
+constexpr uint32_t kMergedEventFields = 5;  // plus count, last_at
+constexpr int kEventDepth = 3;              // array nesting: record, events, event
 
-// The event that a transition adds. Its detail is prefix + detail + suffix, so that no caller has to build text.
+// An event to append. The stored detail is prefix + detail + suffix, which saves callers from building a string.
 struct NewEvent {
   int64_t at = 0;
   Bytes transition;
-  Bytes detail;  // nil: no detail, and no prefix or suffix
+  Bytes detail;  // if nil, prefix and suffix are ignored too
   Bytes prefix;
   Bytes suffix;
 
   uint64_t detail_bytes() const noexcept { return is_nil(detail) ? 0 : prefix.size + detail.size + suffix.size; }
 };
 
-// One stored event, as spans of the record.
+// A decoded event. Its spans point into the record.
 struct Event {
   Bytes transition;
   Bytes detail;
-  Bytes base;   // the bytes of at, transition and detail
-  Bytes extra;  // the bytes of a newer writer's fields
+  Bytes base;   // encoded at, transition and detail
+  Bytes extra;  // encoded unknown fields from a newer release
   uint64_t at = 0;
   uint64_t count = 1;
   uint64_t last_at = 0;
   uint32_t fields = 0;
 };
 
-// The trail of a record; `events` is the whole array, its header included. Nil is the empty trail.
+// `events` is the whole encoded array, including its header. Nil means an empty trail.
 struct EventTrail {
   Bytes events;
   Bytes last_event;
@@ -59,7 +58,7 @@ inline bool read_event(Reader& in, Event* out) noexcept {
   if (!in.uint(&out->at, kMaxTime) || !in.text(&out->transition) || !in.optional_text(&out->detail)) return false;
   out->base = in.since(base);
   out->count = 1;
-  if (out->fields > kEventFields) {  // a newer writer's fields come behind count and last_at, never instead
+  if (out->fields > kEventFields) {  // unknown fields may only follow count and last_at
     if (out->fields < kMergedEventFields) return false;
     if (!in.uint(&out->count, UINT64_MAX) || !in.uint(&out->last_at, kMaxTime)) return false;
   }
@@ -87,7 +86,7 @@ inline bool read_trail(Reader& in, EventTrail* out) noexcept {
   return true;
 }
 
-// Whether an event of that name is in a trail that read_trail accepted. For what is asked seldom: it reads all of them.
+// True if the trail has an event named `transition`. A linear scan, for cold paths. Requires a validated trail.
 [[gnu::cold, gnu::noinline]] inline bool has_event(const EventTrail& trail, const char* transition) noexcept {
   Reader in(trail.events);
   uint32_t count = 0;
@@ -99,7 +98,7 @@ inline bool read_trail(Reader& in, EventTrail* out) noexcept {
   return false;
 }
 
-// When the last event of another name was, in a trail that read_trail accepted; 0 if there is none. As seldom asked.
+// Returns the time of the last event not named `transition`, or 0. Same cost and precondition as has_event().
 [[gnu::cold, gnu::noinline]] inline uint64_t last_event_time_except(const EventTrail& trail,
                                                                     const Bytes& transition) noexcept {
   Reader in(trail.events);
@@ -113,11 +112,11 @@ inline bool read_trail(Reader& in, EventTrail* out) noexcept {
   return at;
 }
 
-// Room that write_trail may need.
+// Upper bound on the buffer space that write_trail() needs.
 inline size_t max_trail_bytes(const EventTrail& trail, const NewEvent* appended) noexcept {
-  size_t room = trail.events.size + msgpack::kMaxHeaderBytes * (2 + kMergedEventFields);
-  if (appended != nullptr) room += appended->transition.size + appended->detail_bytes();
-  return room;
+  size_t size = trail.events.size + msgpack::kMaxHeaderBytes * (2 + kMergedEventFields);
+  if (appended != nullptr) size += appended->transition.size + appended->detail_bytes();
+  return size;
 }
 
 inline void write_event(Writer& out, const NewEvent& event) noexcept {
@@ -131,7 +130,7 @@ inline void write_event(Writer& out, const NewEvent& event) noexcept {
   out.raw(event.suffix);
 }
 
-// Consecutive heartbeats are one event: the last one again, with one more counted.
+// Merges a heartbeat into the previous one by incrementing its count and updating last_at.
 inline void write_merged(Writer& out, const Event& last, int64_t at) noexcept {
   out.array(std::max(last.fields, kMergedEventFields));
   out.raw(last.base);
@@ -140,8 +139,8 @@ inline void write_merged(Writer& out, const Event& last, int64_t at) noexcept {
   out.raw(last.extra);
 }
 
-// Writes the trail with one event more, and returns how many old ones fell out of it: the oldest after the first.
-// Requires a trail that read_trail accepted.
+// Writes the trail followed by `appended`, and returns the number of events dropped to meet the limits. The oldest are
+// dropped, but never the first event or the new one. Requires a trail validated by read_trail().
 inline uint64_t write_trail(Writer& out, const EventTrail& trail, const NewEvent& appended) noexcept {
   Reader in(trail.events);
   uint32_t count = 0;
@@ -161,28 +160,30 @@ inline uint64_t write_trail(Writer& out, const EventTrail& trail, const NewEvent
     }
   }
 
-  uint64_t kept = uint64_t{count} + 1;
-  uint64_t kept_bytes = trail.detail_bytes + appended.detail_bytes();
-  const auto is_over = [&] { return kept > 2 && (kept > kTrailEvents + 1 || kept_bytes > kTrailBytes); };
-  if (!is_over()) {
-    out.array(kept);
+  uint64_t new_count = uint64_t{count} + 1;
+  uint64_t detail_bytes = trail.detail_bytes + appended.detail_bytes();
+  const auto is_over_limit = [&] {
+    return new_count > 2 && (new_count > kTrailEvents + 1 || detail_bytes > kTrailBytes);
+  };
+  if (!is_over_limit()) {
+    out.array(new_count);
     out.raw({in.at(), static_cast<size_t>(end - in.at())});
   } else {
     Event event;
     const char* const begin = in.at();
     read_event(in, &event);
     const Bytes first = in.since(begin);
-    while (is_over()) {
+    while (is_over_limit()) {
       read_event(in, &event);
-      kept_bytes -= event.detail.size;
-      kept -= 1;
+      detail_bytes -= event.detail.size;
+      new_count -= 1;
     }
-    out.array(kept);
+    out.array(new_count);
     out.raw(first);
     out.raw({in.at(), static_cast<size_t>(end - in.at())});
   }
   write_event(out, appended);
-  return uint64_t{count} + 1 - kept;
+  return uint64_t{count} + 1 - new_count;
 }
 
 }  // namespace telha::record

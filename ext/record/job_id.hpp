@@ -13,8 +13,7 @@
 
 namespace telha {
 
-// A job's id as a value that tables are keyed by: 16 bytes, no allocation.
-
+// A job id stored inline, for use as a hash table key.
 struct JobId {
   static constexpr size_t kBytes = 16;
 
@@ -23,58 +22,56 @@ struct JobId {
   JobId() noexcept = default;
   explicit JobId(const char* bytes) noexcept { std::memcpy(words, bytes, kBytes); }
 
-  // A stand-in for a text, for tables in which two that collide do no more than wait for each other.
+  // Hashes a string to a pseudo-id. Only for lock tables, where a collision merely causes an unnecessary wait.
   static JobId of_text(std::string_view text) noexcept {
     JobId id;
     id.words[0] = std::hash<std::string_view>{}(text);
-    id.words[1] = ~id.words[0];  // no UUIDv7 looks like this, save for one in 2^64
+    id.words[1] = ~id.words[0];  // a real UUIDv7 has this pattern with a probability of about 2^-64
     return id;
   }
 
   bool operator==(const JobId& other) const noexcept = default;
 };
 
-// Ids that were made within a few microseconds of each other lie side by side in a table of 2^bits slots: jobs are
-// leased and finished in about the order in which they came, and so find their neighbours in the processor's cache.
+// Maps ids created within a few microseconds of each other to adjacent slots in a table of 2^bits slots. Jobs are
+// leased and finished roughly in creation order, so this improves CPU cache locality.
 struct JobIdHash {
   static constexpr int kNeighbourBits = 2;
 
   size_t operator()(const JobId& id, int bits) const noexcept {
-    constexpr uint64_t kOdd = 0x9E3779B97F4A7C15u;
+    constexpr uint64_t kGoldenRatio = 0x9E3779B97F4A7C15u;
     const uint64_t time = big_endian(id.words[0]);  // UUIDv7: 48 bits of milliseconds, 4 of version, 12 of microseconds
     const uint64_t us = (time >> 16) * 1000 + (time & 0xFFF);
-    const uint64_t group = (us >> kNeighbourBits) * kOdd >> (64 - bits + kNeighbourBits);
+    const uint64_t group = (us >> kNeighbourBits) * kGoldenRatio >> (64 - bits + kNeighbourBits);
     return group << kNeighbourBits | (us & ((1u << kNeighbourBits) - 1));
   }
 };
 
-// Job ids, each once, in their order, which is that of their rows.
-
+// A set of job ids in bytewise order, which is also the order of rows keyed by id.
 class IdSet {
  public:
-  // Whether it was not there yet.
+  // Returns false if the id was already present.
   bool add(const char* id) noexcept {
-    Id added;
-    std::copy_n(id, added.size(), added.begin());
-    return ids_.insert(added).second;
+    Id entry;
+    std::copy_n(id, entry.size(), entry.begin());
+    return ids_.insert(entry).second;
   }
 
   bool is_empty() const noexcept { return ids_.empty(); }
   void clear() noexcept { ids_.clear(); }
 
-  // Whether it has this one, or one before it.
   bool has_id_at_or_before(const char* id) const noexcept {
     return !ids_.empty() && std::memcmp(ids_.begin()->data(), id, JobId::kBytes) <= 0;
   }
 
-  // Requires that it is not empty.
+  // Removes the smallest id and copies it to `out`. The set must not be empty.
   void pop_first(char* out) noexcept {
     std::copy(ids_.begin()->begin(), ids_.begin()->end(), out);
     ids_.erase(ids_.begin());
   }
 
  private:
-  using Id = std::array<unsigned char, JobId::kBytes>;  // which compare as bytes of keys do
+  using Id = std::array<unsigned char, JobId::kBytes>;  // unsigned, to sort like RocksDB keys
 
   std::set<Id> ids_;
 };

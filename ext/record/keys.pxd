@@ -1,9 +1,9 @@
-"""Where a job lives: its 58-byte key. Knows bytes and offsets; knows nothing of RocksDB, Python or time.
+"""Encodes and decodes the 58-byte job key.
 
     [ scope 32 ][ state 1 ][ priority 1 ][ created_at_us 8, big-endian ][ job_id 16 ]
 
-Big-endian so that byte order is time order: the oldest job of a band is its first key. No function here checks
-a length: every `key` has KEY_BYTES, every `scope` SCOPE_BYTES.
+Big-endian timestamps sort chronologically, so the first key of a priority band is its oldest job. Lengths are not
+checked: every `key` must have KEY_BYTES bytes and every `scope` SCOPE_BYTES bytes.
 """
 
 from libc.stdint cimport uint64_t, uint8_t
@@ -40,7 +40,7 @@ cdef inline void encode_key(
 
 
 cdef inline void patch_state(char* key, uint8_t state) noexcept nogil:
-    """Rewrite the state byte of an existing key. Most transitions change nothing else, so it needs no scope."""
+    """Overwrite the state byte, the only part of a key that most transitions change."""
     key[STATE_AT] = <char>state
 
 
@@ -61,15 +61,15 @@ cdef inline const char* key_job_id(const char* key) noexcept nogil:
 
 
 cdef inline void state_prefix(char* out, const char* scope, uint8_t state) noexcept nogil:
-    """Write the STATE_PREFIX_BYTES that the keys of all jobs of one scope and state begin with."""
+    """Write the key prefix shared by all jobs with this scope and state (STATE_PREFIX_BYTES bytes)."""
     memcpy(out, scope, SCOPE_BYTES)
     out[STATE_AT] = <char>state
 
 
 cdef inline size_t prefix_successor(char* prefix, size_t n) noexcept nogil:
-    """Turn a prefix into the least string that is greater than all that begin with it; return its length.
+    """Convert a prefix in place to the exclusive upper bound of its key range, and return the new length.
 
-    0 means that there is none: the prefix was all 0xFF, or empty.
+    Returns 0 if there is no upper bound because the prefix is empty or all 0xFF.
     """
     while n > 0 and <uint8_t>prefix[n - 1] == 0xFF:
         n -= 1
@@ -79,7 +79,7 @@ cdef inline size_t prefix_successor(char* prefix, size_t n) noexcept nogil:
 
 
 cdef inline void make_job_id(char* out, uint64_t created_at_us, uint64_t random) noexcept nogil:
-    """Write a UUIDv7 that sorts as `created_at_us` does; the low 62 bits of `random` fill its tail."""
+    """Write a UUIDv7 that sorts by `created_at_us` and ends in the low 62 bits of `random`."""
     cdef uint64_t VERSION_7 = 0x7000
     cdef uint64_t VARIANT = <uint64_t>1 << 63
     cdef uint64_t RANDOM_BITS = ~(<uint64_t>3 << 62)
@@ -88,21 +88,21 @@ cdef inline void make_job_id(char* out, uint64_t created_at_us, uint64_t random)
 
 
 cdef inline void format_job_id(char* out, const char* job_id) noexcept nogil:
-    """Write an id as text, ID_TEXT_BYTES long."""
+    """Write an id in canonical UUID form (ID_TEXT_BYTES bytes, no terminator)."""
     cdef const char* digits = b"0123456789abcdef"
-    cdef size_t at = 0
+    cdef size_t pos = 0
     cdef int i
     for i in range(JOB_ID_BYTES):
         if i == 4 or i == 6 or i == 8 or i == 10:
-            out[at] = b"-"
-            at += 1
-        out[at] = digits[<uint8_t>job_id[i] >> 4]
-        out[at + 1] = digits[<uint8_t>job_id[i] & 15]
-        at += 2
+            out[pos] = b"-"
+            pos += 1
+        out[pos] = digits[<uint8_t>job_id[i] >> 4]
+        out[pos + 1] = digits[<uint8_t>job_id[i] & 15]
+        pos += 2
 
 
 cdef inline void put_be64(char* out, uint64_t number) noexcept nogil:
-    # Byte by byte: the compiler makes one swapped store of it, and no alignment or byte order is assumed.
+    # Independent of alignment and host byte order. The compiler reduces it to one byte-swapped store.
     out[0] = <char>(number >> 56)
     out[1] = <char>(number >> 48)
     out[2] = <char>(number >> 40)

@@ -7,38 +7,35 @@
 
 namespace telha::msgpack {
 
-// The part of msgpack that a record uses: nil, booleans, integers, strings, binaries and arrays.
-//
-// It trusts nothing: it never looks past the end, allocates nothing and refuses every other type, text that is not
-// UTF-8, and a length or count that exceeds the bytes that are left. It does not know what a record is.
-
 constexpr int kMaxDepth = 8;
 
 enum Type : uint8_t { kNil, kBool, kInt, kStr, kBin, kArray };
 
-// One value, or the head of an array whose elements follow.
+// A scalar, or the header of an array whose elements follow.
 struct Value {
   Type type = kNil;
   bool is_negative = false;
-  uint64_t number = 0;  // kBool: 0 or 1; kInt: its 64 bits, two's complement when negative; kArray: elements
+  uint64_t number = 0;  // kBool: 0 or 1; kInt: the value, in two's complement if negative; kArray: element count
   Bytes bytes;          // kStr, kBin
 };
 
-// Reads values off a span. After a refusal (false) the position means nothing: give the whole span up.
+// Reads nil, booleans, integers, strings, binaries and arrays from untrusted input. Never allocates or reads past the
+// end. Returns false for any other type, invalid UTF-8, or a length that exceeds the remaining input. After a failure
+// the position is unspecified and the reader must be discarded.
 class Reader {
  public:
   Reader() noexcept : Reader(nullptr, 0) {}
   Reader(const char* data, size_t size) noexcept
-      : at_(reinterpret_cast<const unsigned char*>(data)), end_(at_ + size) {}
+      : pos_(reinterpret_cast<const unsigned char*>(data)), end_(pos_ + size) {}
   explicit Reader(const Bytes& span) noexcept : Reader(span.data, span.size) {}
 
-  const char* at() const noexcept { return reinterpret_cast<const char*>(at_); }
-  size_t left() const noexcept { return static_cast<size_t>(end_ - at_); }
+  const char* at() const noexcept { return reinterpret_cast<const char*>(pos_); }
+  size_t left() const noexcept { return static_cast<size_t>(end_ - pos_); }
   Bytes since(const char* start) const noexcept { return {start, static_cast<size_t>(at() - start)}; }
 
   bool read(Value* out) noexcept;
 
-  // Steps over one value that stands inside `depth` arrays.
+  // Skips one value that is nested in `depth` arrays.
   bool skip(int depth) noexcept {
     Value value;
     if (!read(&value)) return false;
@@ -50,19 +47,19 @@ class Reader {
     return true;
   }
 
-  // The methods below read one type each. Every one tries the frequent form first and leaves the others to read().
+  // The typed readers below have fast paths for common encodings and fall back to read().
 
   template <typename Number>
   bool uint(Number* out, uint64_t max) noexcept {
     uint64_t number = 0;
-    if (at_ != end_ && *at_ < 0x80) {
-      number = *at_++;
-    } else if (left() > 8 && *at_ == 0xCF) {
-      ++at_;
-      take_number<8>(&number);
-    } else if (left() > 1 && *at_ == 0xCC) {
-      number = at_[1];
-      at_ += 2;
+    if (pos_ != end_ && *pos_ < 0x80) {
+      number = *pos_++;
+    } else if (left() > 8 && *pos_ == 0xCF) {
+      ++pos_;
+      consume_number<8>(&number);
+    } else if (left() > 1 && *pos_ == 0xCC) {
+      number = pos_[1];
+      pos_ += 2;
     } else {
       Value value;
       if (!read(&value) || value.type != kInt || value.is_negative) return false;
@@ -72,23 +69,23 @@ class Reader {
     return number <= max;
   }
 
-  bool optional_uint(int64_t* out, uint64_t max) noexcept { return take_nil(out) || uint(out, max); }
+  bool optional_uint(int64_t* out, uint64_t max) noexcept { return consume_nil(out) || uint(out, max); }
 
-  // Takes a nil, if that is next.
+  // Consumes the next value only if it is nil. Returning false is not a failure.
   bool nil() noexcept {
-    if (at_ == end_ || *at_ != 0xC0) return false;
-    ++at_;
+    if (pos_ == end_ || *pos_ != 0xC0) return false;
+    ++pos_;
     return true;
   }
 
   bool array(uint32_t* count) noexcept {
-    if (left() > 2 && *at_ == 0xDC) {  // what a record is
-      *count = uint32_t{at_[1]} << 8 | at_[2];
-      at_ += 3;
+    if (left() > 2 && *pos_ == 0xDC) {  // array 16, the header of a record
+      *count = uint32_t{pos_[1]} << 8 | pos_[2];
+      pos_ += 3;
       return *count <= left();
     }
-    if (at_ != end_ && (*at_ & 0xF0) == 0x90) {
-      *count = *at_++ & 0x0F;
+    if (pos_ != end_ && (*pos_ & 0xF0) == 0x90) {
+      *count = *pos_++ & 0x0F;
       return *count <= left();
     }
     Value value;
@@ -98,37 +95,37 @@ class Reader {
   }
 
   bool text(Bytes* out) noexcept {
-    if (at_ != end_ && (*at_ & 0xE0) == 0xA0) {
-      const size_t size = *at_++ & 0x1F;
+    if (pos_ != end_ && (*pos_ & 0xE0) == 0xA0) {
+      const size_t size = *pos_++ & 0x1F;
       if (size > left()) return false;
       *out = {at(), size};
-      at_ += size;
+      pos_ += size;
       return is_utf8(*out);
     }
     return span(kStr, out);
   }
 
   bool binary(Bytes* out) noexcept {
-    if (left() > 2 && *at_ == 0xC4) {
-      const size_t size = at_[1];
-      at_ += 2;
+    if (left() > 2 && *pos_ == 0xC4) {
+      const size_t size = pos_[1];
+      pos_ += 2;
       if (size > left()) return false;
       *out = {at(), size};
-      at_ += size;
+      pos_ += size;
       return true;
     }
     return span(kBin, out);
   }
-  [[gnu::always_inline]] bool optional_text(Bytes* out) noexcept { return take_nil(out) || text(out); }
-  [[gnu::always_inline]] bool optional_binary(Bytes* out) noexcept { return take_nil(out) || binary(out); }
+  [[gnu::always_inline]] bool optional_text(Bytes* out) noexcept { return consume_nil(out) || text(out); }
+  [[gnu::always_inline]] bool optional_binary(Bytes* out) noexcept { return consume_nil(out) || binary(out); }
 
  private:
-  bool take_nil(int64_t* out) noexcept {
+  bool consume_nil(int64_t* out) noexcept {
     *out = -1;
     return nil();
   }
 
-  bool take_nil(Bytes* out) noexcept {
+  bool consume_nil(Bytes* out) noexcept {
     *out = {};
     return nil();
   }
@@ -141,14 +138,14 @@ class Reader {
   }
 
   template <size_t kWidth>
-  bool take_number(uint64_t* out) noexcept {
+  bool consume_number(uint64_t* out) noexcept {
     if (left() < kWidth) return false;
-    *out = big_endian(at_, std::make_index_sequence<kWidth>{});
-    at_ += kWidth;
+    *out = big_endian(pos_, std::make_index_sequence<kWidth>{});
+    pos_ += kWidth;
     return true;
   }
 
-  // Written out in one expression, which the compiler turns into one swapped load.
+  // A single fold expression, which the compiler reduces to one byte-swapped load.
   template <size_t... kIndex>
   static uint64_t big_endian(const unsigned char* data, std::index_sequence<kIndex...>) noexcept {
     return ((uint64_t{data[kIndex]} << 8 * (sizeof...(kIndex) - 1 - kIndex)) | ...);
@@ -157,7 +154,7 @@ class Reader {
   template <size_t kWidth>
   bool read_int(Value* out) noexcept {
     out->type = kInt;
-    return take_number<kWidth>(&out->number);
+    return consume_number<kWidth>(&out->number);
   }
 
   template <size_t kWidth>
@@ -165,42 +162,42 @@ class Reader {
     if (!read_int<kWidth>(out)) return false;
     constexpr uint64_t kSign = uint64_t{1} << (8 * kWidth - 1);
     out->is_negative = (out->number & kSign) != 0;
-    out->number = (out->number ^ kSign) - kSign;  // extends the sign
+    out->number = (out->number ^ kSign) - kSign;  // sign extension
     return true;
   }
 
   template <size_t kWidth>
   bool read_span(Type type, Value* out) noexcept {
     uint64_t size = 0;
-    return take_number<kWidth>(&size) && take_span(type, size, out);
+    return consume_number<kWidth>(&size) && consume_span(type, size, out);
   }
 
-  bool take_span(Type type, uint64_t size, Value* out) noexcept {
+  bool consume_span(Type type, uint64_t size, Value* out) noexcept {
     if (size > left()) return false;
     out->type = type;
     out->bytes = {at(), static_cast<size_t>(size)};
-    at_ += size;
+    pos_ += size;
     return type != kStr || is_utf8(out->bytes);
   }
 
   template <size_t kWidth>
   bool read_array(Value* out) noexcept {
-    return take_number<kWidth>(&out->number) && take_array(out->number, out);
+    return consume_number<kWidth>(&out->number) && begin_array(out->number, out);
   }
 
-  bool take_array(uint64_t count, Value* out) noexcept {
+  bool begin_array(uint64_t count, Value* out) noexcept {
     out->type = kArray;
     out->number = count;
-    return count <= left();  // each element takes a byte at least
+    return count <= left();  // each element needs at least one byte
   }
 
-  const unsigned char* at_;
+  const unsigned char* pos_;
   const unsigned char* end_;
 };
 
 inline bool Reader::read(Value* out) noexcept {
-  if (at_ == end_) return false;
-  const unsigned char tag = *at_++;
+  if (pos_ == end_) return false;
+  const unsigned char tag = *pos_++;
   *out = {};
   if (tag < 0x80 || tag >= 0xE0) {
     out->type = kInt;
@@ -209,8 +206,8 @@ inline bool Reader::read(Value* out) noexcept {
     return true;
   }
   if (tag < 0x90) return false;  // a map
-  if (tag < 0xA0) return take_array(tag & 0x0F, out);
-  if (tag < 0xC0) return take_span(kStr, tag & 0x1F, out);
+  if (tag < 0xA0) return begin_array(tag & 0x0F, out);
+  if (tag < 0xC0) return consume_span(kStr, tag & 0x1F, out);
   switch (tag) {
     case 0xC0: return true;
     case 0xC2:
@@ -238,17 +235,16 @@ inline bool Reader::read(Value* out) noexcept {
   }
 }
 
-// Writes every value in its shortest form, so that one record has one encoding.
-
 constexpr size_t kMaxHeaderBytes = 9;
 
-// Writes values to memory that the caller has made large enough: kMaxHeaderBytes a value, and its bytes.
+// Writes each value in its shortest form, so that the encoding is canonical. There are no bounds checks: the buffer
+// must have kMaxHeaderBytes per value, plus the contents of strings and binaries.
 class Writer {
  public:
   Writer() noexcept : Writer(nullptr) {}
-  explicit Writer(char* out) noexcept : at_(out) {}
+  explicit Writer(char* out) noexcept : pos_(out) {}
 
-  char* at() const noexcept { return at_; }
+  char* at() const noexcept { return pos_; }
 
   void nil() noexcept { byte(0xC0); }
 
@@ -280,7 +276,7 @@ class Writer {
     count <= UINT16_MAX ? header(0xDC, 2, count) : header(0xDD, 4, count);
   }
 
-  // A string, or a binary, of `size` bytes begins; raw() writes them, in as many pieces as it likes.
+  // Starts a string of `size` bytes. Write its contents with one or more calls to raw(), as for binary_header().
   void text_header(uint64_t size) noexcept {
     if (size < 32) return byte(0xA0 | size);
     if (size <= UINT8_MAX) return header(0xD9, 1, size);
@@ -306,21 +302,21 @@ class Writer {
   void optional_binary(const Bytes& value) noexcept { is_nil(value) ? nil() : binary(value); }
 
   void raw(const Bytes& value) noexcept {
-    if (value.size != 0) std::memcpy(at_, value.data, value.size);
-    at_ += value.size;
+    if (value.size != 0) std::memcpy(pos_, value.data, value.size);
+    pos_ += value.size;
   }
 
  private:
-  void byte(uint64_t value) noexcept { *at_++ = static_cast<char>(value); }
+  void byte(uint64_t value) noexcept { *pos_++ = static_cast<char>(value); }
 
   void header(uint64_t tag, size_t width, uint64_t number) noexcept {
     byte(tag);
     const uint64_t bytes = big_endian(number << (8 * (8 - width)));
-    std::memcpy(at_, &bytes, sizeof bytes);  // up to 7 bytes too many, within kMaxHeaderBytes
-    at_ += width;
+    std::memcpy(pos_, &bytes, sizeof bytes);  // writes up to 7 extra bytes, which kMaxHeaderBytes allows for
+    pos_ += width;
   }
 
-  char* at_;
+  char* pos_;
 };
 
 }  // namespace telha::msgpack

@@ -1,4 +1,5 @@
-// Decodes and encodes job records. docs/internals/format.md specifies the bytes.
+// Decodes and encodes job records. docs/internals/format.md specifies the bytes, and telha_queue/model/record.py is the
+// reference implementation.
 #pragma once
 
 #include <memory>
@@ -11,20 +12,19 @@
 
 namespace telha::record {
 
-// The last fields of a record, which few jobs have. They are written as far as the last one that is not nil,
-// so a job without any takes no byte and no time for them.
-
 using msgpack::Reader;
 using msgpack::Writer;
 
 constexpr uint32_t kOptionalFields = 13;
 constexpr uint64_t kProgressScale = 1'000'000;
 constexpr uint64_t kMaxOptionalNumber = INT64_MAX;
-constexpr size_t kListedIdBytes = 16;  // of each job id in a list of them
+constexpr size_t kListedIdBytes = 16;  // size of each id in depends_on and waits_for
 
+// The trailing fields of a record, which few jobs use. Trailing nils are not written, so a job without these fields
+// pays nothing for them. In integer fields, -1 means nil.
 struct OptionalFields {
-  int64_t expires_at = -1;  // -1 is nil, here and below
-  int64_t progress = -1;    // in parts of kProgressScale
+  int64_t expires_at = -1;
+  int64_t progress = -1;  // 0 to kProgressScale
   int64_t result_bytes = -1;
   int64_t unique_until = -1;
   int64_t dependency_policy = -1;
@@ -32,10 +32,10 @@ struct OptionalFields {
   int64_t has_dependents = -1;
   Bytes progress_text;
   Bytes durable_continuation;
-  Bytes result;  // nil while result_bytes is not: it stands in its own row
+  Bytes result;  // nil with result_bytes >= 0: stored in a separate row
   Bytes unique_key;
-  Bytes depends_on;  // job ids in a row, here and below
-  Bytes waits_for;
+  Bytes depends_on;  // concatenated job ids
+  Bytes waits_for;   // concatenated job ids
 };
 
 // Reads a list of job ids.
@@ -43,8 +43,8 @@ inline bool optional_ids(Reader& in, Bytes* out) noexcept {
   return in.optional_binary(out) && out->size % kListedIdBytes == 0;
 }
 
-// Reads up to `count` of the fields. Returns null, or which field is not as docs/internals/format.md has it. Apart from
-// the code that every record takes, as write_optional_fields is, so that the compiler spends nothing on it there.
+// Reads up to `count` optional fields. Returns null on success, or the name of the invalid field. Like
+// write_optional_fields(), it is not inlined, to keep the hot path small.
 [[gnu::cold, gnu::noinline]] inline const char* read_optional_fields(Reader& in, uint32_t count,
                                                                      OptionalFields* out) noexcept {
   if (count > 0 && !in.optional_uint(&out->expires_at, kMaxOptionalNumber)) return "expires_at";
@@ -63,65 +63,61 @@ inline bool optional_ids(Reader& in, Bytes* out) noexcept {
   return nullptr;
 }
 
-// Whether the result stands in a row of its own.
-inline bool has_external_result(const OptionalFields& tail) noexcept {
-  return tail.result_bytes >= 0 && is_nil(tail.result);
+// True if the result is stored in a separate row.
+inline bool has_external_result(const OptionalFields& fields) noexcept {
+  return fields.result_bytes >= 0 && is_nil(fields.result);
 }
 
-// How many are written.
-inline uint32_t optional_field_count(const OptionalFields& tail) noexcept {
-  const bool has_text = !is_nil(tail.progress_text) || !is_nil(tail.durable_continuation) || !is_nil(tail.result) ||
-                        !is_nil(tail.unique_key) || !is_nil(tail.depends_on) || !is_nil(tail.waits_for);
-  const int64_t numbers = tail.expires_at & tail.progress & tail.result_bytes & tail.unique_until &
-                          tail.dependency_policy & tail.held_not_before & tail.has_dependents;
-  if (numbers == -1 && !has_text) return 0;
-  if (tail.has_dependents >= 0) return 13;
-  if (tail.held_not_before >= 0) return 12;
-  if (!is_nil(tail.waits_for)) return 11;
-  if (tail.dependency_policy >= 0) return 10;
-  if (!is_nil(tail.depends_on)) return 9;
-  if (tail.unique_until >= 0) return 8;
-  if (!is_nil(tail.unique_key)) return 7;
-  if (tail.result_bytes >= 0) return 6;
-  if (!is_nil(tail.result)) return 5;
-  if (!is_nil(tail.durable_continuation)) return 4;
-  if (!is_nil(tail.progress_text)) return 3;
-  if (tail.progress >= 0) return 2;
-  return tail.expires_at >= 0 ? 1 : 0;
+// Returns the number of optional fields to write: all up to the last one that is not nil.
+inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
+  const bool has_bytes = !is_nil(fields.progress_text) || !is_nil(fields.durable_continuation) ||
+                         !is_nil(fields.result) || !is_nil(fields.unique_key) || !is_nil(fields.depends_on) ||
+                         !is_nil(fields.waits_for);
+  const int64_t numbers = fields.expires_at & fields.progress & fields.result_bytes & fields.unique_until &
+                          fields.dependency_policy & fields.held_not_before & fields.has_dependents;
+  if (numbers == -1 && !has_bytes) return 0;
+  if (fields.has_dependents >= 0) return 13;
+  if (fields.held_not_before >= 0) return 12;
+  if (!is_nil(fields.waits_for)) return 11;
+  if (fields.dependency_policy >= 0) return 10;
+  if (!is_nil(fields.depends_on)) return 9;
+  if (fields.unique_until >= 0) return 8;
+  if (!is_nil(fields.unique_key)) return 7;
+  if (fields.result_bytes >= 0) return 6;
+  if (!is_nil(fields.result)) return 5;
+  if (!is_nil(fields.durable_continuation)) return 4;
+  if (!is_nil(fields.progress_text)) return 3;
+  if (fields.progress >= 0) return 2;
+  return fields.expires_at >= 0 ? 1 : 0;
 }
 
-inline size_t max_optional_bytes(const OptionalFields& tail) noexcept {
-  return tail.progress_text.size + tail.durable_continuation.size + tail.result.size + tail.unique_key.size +
-         tail.depends_on.size + tail.waits_for.size;
+inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
+  return fields.progress_text.size + fields.durable_continuation.size + fields.result.size + fields.unique_key.size +
+         fields.depends_on.size + fields.waits_for.size;
 }
 
-[[gnu::cold, gnu::noinline]] inline void write_optional_fields(Writer& to, uint32_t count,
-                                                               const OptionalFields& tail) noexcept {
-  if (count > 0) to.optional_uint(tail.expires_at);
-  if (count > 1) to.optional_uint(tail.progress);
-  if (count > 2) to.optional_text(tail.progress_text);
-  if (count > 3) to.optional_binary(tail.durable_continuation);
-  if (count > 4) to.optional_binary(tail.result);
-  if (count > 5) to.optional_uint(tail.result_bytes);
-  if (count > 6) to.optional_text(tail.unique_key);
-  if (count > 7) to.optional_uint(tail.unique_until);
-  if (count > 8) to.optional_binary(tail.depends_on);
-  if (count > 9) to.optional_uint(tail.dependency_policy);
-  if (count > 10) to.optional_binary(tail.waits_for);
-  if (count > 11) to.optional_uint(tail.held_not_before);
-  if (count > 12) to.optional_uint(tail.has_dependents);
+[[gnu::cold, gnu::noinline]] inline void write_optional_fields(Writer& writer, uint32_t count,
+                                                               const OptionalFields& fields) noexcept {
+  if (count > 0) writer.optional_uint(fields.expires_at);
+  if (count > 1) writer.optional_uint(fields.progress);
+  if (count > 2) writer.optional_text(fields.progress_text);
+  if (count > 3) writer.optional_binary(fields.durable_continuation);
+  if (count > 4) writer.optional_binary(fields.result);
+  if (count > 5) writer.optional_uint(fields.result_bytes);
+  if (count > 6) writer.optional_text(fields.unique_key);
+  if (count > 7) writer.optional_uint(fields.unique_until);
+  if (count > 8) writer.optional_binary(fields.depends_on);
+  if (count > 9) writer.optional_uint(fields.dependency_policy);
+  if (count > 10) writer.optional_binary(fields.waits_for);
+  if (count > 11) writer.optional_uint(fields.held_not_before);
+  if (count > 12) writer.optional_uint(fields.has_dependents);
 }
 
-// A job record taken apart into spans of its bytes, and put together again. docs/internals/format.md is the law;
-// telha_queue/model/record.py says the same in Python. Knows bytes; knows nothing of time, of RocksDB or of Python
-// objects.
-//
-// The version rule. A newer writer may append fields to the record array or to an event: they are read over, and
-// copied through every rewrite. Any other change raises kVersion and keeps a reader for the version before it.
-
+// Versioning: a newer release may append fields to a record or an event. Unknown fields are skipped when reading and
+// preserved by every rewrite. Any other change must increment kVersion and keep a reader for the previous version.
 constexpr char kVersion = 1;
 constexpr uint32_t kRequiredFields = 15;
-constexpr uint32_t kWrittenFields = 22;  // in every record that this release writes; those of the tail follow
+constexpr uint32_t kWrittenFields = 22;  // always written by this release; the optional fields follow
 constexpr uint32_t kKnownFields = kWrittenFields + kOptionalFields;
 constexpr size_t kJobIdBytes = 16;
 constexpr size_t kMaxKindBytes = 128;
@@ -131,24 +127,24 @@ constexpr uint8_t kDead = 4;
 
 enum DecodeResult { kOk, kCorrupt, kUnsupportedVersion };
 
-// One record. Spans point into the buffer that was decoded and live as long as it does.
+// A decoded record. Its spans point into the source buffer, which must outlive it.
 struct RecordView : EventTrail, OptionalFields {
-  Bytes head;  // job_id to created_at as they are stored: they never change. Nil: write them from the fields
+  Bytes head;  // encoded job_id through created_at, copied verbatim; set to nil after changing any of those fields
   Bytes job_id;
   Bytes kind;
-  Bytes payload;  // nil: it stands in its own row
+  Bytes payload;  // nil if stored in a separate row
   Bytes worker_id;
   Bytes idempotency_key;
   Bytes continuation;
   Bytes dead_reason;
   Bytes reaped_worker_id;
-  Bytes headers;  // the bytes of the array of names and values; nil: none
-  Bytes extra;    // the bytes of a newer writer's fields
+  Bytes headers;  // encoded array of alternating names and values, or nil
+  Bytes extra;    // encoded unknown fields from a newer release
   uint64_t created_at = 0;
   uint64_t lease_generation = 0;
   uint64_t payload_bytes = 0;
   uint64_t events_dropped = 0;
-  int64_t lease_deadline = -1;  // -1 is nil, here and below
+  int64_t lease_deadline = -1;  // -1 means nil in all signed fields
   int64_t not_before = -1;
   int64_t max_attempts = -1;
   int64_t lease_ttl_us = -1;
@@ -159,7 +155,7 @@ struct RecordView : EventTrail, OptionalFields {
   uint8_t state = 0;
 };
 
-// Room for a record that decode, or a copy, fills whole: making it writes nothing, and most jobs pass through several.
+// Storage for a RecordView that decode() or an assignment will overwrite. Skips initialization on hot paths.
 struct UninitializedView {
   union {
     RecordView view;
@@ -168,21 +164,21 @@ struct UninitializedView {
   UninitializedView() noexcept {}
 };
 
-// Names and values in turn, kept as they are stored.
+// Validates an array of alternating names and values, and returns it still encoded.
 inline bool read_headers(Reader& in, Bytes* out) noexcept {
   const char* const start = in.at();
   uint32_t count = 0;
-  Bytes passed;
+  Bytes ignored;
   if (in.nil()) return true;
   if (!in.array(&count) || count % 2 != 0) return false;
   for (uint32_t i = 0; i < count; ++i) {
-    if (!in.text(&passed)) return false;
+    if (!in.text(&ignored)) return false;
   }
   *out = in.since(start);
   return true;
 }
 
-// Returns null, or which field is not as docs/internals/format.md has it.
+// Returns null on success, or a static string that names the invalid field.
 inline const char* read_fields(Reader& in, RecordView* out) noexcept {
   uint32_t count = 0;
   if (!in.array(&count)) return "not an array";
@@ -216,19 +212,19 @@ inline const char* read_fields(Reader& in, RecordView* out) noexcept {
   if (count > 21 && !read_headers(in, &out->headers)) return "headers";
   static_cast<OptionalFields&>(*out) = OptionalFields();
   if (count > kWrittenFields) {
-    const char* const why = read_optional_fields(in, count - kWrittenFields, out);
-    if (why != nullptr) return why;
+    const char* const reason = read_optional_fields(in, count - kWrittenFields, out);
+    if (reason != nullptr) return reason;
   }
   const char* const extra = in.at();
   for (uint32_t i = kKnownFields; i < count; ++i) {
-    if (!in.skip(1)) return "a later field";
+    if (!in.skip(1)) return "malformed unknown field";
     out->extra_count += 1;
   }
   out->extra = in.since(extra);
   return in.left() == 0 ? nullptr : "bytes after the record";
 }
 
-// What must hold between fields, so that no verb has to ask. dead_reason may be absent, so only its presence counts.
+// Checks the cross-field invariants that operations rely on. Only a dead job may have a dead_reason, but it need not.
 inline const char* check_state(const RecordView& view) noexcept {
   const bool is_leased = view.state == kLeased;
   if (is_nil(view.worker_id) == is_leased) return "worker_id does not fit the state";
@@ -237,43 +233,45 @@ inline const char* check_state(const RecordView& view) noexcept {
   return nullptr;
 }
 
-// Checks every byte, in one pass and without allocating. `why` is set to a static text when the answer is not kOk;
-// it names a field and never quotes the record.
-inline DecodeResult decode(const char* data, size_t size, RecordView* out, const char** why) noexcept {
-  *why = "empty";
+// Decodes and fully validates a record in one pass, without allocating. On failure, sets `reason` to a static string
+// that names the problem and never includes record contents.
+inline DecodeResult decode(const char* data, size_t size, RecordView* out, const char** reason) noexcept {
+  *reason = "empty";
   if (size == 0) return kCorrupt;
   if (data[0] != kVersion) {
-    *why = "a format version of a newer release";
+    *reason = "a format version of a newer release";
     return kUnsupportedVersion;
   }
   Reader in(data + 1, size - 1);
-  *why = read_fields(in, out);
-  if (*why == nullptr) *why = check_state(*out);
-  return *why == nullptr ? kOk : kCorrupt;
+  *reason = read_fields(in, out);
+  if (*reason == nullptr) *reason = check_state(*out);
+  return *reason == nullptr ? kOk : kCorrupt;
 }
 
-// What a fence asks of a record, and what a filter does, read alone. Both require a record that decode has accepted.
+// Reads only the fields needed to check a lease token. Requires a record validated by decode().
 inline void read_lease_owner(const Bytes& record, Bytes* worker_id, uint64_t* lease_generation) noexcept {
   Reader in(record.data + 1, record.size - 1);
   uint32_t count = 0;
   uint64_t number = 0;
-  Bytes passed;
+  Bytes ignored;
   in.array(&count);
-  in.binary(&passed) && in.text(&passed) && in.optional_binary(&passed);  // job_id, kind, payload
-  in.uint(&number, UINT64_MAX) && in.uint(&number, UINT64_MAX);           // priority, created_at
-  in.uint(&number, UINT64_MAX) && in.uint(&number, UINT64_MAX);           // state, attempts
+  in.binary(&ignored) && in.text(&ignored) && in.optional_binary(&ignored);  // job_id, kind, payload
+  in.uint(&number, UINT64_MAX) && in.uint(&number, UINT64_MAX);              // priority, created_at
+  in.uint(&number, UINT64_MAX) && in.uint(&number, UINT64_MAX);              // state, attempts
   in.uint(lease_generation, UINT64_MAX) && in.optional_text(worker_id);
 }
 
+// Reads only the kind, for filtering. Requires a record validated by decode().
 inline Bytes kind_of(const Bytes& record) noexcept {
-  // Where every writer of the shortest form has it: behind the version, the header of the array, and the id.
+  // Fast path: in the canonical encoding the kind has a fixed offset, after the version, array header and id.
   constexpr size_t kArrayAt = 1, kIdAt = 4, kKindAt = kIdAt + 2 + kJobIdBytes;
-  constexpr unsigned char kArray16 = 0xdc, kBinary8 = 0xc4, kShortText = 0xa0, kShortBytes = 0x1f;
+  constexpr unsigned char kArray16 = 0xdc, kBinary8 = 0xc4, kFixStr = 0xa0, kFixStrMask = 0x1f;
   if (record.size > kKindAt) {
     const auto* const bytes = reinterpret_cast<const unsigned char*>(record.data);
-    const bool is_usual = bytes[kArrayAt] == kArray16 && bytes[kIdAt] == kBinary8 && bytes[kIdAt + 1] == kJobIdBytes;
-    if (is_usual && (bytes[kKindAt] & ~kShortBytes) == kShortText) {
-      return {record.data + kKindAt + 1, static_cast<size_t>(bytes[kKindAt] & kShortBytes)};
+    const bool is_canonical =
+        bytes[kArrayAt] == kArray16 && bytes[kIdAt] == kBinary8 && bytes[kIdAt + 1] == kJobIdBytes;
+    if (is_canonical && (bytes[kKindAt] & ~kFixStrMask) == kFixStr) {
+      return {record.data + kKindAt + 1, static_cast<size_t>(bytes[kKindAt] & kFixStrMask)};
     }
   }
   Reader in(record.data + 1, record.size - 1);
@@ -291,7 +289,7 @@ inline void write_head(Writer& out, const RecordView& view) noexcept {
   out.uint(view.created_at);
 }
 
-// Room that encode may need.
+// Upper bound on the buffer space that encode() needs.
 inline size_t max_encoded_bytes(const RecordView& view, const NewEvent* appended) noexcept {
   const size_t head_bytes = is_nil(view.head) ? view.job_id.size + view.kind.size + view.payload.size : view.head.size;
   return head_bytes + view.worker_id.size + view.idempotency_key.size + view.continuation.size + view.dead_reason.size +
@@ -299,60 +297,59 @@ inline size_t max_encoded_bytes(const RecordView& view, const NewEvent* appended
          max_trail_bytes(view, appended) + msgpack::kMaxHeaderBytes * (2 + kKnownFields);
 }
 
-// Writes the record to `out`, with one event more unless `appended` is null, and returns its length. `out` has
-// max_encoded_bytes, and no span of `view` lies in it; no single span is 4 GiB or longer.
+// Encodes the record into `out`, adding the event `appended` unless it is null, and returns the length. `out` must hold
+// max_encoded_bytes() and must not overlap any span of `view`. Every span must be shorter than 4 GiB.
 inline size_t encode(const RecordView& view, const NewEvent* appended, char* out) noexcept {
   *out = kVersion;
-  Writer to(out + 1);
-  const uint32_t tail = view.extra_count > 0 ? kOptionalFields : optional_field_count(view);
-  to.array(uint64_t{kWrittenFields} + tail + view.extra_count);
-  is_nil(view.head) ? write_head(to, view) : to.raw(view.head);
-  to.uint(view.state);
-  to.uint(view.attempts);
-  to.uint(view.lease_generation);
-  to.optional_text(view.worker_id);
-  to.optional_uint(view.lease_deadline);
-  to.optional_uint(view.not_before);
-  to.optional_text(view.idempotency_key);
-  to.optional_uint(view.max_attempts);
-  to.optional_binary(view.continuation);
+  Writer writer(out + 1);
+  const uint32_t optional_count = view.extra_count > 0 ? kOptionalFields : optional_field_count(view);
+  writer.array(uint64_t{kWrittenFields} + optional_count + view.extra_count);
+  is_nil(view.head) ? write_head(writer, view) : writer.raw(view.head);
+  writer.uint(view.state);
+  writer.uint(view.attempts);
+  writer.uint(view.lease_generation);
+  writer.optional_text(view.worker_id);
+  writer.optional_uint(view.lease_deadline);
+  writer.optional_uint(view.not_before);
+  writer.optional_text(view.idempotency_key);
+  writer.optional_uint(view.max_attempts);
+  writer.optional_binary(view.continuation);
   uint64_t dropped = 0;
   if (appended != nullptr) {
-    dropped = write_trail(to, view, *appended);
+    dropped = write_trail(writer, view, *appended);
   } else {
-    is_nil(view.events) ? to.array(0) : to.raw(view.events);
+    is_nil(view.events) ? writer.array(0) : writer.raw(view.events);
   }
-  to.uint(view.payload_bytes);
-  to.optional_text(view.dead_reason);
-  to.optional_text(view.reaped_worker_id);
-  to.uint(view.events_dropped + std::min(dropped, UINT64_MAX - view.events_dropped));
-  to.uint(view.crashes);
-  to.optional_uint(view.lease_ttl_us);
-  is_nil(view.headers) ? to.nil() : to.raw(view.headers);
-  if (tail > 0) write_optional_fields(to, tail, view);
-  to.raw(view.extra);
-  return static_cast<size_t>(to.at() - out);
+  writer.uint(view.payload_bytes);
+  writer.optional_text(view.dead_reason);
+  writer.optional_text(view.reaped_worker_id);
+  writer.uint(view.events_dropped + std::min(dropped, UINT64_MAX - view.events_dropped));
+  writer.uint(view.crashes);
+  writer.optional_uint(view.lease_ttl_us);
+  is_nil(view.headers) ? writer.nil() : writer.raw(view.headers);
+  if (optional_count > 0) write_optional_fields(writer, optional_count, view);
+  writer.raw(view.extra);
+  return static_cast<size_t>(writer.at() - out);
 }
 
-// The same into a string, which it replaces.
+// As above, but replaces the contents of a string.
 inline void encode(const RecordView& view, const NewEvent* appended, std::string* out) noexcept {
   out->resize(max_encoded_bytes(view, appended));
   out->resize(encode(view, appended, out->data()));
 }
 
-// The row of a record, under a key that is its own but for state and priority. (Running out of memory here ends the
-// process.)
+// Encodes the record into a new Row, whose key is `key` with the record's state and priority. Aborts if out of memory.
 inline Row encode_row(const char* key, const RecordView& view, const NewEvent* appended) noexcept {
-  constexpr size_t kSmall = 4096;  // written here first, so that the row takes no more memory than it needs
-  const size_t room = max_encoded_bytes(view, appended);
-  char small[kSmall];
-  std::unique_ptr<char[]> large;
-  if (room > kSmall) large.reset(new char[room]);
-  char* const out = large ? large.get() : small;
+  constexpr size_t kStackBytes = 4096;  // encode into a scratch buffer first, so that the row is sized exactly
+  const size_t max_bytes = max_encoded_bytes(view, appended);
+  char stack_buffer[kStackBytes];
+  std::unique_ptr<char[]> heap_buffer;
+  if (max_bytes > kStackBytes) heap_buffer.reset(new char[max_bytes]);
+  char* const out = heap_buffer ? heap_buffer.get() : stack_buffer;
   return Row::of(key, view.state, view.priority, {out, encode(view, appended, out)});
 }
 
-// Whether a record stands under the key it belongs to. Requires the 58 bytes of a job key.
+// True if the record's state, priority, creation time and id match those in the 58-byte job key.
 inline bool matches_key(const RecordView& view, const char* key) noexcept {
   constexpr size_t kStateAt = 32, kPriorityAt = 33, kCreatedAtAt = 34, kJobIdAt = 42;
   return static_cast<unsigned char>(key[kStateAt]) == view.state &&

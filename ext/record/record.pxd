@@ -80,7 +80,7 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
         kCorrupt
         kUnsupportedVersion
 
-    DecodeResult decode(const char* data, size_t size, RecordView* out, const char** why) noexcept
+    DecodeResult decode(const char* data, size_t size, RecordView* out, const char** reason) noexcept
     void encode(const RecordView& view, const NewEvent* appended, string* out) noexcept
     void read_lease_owner(const Bytes& record, Bytes* worker_id, uint64_t* lease_generation) noexcept
     Bytes kind_of(const Bytes& record) noexcept

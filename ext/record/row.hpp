@@ -1,5 +1,5 @@
-// A row of a job, live or archived, in one piece of memory, shared by all that hold it: the verb that made it,
-// the windows, the rows of leased jobs, and the JobRecord that Python was given. It never changes, so nobody copies it.
+// An immutable, reference-counted job row (key and value) in a single allocation. Operations, ready windows, the leased
+// row cache and Python's JobRecord share it without copying.
 #pragma once
 
 #include <atomic>
@@ -12,17 +12,16 @@
 
 namespace telha {
 
-// A handle; null holds nothing. Handles of one row may be copied and dropped by several threads at once. (Running out
-// of memory here ends the process.)
+// A nullable handle. Different handles to the same row may be copied and destroyed concurrently.
 class Row {
  public:
-  static constexpr size_t kKeyBytes = 58;  // record/keys.pxd says what is in it
+  static constexpr size_t kKeyBytes = 58;  // see record/keys.pxd for the layout
   static constexpr size_t kStateAt = 32;
   static constexpr size_t kJobIdAt = 42;
 
   Row() noexcept = default;
   Row(const Row& other) noexcept : block_(other.block_) {
-    if (block_ != nullptr) block_->holders.fetch_add(1, std::memory_order_relaxed);
+    if (block_ != nullptr) block_->ref_count.fetch_add(1, std::memory_order_relaxed);
   }
   Row(Row&& other) noexcept : block_(std::exchange(other.block_, nullptr)) {}
   Row& operator=(Row other) noexcept {
@@ -30,10 +29,10 @@ class Row {
     return *this;
   }
   ~Row() {
-    if (block_ != nullptr && block_->holders.fetch_sub(1, std::memory_order_acq_rel) == 1) std::free(block_);
+    if (block_ != nullptr && block_->ref_count.fetch_sub(1, std::memory_order_acq_rel) == 1) std::free(block_);
   }
 
-  // A new row; takes a copy of both.
+  // Copies the key and value into a new row. Aborts if out of memory.
   static Row of(const char* key, const Bytes& value) noexcept {
     void* const memory = std::malloc(sizeof(Block) + value.size);
     if (memory == nullptr) std::abort();
@@ -41,11 +40,11 @@ class Row {
     row.block_ = new (memory) Block;
     row.block_->value_size = value.size;
     std::memcpy(row.block_->key, key, kKeyBytes);
-    if (value.size != 0) std::memcpy(static_cast<void*>(row.block_ + 1), value.data, value.size);  // it may be nil
+    if (value.size != 0) std::memcpy(static_cast<void*>(row.block_ + 1), value.data, value.size);  // data may be null
     return row;
   }
 
-  // The same for the key of another state and priority.
+  // As above, but overrides the state and priority in the key.
   static Row of(const char* key, uint8_t state, uint8_t priority, const Bytes& value) noexcept {
     Row row = of(key, value);
     row.block_->key[kStateAt] = static_cast<char>(state);
@@ -53,7 +52,7 @@ class Row {
     return row;
   }
 
-  // The same for a row that stands in the archive.
+  // Creates a row that is flagged as archived.
   static Row of_archived(const char* key, const Bytes& value) noexcept {
     Row row = of(key, value);
     row.block_->is_archived = true;
@@ -61,7 +60,7 @@ class Row {
   }
 
   bool is_null() const noexcept { return block_ == nullptr; }
-  // All below want a row that is not null.
+  // The accessors below require a non-null row.
   const char* key() const noexcept { return block_->key; }
   const char* job_id() const noexcept { return block_->key + kJobIdAt; }
   Bytes value() const noexcept { return {reinterpret_cast<const char*>(block_ + 1), block_->value_size}; }
@@ -70,7 +69,7 @@ class Row {
 
  private:
   struct Block {
-    std::atomic<uint32_t> holders{1};
+    std::atomic<uint32_t> ref_count{1};
     char key[kKeyBytes];
     bool is_archived = false;
     size_t value_size = 0;

@@ -1,8 +1,9 @@
 """The job state machine: one function per operation, followed by the helpers that they share.
 
-    step(record, command, now_us, policy) -> the record after the move and its event, or a Refusal
+    step(record, command, now_us, policy) -> the updated record and its event, or a Rejection
 
-Pure: no clock, no I/O, no key, no allocation. A function per verb; each works on a copy that `step` has made.
+Nothing here reads a clock, does I/O or touches keys, and `step` does not allocate. Each operation modifies the copy of
+the record that `step` makes.
 """
 
 from libc.stdint cimport INT64_MAX, UINT64_MAX, int64_t, uint64_t, uint8_t
@@ -21,61 +22,61 @@ from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, n
 cdef inline int step_and_encode(
     const RecordView* before, const Command* command, int64_t now_us, const Policy* policy, string* out
 ) noexcept nogil:
-    """Step, and write the new record to `out`; on a refusal `out` is left as it is."""
+    """Run `step` and encode the updated record into `out`. A rejection leaves `out` unchanged."""
     cdef RecordView after
-    cdef TransitionEvent moved
-    cdef int refusal = step(before, command, now_us, policy, &after, &moved)
-    if refusal == APPLIED:
-        encode(after, <const NewEvent*>NULL if command.operation == LINK else &moved.event, out)
-    return refusal
+    cdef TransitionEvent emitted
+    cdef int rejection = step(before, command, now_us, policy, &after, &emitted)
+    if rejection == APPLIED:
+        encode(after, <const NewEvent*>NULL if command.operation == LINK else &emitted.event, out)
+    return rejection
 
 
 cdef inline int step(
     const RecordView* before, const Command* command, int64_t now_us, const Policy* policy, RecordView* after,
-    TransitionEvent* moved
+    TransitionEvent* emitted
 ) noexcept nogil:
-    """Apply one verb to one job. Spans of `after` and `moved` point into the old record and the command.
+    """Apply one command to one job. Spans in `after` and `emitted` point into the old record and the command.
 
-    Returns APPLIED, or the Refusal; then `after` and `moved` mean nothing. Times are not negative.
+    Returns APPLIED or a Rejection. After a rejection the outputs are unspecified. Timestamps must not be negative.
     """
     after[0] = before[0]
     if command.operation == LEASE:
-        return _lease(after, command, now_us, policy, moved)
+        return _lease(after, command, now_us, policy, emitted)
     if command.operation == EXTEND:
-        return _extend(after, command, now_us, moved)
+        return _extend(after, command, now_us, emitted)
     if command.operation == CHECKPOINT:
-        return _checkpoint(after, command, now_us, moved)
+        return _checkpoint(after, command, now_us, emitted)
     if command.operation == STATS:
-        return _stats(after, command, now_us, moved)
+        return _stats(after, command, now_us, emitted)
     if command.operation == COMPLETE:
-        return _complete(after, command, now_us, policy, moved)
+        return _complete(after, command, now_us, policy, emitted)
     if command.operation == FAIL:
-        return _fail(after, command, now_us, policy, moved)
+        return _fail(after, command, now_us, policy, emitted)
     if command.operation == RELEASE:
-        return _release(after, command, now_us, moved)
+        return _release(after, command, now_us, emitted)
     if command.operation == PROGRESS:
-        return _progress(after, command, now_us, moved)
+        return _progress(after, command, now_us, emitted)
     if command.operation == REAP:
-        return _reap(after, now_us, policy, moved)
+        return _reap(after, now_us, policy, emitted)
     if command.operation == RESTORE:
-        return _restore(after, now_us, moved)
+        return _restore(after, now_us, emitted)
     if command.operation == CANCEL:
-        return _cancel(after, command, now_us, moved)
+        return _cancel(after, command, now_us, emitted)
     if command.operation == EXPIRE:
-        return _expire(after, now_us, moved)
+        return _expire(after, now_us, emitted)
     if command.operation == RESCHEDULE:
-        return _reschedule(after, command, now_us, moved)
+        return _reschedule(after, command, now_us, emitted)
     if command.operation == COALESCE:
-        return _coalesce(after, command, now_us, moved)
+        return _coalesce(after, command, now_us, emitted)
     if command.operation == SETTLE:
-        return _settle(after, command, now_us, moved)
+        return _settle(after, command, now_us, emitted)
     if command.operation == LINK:
         return set_has_dependents(after)
-    return _retry(after, command, now_us, moved)
+    return _retry(after, command, now_us, emitted)
 
 
 cdef inline int _lease(
-    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* emitted
 ) noexcept nogil:
     if job.state != PENDING or job.lease_generation == UINT64_MAX:
         return INVALID_TRANSITION
@@ -93,55 +94,59 @@ cdef inline int _lease(
     job.reaped_worker_id = nil()
     job.progress = -1
     job.progress_text = nil()
-    return _set_event(moved, now_us, b"leased", command.worker_id)
+    return _set_event(emitted, now_us, b"leased", command.worker_id)
 
 
-cdef inline int _extend(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
-    if not _owns_lease(job, command):
-        return LEASE_CONFLICT
-    _extend_deadline(job, command, now_us)
-    return _set_event(moved, now_us, b"extended", nil())
-
-
-cdef inline int _checkpoint(
-    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+cdef inline int _extend(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
     _extend_deadline(job, command, now_us)
-    _set_event(moved, now_us, b"checkpoint", _format_decimal(command.continuation.size, moved.digits))
-    moved.event.suffix = text(b" bytes")
+    return _set_event(emitted, now_us, b"extended", nil())
+
+
+cdef inline int _checkpoint(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
+    if not _owns_lease(job, command):
+        return LEASE_CONFLICT
+    _extend_deadline(job, command, now_us)
+    _set_event(emitted, now_us, b"checkpoint", _format_decimal(command.continuation.size, emitted.digits))
+    emitted.event.suffix = text(b" bytes")
     if command.durable:
         job.durable_continuation = command.continuation
-        moved.event.prefix = text(b"durable, ")
+        emitted.event.prefix = text(b"durable, ")
     else:
         job.continuation = command.continuation
     return APPLIED
 
 
 cdef inline int _progress(
-    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
     _extend_deadline(job, command, now_us)
     job.progress = command.progress
     job.progress_text = command.detail
-    return _set_event(moved, now_us, b"extended", nil())
+    return _set_event(emitted, now_us, b"extended", nil())
 
 
-cdef inline int _stats(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _stats(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
-    return _set_event(moved, now_us, b"stats", command.detail)
+    return _set_event(emitted, now_us, b"stats", command.detail)
 
 
 cdef inline int _complete(
-    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* emitted
 ) noexcept nogil:
     if _owns_lease(job, command):
         _set_completed(job, command)
-        return _set_event(moved, now_us, b"completed", nil())
+        return _set_event(emitted, now_us, b"completed", nil())
     if not (
         command.accept_late
         and (job.state == PENDING or job.state == DEAD)
@@ -154,11 +159,11 @@ cdef inline int _complete(
     job.not_before = -1
     job.dead_reason = nil()
     job.reaped_worker_id = nil()
-    return _set_event(moved, now_us, b"completed", text(b"late"))
+    return _set_event(emitted, now_us, b"completed", text(b"late"))
 
 
 cdef inline int _fail(
-    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, const Policy* policy, TransitionEvent* emitted
 ) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
@@ -170,28 +175,28 @@ cdef inline int _fail(
     if reason != NULL and command.cause == CAUSE_TIMEOUT:
         reason = b"timeout"
     if reason != NULL:
-        return _dead_letter(job, moved, now_us, reason, command.detail)
+        return _dead_letter(job, emitted, now_us, reason, command.detail)
     if command.delay_us < 0:
         _set_backoff(job, now_us, policy)
     else:
         _set_delayed(job, now_us, command.delay_us)
     if _expires_before_due(job, now_us):
-        return _dead_letter(job, moved, now_us, b"expired", command.detail)
-    return _set_event(moved, now_us, b"failed", command.detail)
+        return _dead_letter(job, emitted, now_us, b"expired", command.detail)
+    return _set_event(emitted, now_us, b"failed", command.detail)
 
 
 cdef inline int _release(
-    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
     if not _owns_lease(job, command):
         return LEASE_CONFLICT
     _set_delayed(job, now_us, command.delay_us)
     if _expires_before_due(job, now_us):
-        return _dead_letter(job, moved, now_us, b"expired", nil())
-    return _set_event(moved, now_us, b"released", nil())
+        return _dead_letter(job, emitted, now_us, b"expired", nil())
+    return _set_event(emitted, now_us, b"released", nil())
 
 
-cdef inline int _reap(RecordView* job, int64_t now_us, const Policy* policy, TransitionEvent* moved) noexcept nogil:
+cdef inline int _reap(RecordView* job, int64_t now_us, const Policy* policy, TransitionEvent* emitted) noexcept nogil:
     cdef Bytes worker_id = job.worker_id
     cdef const char* reason
     if job.state != LEASED or job.lease_deadline < 0:
@@ -204,25 +209,27 @@ cdef inline int _reap(RecordView* job, int64_t now_us, const Policy* policy, Tra
     if reason == NULL:
         _set_backoff(job, now_us, policy)
         if not _expires_before_due(job, now_us):
-            return _set_event(moved, now_us, b"reaped", worker_id)
+            return _set_event(emitted, now_us, b"reaped", worker_id)
         reason = b"expired"
-    _dead_letter(job, moved, now_us, reason, worker_id)
-    moved.event.prefix = text(b"lease of ")
-    moved.event.suffix = text(b" expired")
+    _dead_letter(job, emitted, now_us, reason, worker_id)
+    emitted.event.prefix = text(b"lease of ")
+    emitted.event.suffix = text(b" expired")
     return APPLIED
 
 
-# The rules of the state machine for what is asked of a job without its lease; record/transitions.pxd has the others.
+# Operations that need no lease token.
 
 
-# What becomes of a job when one that it waits for dies. As in telha_queue/job.py.
+# What happens to a blocked job when one of its dependencies dies. Must match telha_queue/job.py.
 cdef enum DependencyPolicy:
     POLICY_HOLD = 0
     POLICY_CANCEL = 1
     POLICY_PROCEED = 2
 
 
-cdef inline int _retry(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _retry(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
     if job.state != DEAD:
         return INVALID_TRANSITION
     job.state = PENDING
@@ -232,101 +239,104 @@ cdef inline int _retry(RecordView* job, const Command* command, int64_t now_us, 
     job.dead_reason = nil()
     job.reaped_worker_id = nil()
     if is_expired(job, now_us):
-        job.expires_at = -1  # whoever retries it wants it done nevertheless
-    return _set_event(moved, now_us, b"retried", command.detail)
+        job.expires_at = -1  # an explicit retry overrides an expiry that has passed
+    return _set_event(emitted, now_us, b"retried", command.detail)
 
 
-cdef inline int _restore(RecordView* job, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _restore(RecordView* job, int64_t now_us, TransitionEvent* emitted) noexcept nogil:
     cdef Bytes worker_id = job.worker_id
     if job.state != LEASED:
         return INVALID_TRANSITION
     _clear_lease(job, PENDING)
-    return _set_event(moved, now_us, b"restored", worker_id)
+    return _set_event(emitted, now_us, b"restored", worker_id)
 
 
-cdef inline int _cancel(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _cancel(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
     if job.state != PENDING and job.state != LEASED:
         return INVALID_TRANSITION
-    return _terminate(job, moved, now_us, b"cancelled", command.detail)
+    return _terminate(job, emitted, now_us, b"cancelled", command.detail)
 
 
-cdef inline int _expire(RecordView* job, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _expire(RecordView* job, int64_t now_us, TransitionEvent* emitted) noexcept nogil:
     if job.state != PENDING:
         return INVALID_TRANSITION
     if not is_expired(job, now_us):
         return NOT_DUE
-    return _terminate(job, moved, now_us, b"expired", nil())
+    return _terminate(job, emitted, now_us, b"expired", nil())
 
 
 cdef inline int _reschedule(
-    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
-    cdef int64_t gate
+    cdef int64_t not_before
     if job.state != PENDING:
         return INVALID_TRANSITION
     if command.priority >= 0:
         job.priority = <uint8_t>command.priority
-        job.head = nil()  # in which it is stored
+        job.head = nil()  # the encoded head contains the old priority
     if command.not_before >= 0:
-        gate = command.not_before if command.not_before > 0 else -1
+        not_before = command.not_before if command.not_before > 0 else -1
         if is_nil(job.waits_for):
-            job.not_before = gate
+            job.not_before = not_before
         else:
-            job.held_not_before = gate
-    return _set_event(moved, now_us, b"rescheduled", command.detail)
+            job.held_not_before = not_before
+    return _set_event(emitted, now_us, b"rescheduled", command.detail)
 
 
 cdef inline int _coalesce(
-    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
     if job.state != PENDING:
         return INVALID_TRANSITION
     job.payload = command.coalesced.payload
     job.payload_bytes = command.coalesced.payload_bytes
     job.headers = command.coalesced.headers
-    job.head = nil()  # in which the payload is stored
-    return _set_event(moved, now_us, b"coalesced", nil())
+    job.head = nil()  # the encoded head contains the old payload
+    return _set_event(emitted, now_us, b"coalesced", nil())
 
 
-cdef inline int _settle(RecordView* job, const Command* command, int64_t now_us, TransitionEvent* moved) noexcept nogil:
+cdef inline int _settle(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
     cdef Bytes job_id = text(b"") if is_nil(command.detail) else command.detail
     if job.state != PENDING or is_nil(job.waits_for):
         return INVALID_TRANSITION
     if command.is_dead and job.dependency_policy == POLICY_HOLD:
         return NOT_DUE
     if command.is_dead and job.dependency_policy == POLICY_CANCEL:
-        _dead_letter(job, moved, now_us, b"dependency", job_id)
+        _dead_letter(job, emitted, now_us, b"dependency", job_id)
     else:
         set_waits_for(job, command.waits_for, job.held_not_before)
-        _set_event(moved, now_us, b"settled", job_id)
-    moved.event.prefix = text(b"dependency ")
-    moved.event.suffix = text(b" dead" if command.is_dead else b" completed")
+        _set_event(emitted, now_us, b"settled", job_id)
+    emitted.event.prefix = text(b"dependency ")
+    emitted.event.suffix = text(b" dead" if command.is_dead else b" completed")
     return APPLIED
 
 
 cdef inline int set_has_dependents(RecordView* job) noexcept nogil:
-    """Note that others wait for a job. It is no event of its own."""
+    """Flag a job as having dependents. Adds no event."""
     if job.state != PENDING and job.state != LEASED and job.state != DEAD:
         return INVALID_TRANSITION
     job.has_dependents = 1
     return APPLIED
 
 
-# What the rules of record/transitions.pxd are made of: each does one thing to a job, or asks one thing of it.
+# Shared helpers.
 
 
 cdef inline bint is_expired(const RecordView* job, int64_t now_us) noexcept nogil:
-    """Whether it is too late to lease a job."""
+    """Return whether the job has reached expires_at and can no longer be leased."""
     return 0 <= job.expires_at <= now_us
 
 
 cdef inline bint _expires_before_due(const RecordView* job, int64_t now_us) noexcept nogil:
-    # It is over before its gate opens.
     return is_expired(job, max(job.not_before, now_us))
 
 
 cdef inline bint _owns_lease(const RecordView* job, const Command* command) noexcept nogil:
-    # An expired lease is in force until the reaper or a new lease ends it.
+    # The deadline is not checked: an expired lease stays valid until it is reaped or superseded.
     return (
         job.state == LEASED
         and job.lease_generation == command.lease_generation
@@ -335,7 +345,7 @@ cdef inline bint _owns_lease(const RecordView* job, const Command* command) noex
 
 
 cdef inline void _extend_deadline(RecordView* job, const Command* command, int64_t now_us) noexcept nogil:
-    # A ttl of 0 is the one of the lease. A record of an older writer has none; its deadline then stays.
+    # A TTL of 0 reuses the lease's TTL, which records from older releases lack. The deadline never moves back.
     cdef int64_t ttl_us = command.ttl_us if command.ttl_us > 0 else max(job.lease_ttl_us, 0)
     job.lease_deadline = max(job.lease_deadline, add_duration_us(now_us, ttl_us))
 
@@ -366,48 +376,50 @@ cdef inline void _set_backoff(RecordView* job, int64_t now_us, const Policy* pol
 
 
 cdef inline void _set_dead(RecordView* job, const char* reason) noexcept nogil:
-    # What it waits for stays: a retry asks for it.
+    # waits_for is preserved because a retry needs it.
     _clear_lease(job, DEAD)
     job.not_before = -1
     job.held_not_before = -1
     job.dead_reason = text(reason)
 
 
-cdef inline void set_waits_for(RecordView* job, Bytes waits_for, int64_t own_gate) noexcept nogil:
-    # Keeps it from being leased while it waits for others; then it is due at its own gate.
-    cdef bint is_waiting = waits_for.size > 0
-    job.waits_for = waits_for if is_waiting else nil()
-    job.not_before = INT64_MAX if is_waiting else own_gate
-    job.held_not_before = own_gate if is_waiting else -1
+cdef inline void set_waits_for(RecordView* job, Bytes waits_for, int64_t not_before) noexcept nogil:
+    # A blocked job is never due. Its own not_before is saved in held_not_before until it is unblocked.
+    cdef bint is_blocked = waits_for.size > 0
+    job.waits_for = waits_for if is_blocked else nil()
+    job.not_before = INT64_MAX if is_blocked else not_before
+    job.held_not_before = not_before if is_blocked else -1
 
 
 cdef inline int _dead_letter(
-    RecordView* job, TransitionEvent* moved, int64_t now_us, const char* reason, Bytes detail
+    RecordView* job, TransitionEvent* emitted, int64_t now_us, const char* reason, Bytes detail
 ) noexcept nogil:
     _set_dead(job, reason)
-    return _set_event(moved, now_us, b"dead", detail)
+    return _set_event(emitted, now_us, b"dead", detail)
 
 
 cdef inline int _terminate(
-    RecordView* job, TransitionEvent* moved, int64_t now_us, const char* reason, Bytes detail
+    RecordView* job, TransitionEvent* emitted, int64_t now_us, const char* reason, Bytes detail
 ) noexcept nogil:
-    # A verb of its own ends the job, whose name is the event. Nobody may finish it late.
+    # For cancel and expire, where the reason is also the event name. Clearing reaped_worker_id forbids late completion.
     _set_dead(job, reason)
     job.reaped_worker_id = nil()
-    return _set_event(moved, now_us, reason, detail)
+    return _set_event(emitted, now_us, reason, detail)
 
 
-cdef inline int _set_event(TransitionEvent* moved, int64_t now_us, const char* transition, Bytes detail) noexcept nogil:
-    moved.event.at = now_us
-    moved.event.transition = text(transition)
-    moved.event.detail = detail
-    moved.event.prefix = nil()
-    moved.event.suffix = nil()
+cdef inline int _set_event(
+    TransitionEvent* emitted, int64_t now_us, const char* transition, Bytes detail
+) noexcept nogil:
+    emitted.event.at = now_us
+    emitted.event.transition = text(transition)
+    emitted.event.detail = detail
+    emitted.event.prefix = nil()
+    emitted.event.suffix = nil()
     return APPLIED
 
 
 cdef inline Bytes _format_decimal(uint64_t number, char* digits) noexcept nogil:
-    """Write a number as text to the end of the 20 bytes at `digits`, which hold any uint64."""
+    """Format a number in decimal, right-aligned in the 20-byte buffer `digits`, which fits any uint64."""
     cdef Bytes decimal
     cdef size_t at = 20
     while True:

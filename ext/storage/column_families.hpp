@@ -36,11 +36,12 @@ inline constexpr size_t kColumnFamilies = static_cast<size_t>(ColumnFamily::kCou
 inline constexpr std::array<const char*, kColumnFamilies> kColumnFamilyNames = {
     "default",  "jobs", "ids",    "idempotency", "payloads", "results",
     "expiries", "data", "unique", "links",       "archive",  "changes"};
-inline constexpr size_t kArchiveBlockBytes = 32 << 10;  // so that much that is alike is compressed together
-inline constexpr size_t kBandBytes = 34;  // scope, state, priority: rows of one band are inserted in key order
+inline constexpr size_t kArchiveBlockBytes = 32 << 10;  // large blocks compress similar records better
+// Key prefix of a priority band: scope, state, priority. Rows within a band are inserted in key order.
+inline constexpr size_t kBandBytes = 34;
 
-// The jobs family takes three writes for one of the others, and the meta family next to none. The last seven have
-// rows of few jobs.
+// Memtables are sized by write volume. `jobs` gets three writes for each write to `ids`, `idempotency` or `payloads`.
+// Few jobs have rows in the other column families, and metadata is rarely written.
 inline uint64_t memtable_bytes(ColumnFamily family, const Settings& settings) noexcept {
   constexpr uint64_t kMinBytes = 64 << 10;
   switch (family) {
@@ -57,26 +58,26 @@ inline uint64_t memtable_bytes(ColumnFamily family, const Settings& settings) no
   }
 }
 
-// What the library has: the archive is read seldom, so it may take longer and get smaller.
+// Picks a codec that the linked RocksDB supports. The archive is rarely read, so it trades speed for size.
 inline rocksdb::CompressionType compression(ColumnFamily family) noexcept {
   const auto supported = rocksdb::GetSupportedCompressions();
-  const auto has = [&](rocksdb::CompressionType kind) {
-    return std::find(supported.begin(), supported.end(), kind) != supported.end();
+  const auto is_supported = [&](rocksdb::CompressionType codec) {
+    return std::find(supported.begin(), supported.end(), codec) != supported.end();
   };
-  if (family == ColumnFamily::kArchive && has(rocksdb::kZSTD)) return rocksdb::kZSTD;
-  return has(rocksdb::kLZ4Compression) ? rocksdb::kLZ4Compression : rocksdb::kNoCompression;
+  if (family == ColumnFamily::kArchive && is_supported(rocksdb::kZSTD)) return rocksdb::kZSTD;
+  return is_supported(rocksdb::kLZ4Compression) ? rocksdb::kLZ4Compression : rocksdb::kNoCompression;
 }
 
 inline rocksdb::ColumnFamilyOptions family_options(ColumnFamily family, const Settings& settings,
                                                    const std::shared_ptr<rocksdb::Cache>& cache) noexcept {
   rocksdb::BlockBasedTableOptions table;
   table.block_cache = cache;
-  // In the cache, so that memory has a bound, and in parts: the whole index of a file is larger than a shard of the
-  // cache, is then never kept, and reading it made each look-up in a file cost 150 us instead of 1.
+  // Index and filter blocks live in the block cache to bound memory. They are partitioned because a whole index is
+  // larger than a cache shard and would never stay cached, which made each SST lookup take 150 us instead of 1 us.
   table.cache_index_and_filter_blocks = true;
   table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
   table.partition_filters = true;
-  // Look-ups of these are by whole key; the jobs family is scanned, and looked up where the row is known to be.
+  // Bloom filters help point lookups that may miss. `jobs` is only scanned, or read by a key known to exist.
   if (family == ColumnFamily::kIds || family == ColumnFamily::kIdempotency || family == ColumnFamily::kArchive) {
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
   }

@@ -1,4 +1,4 @@
-// The checksum that RocksDB's logs carry, and the mark. Knows bytes only.
+// CRC-32C (Castagnoli), the checksum of RocksDB's WAL records and of the sync mark.
 #pragma once
 
 #include <array>
@@ -20,20 +20,20 @@ inline constexpr std::array<uint32_t, 256> kTable = [] {
   return table;
 }();
 
-inline uint32_t by_table(uint32_t crc, const char* data, size_t size) noexcept {
+inline uint32_t extend_portable(uint32_t crc, const char* data, size_t size) noexcept {
   for (size_t i = 0; i < size; ++i) crc = kTable[(crc ^ static_cast<uint8_t>(data[i])) & 0xFF] ^ (crc >> 8);
   return crc;
 }
 
 #ifdef __x86_64__
-__attribute__((target("sse4.2"))) inline uint32_t by_hardware(uint32_t crc, const char* data, size_t size) noexcept {
-  uint64_t wide = crc;
+__attribute__((target("sse4.2"))) inline uint32_t extend_sse42(uint32_t crc, const char* data, size_t size) noexcept {
+  uint64_t crc64 = crc;
   for (; size >= 8; data += 8, size -= 8) {
     uint64_t word;
     std::memcpy(&word, data, sizeof word);
-    wide = __builtin_ia32_crc32di(wide, word);
+    crc64 = __builtin_ia32_crc32di(crc64, word);
   }
-  return by_table(static_cast<uint32_t>(wide), data, size);
+  return extend_portable(static_cast<uint32_t>(crc64), data, size);
 }
 #endif
 
@@ -41,9 +41,9 @@ __attribute__((target("sse4.2"))) inline uint32_t by_hardware(uint32_t crc, cons
 
 inline uint32_t crc32c(const char* data, size_t size) noexcept {
 #ifdef __x86_64__
-  if (__builtin_cpu_supports("sse4.2")) return ~crc32c_detail::by_hardware(~0u, data, size);
+  if (__builtin_cpu_supports("sse4.2")) return ~crc32c_detail::extend_sse42(~0u, data, size);
 #endif
-  return ~crc32c_detail::by_table(~0u, data, size);
+  return ~crc32c_detail::extend_portable(~0u, data, size);
 }
 
 }  // namespace telha

@@ -26,11 +26,10 @@
 
 namespace telha {
 
-// RocksDB's info log, written nowhere.
+// Discards RocksDB's info log.
 //
-// The default logger writes a LOG file beside the data. On a full disk a RocksDB with assertions aborts the process in
-// that write, at the very moment when the queue has to report the full disk (facebook/rocksdb: WritableFileWriter).
-
+// The default logger writes a LOG file in the data directory. On a full disk that write fails an assertion in
+// WritableFileWriter, so a RocksDB built with assertions would abort before the queue could report the error.
 class NullLogger final : public rocksdb::Logger {
  public:
   NullLogger() : Logger(rocksdb::InfoLogLevel::FATAL_LEVEL) {}
@@ -38,15 +37,12 @@ class NullLogger final : public rocksdb::Logger {
   void Logv(const char*, va_list) override {}
 };
 
-// Writes that RocksDB would hold up for ever. When a flush has no room on the disk, RocksDB waits until
-// there is some, and has every writer wait with it once its buffers are full. A caller is told instead.
-
-// What went wrong in the background and is not over. RocksDB's threads tell it.
+// Remembers the background (flush or compaction) error that RocksDB has not recovered from. Thread-safe.
 class BackgroundErrors : public rocksdb::EventListener {
  public:
   void OnBackgroundError(rocksdb::BackgroundErrorReason, rocksdb::Status* error) override {
     std::lock_guard lock(mutex_);
-    // What follows from a full disk does not say that it does.
+    // Keep NoSpace: the I/O errors that follow from a full disk do not name it as their cause.
     if (!error_.IsNoSpace() || !error->IsIOError()) error_ = *error;
   }
   void OnErrorRecoveryEnd(const rocksdb::BackgroundErrorRecoveryInfo& info) override {
@@ -60,7 +56,7 @@ class BackgroundErrors : public rocksdb::EventListener {
     return error_;
   }
 
-  // What is behind an error that a call met.
+  // Returns the pending NoSpace error if `status` is a generic I/O error, and otherwise `status`.
   rocksdb::Status cause_of(rocksdb::Status status) const noexcept {
     rocksdb::Status error = this->error();
     return error.IsNoSpace() && status.IsIOError() && !status.IsNoSpace() ? error : status;
@@ -71,8 +67,8 @@ class BackgroundErrors : public rocksdb::EventListener {
   rocksdb::Status error_;
 };
 
-// A write that waits while RocksDB catches up with its work, but not while that work fails: then nothing is written,
-// and the answer is why.
+// Writes a batch, waiting out write stalls. If a background error is pending during a stall, writes nothing and returns
+// that error. A plain DB::Write would block indefinitely once the memtables are full and a flush has no disk space.
 inline rocksdb::Status write_or_fail_on_stall(rocksdb::DB* db, const BackgroundErrors& background, bool sync,
                                               rocksdb::WriteBatch* batch) noexcept {
   rocksdb::WriteOptions options;
@@ -88,31 +84,30 @@ inline rocksdb::Status write_or_fail_on_stall(rocksdb::DB* db, const BackgroundE
   }
 }
 
-// The RocksDB database behind a store: its column families, options, and the order in which it is opened
-// and closed. Knows bytes; knows nothing of jobs.
-
-// What an operator chose to do without.
+// The loss that an operator accepted by opening a damaged store for recovery.
 struct DataLoss {
-  std::string damage;             // empty: nothing was missing
-  uint64_t sequence_numbers = 0;  // of the newest rows; others may be missing too
+  std::string damage;             // empty if nothing was lost
+  uint64_t sequence_numbers = 0;  // how many of the newest row versions were lost; older ones may be missing too
 };
 
+// Owns a store's RocksDB instance and column family handles, and orders the steps of opening and closing them.
 class Database {
  public:
-  // Changes the options before they are used: how bench/baseline.cc measures those that were not chosen.
+  // Adjusts the options just before opening. bench/baseline.cc uses it to measure alternative settings.
   using OptionsOverride = std::function<void(rocksdb::DBOptions*, rocksdb::ColumnFamilyOptions* jobs)>;
-  void set_options_override(OptionsOverride trial) noexcept { options_override_ = std::move(trial); }
+  void set_options_override(OptionsOverride callback) noexcept { options_override_ = std::move(callback); }
 
-  // Corruption when something is gone that was on disk. With `recovers`, that is told in `dropped` instead.
-  rocksdb::Status open(const Settings& settings, bool recovers, DataLoss* dropped) noexcept {
+  // Opens or creates the database. Returns Corruption if data recorded in the sync mark is missing or damaged. With
+  // `accept_loss`, opens anyway and describes the damage in `loss`.
+  rocksdb::Status open(const Settings& settings, bool accept_loss, DataLoss* loss) noexcept {
     rocksdb::Status status =
         SyncedFiles::status_of(synced_files_.open(settings.path, settings.durability == Durability::kSync));
-    if (!status.ok() && !(recovers && status.IsCorruption())) return status;
+    if (!status.ok() && !(accept_loss && status.IsCorruption())) return status;
     const SyncMark mark = synced_files_.last_mark();
     OpenCheck check = OpenCheck::run(settings.path, mark);
     if (check.error != 0) return SyncedFiles::status_of(check.error, settings.path);
     if (!status.ok()) check.damage.push_back(status.ToString());
-    if (!check.damage.empty() && !recovers) return rocksdb::Status::Corruption(check.text());
+    if (!check.damage.empty() && !accept_loss) return rocksdb::Status::Corruption(check.text());
     if (check.is_stale) synced_files_.clear();
     if (!check.torn_manifest.empty() &&
         ::truncate(check.torn_manifest.c_str(), static_cast<off_t>(check.torn_offset)) != 0) {
@@ -124,39 +119,39 @@ class Database {
     if (!status.ok()) return status;
     const uint64_t sequence = db_->GetLatestSequenceNumber();
     check.compare(sequence, mark);
-    if (!check.damage.empty() && !recovers) {
+    if (!check.damage.empty() && !accept_loss) {
       (void)close();
       return rocksdb::Status::Corruption(check.text());
     }
-    if (!check.damage.empty()) *dropped = {check.text(), mark.sequence - std::min(sequence, mark.sequence)};
-    // RocksDB has written to table files what it found in the logs: all of it is on disk now.
+    if (!check.damage.empty()) *loss = {check.text(), mark.sequence - std::min(sequence, mark.sequence)};
+    // Recovery flushed the contents of the old WALs to SST files, so everything up to `sequence` is durable.
     synced_files_.finish_open(sequence);
     status = synced_files_.write_mark();
     if (!status.ok()) (void)close();
     return status;
   }
 
-  // For a disk that takes no writes: reads the log into memory, and writes nothing.
+  // Opens for reads while the disk rejects writes. Replays the WAL into memory and writes nothing.
   rocksdb::Status open_read_only(const Settings& settings) noexcept { return open_rocksdb(settings, false, true); }
 
-  // The newest row that stands whole in a log; 0 when nobody can tell, because a write failed whose rows RocksDB may
-  // have counted.
+  // Returns the sequence number of the newest row fully written to a WAL. Returns 0 (unknown) after a failed WAL write,
+  // because RocksDB may have advanced its sequence number past rows that never reached the file.
   uint64_t newest_sequence() const noexcept {
     const uint64_t sequence = db_->GetLatestSequenceNumber();
     return synced_files_.has_wal_failed() ? 0 : sequence;
   }
 
-  // Takes to disk all that was written so far.
+  // Makes all completed writes durable.
   rocksdb::Status sync() noexcept { return synced_files_.sync_wals(); }
 
-  // Rows up to this sequence number are on disk: what a later open demands.
+  // Records in the sync mark that rows up to `sequence` are durable. A later open fails if they are missing.
   rocksdb::Status mark(uint64_t sequence) noexcept {
     synced_files_.advance_synced(sequence);
     return synced_files_.write_mark();
   }
 
-  // Requires that no call is under way and no iterator is left. Column family handles go before the database: RocksDB
-  // ends the process otherwise.
+  // Requires that no call is in progress and no iterator is alive. Column family handles must be destroyed before the
+  // database, or RocksDB aborts.
   rocksdb::Status close() noexcept {
     if (db_ == nullptr) return rocksdb::Status::OK();
     for (auto*& handle : handles_) {
@@ -165,12 +160,12 @@ class Database {
     }
     const rocksdb::Status status = db_->Close();
     db_.reset();
-    (void)synced_files_.write_mark();  // what RocksDB may have fsynced while it was closed; an older mark is true too
+    (void)synced_files_.write_mark();  // Close() may have fsynced more; on failure the previous mark is still valid
     synced_files_.close();
     return status;
   }
 
-  // Waits while RocksDB catches up with its work, but not while that work fails.
+  // See write_or_fail_on_stall().
   rocksdb::Status write(bool sync, rocksdb::WriteBatch* batch) const noexcept {
     return write_or_fail_on_stall(db_.get(), *background_errors_, sync, batch);
   }
@@ -188,9 +183,9 @@ class Database {
   }
 
  private:
-  static constexpr int kCacheShardBits = 2;  // few threads, and blocks that are large beside a small cache
+  static constexpr int kCacheShardBits = 2;  // few shards: there are few threads, and a shard must fit large blocks
 
-  rocksdb::Status open_rocksdb(const Settings& settings, bool is_new, bool reads_only) noexcept {
+  rocksdb::Status open_rocksdb(const Settings& settings, bool is_new, bool read_only) noexcept {
     std::vector<rocksdb::ColumnFamilyDescriptor> families;
     const auto cache = rocksdb::NewLRUCache(settings.block_cache_bytes, kCacheShardBits);
     for (size_t i = 0; i < kColumnFamilies; ++i) {
@@ -205,23 +200,24 @@ class Database {
     options.wal_filter = &gap_filter_;
     if (options_override_) options_override_(&options, &families[static_cast<size_t>(ColumnFamily::kJobs)].options);
     synced_files_.current_file_error = rocksdb::Status::OK();
-    // While it opens, RocksDB 7.8 writes and reads its file of options again after each family that it creates.
-    const size_t first = is_new ? 1 : kColumnFamilies;
-    const std::vector<rocksdb::ColumnFamilyDescriptor> known(families.begin(), families.begin() + first);
-    rocksdb::Status status = reads_only ? open_read_only_into(options, settings.path, known, &handles, &db_)
-                                        : open_into(options, settings.path, known, &handles, &db_);
+    // During Open, RocksDB 7.8 rewrites and rereads its OPTIONS file after each column family that it creates. A new
+    // database therefore opens with only the default one and creates the rest in a single call.
+    const size_t initial_count = is_new ? 1 : kColumnFamilies;
+    const std::vector<rocksdb::ColumnFamilyDescriptor> initial(families.begin(), families.begin() + initial_count);
+    rocksdb::Status status = read_only ? open_read_only_into(options, settings.path, initial, &handles, &db_)
+                                       : open_into(options, settings.path, initial, &handles, &db_);
     if (status.IsInvalidArgument() && !synced_files_.current_file_error.ok()) return synced_files_.current_file_error;
     if (!status.ok()) return status;
     std::copy(handles.begin(), handles.end(), handles_.begin());
     if (!is_new) return status;
     status = db_->CreateColumnFamilies({families.begin() + 1, families.end()}, &handles);
-    std::copy(handles.begin(), handles.end(), handles_.begin() + 1);  // without those that it failed to create
+    std::copy(handles.begin(), handles.end(), handles_.begin() + 1);  // on failure, only those that were created
     if (!status.ok()) (void)close();
     return status;
   }
 
-  // Whether there is a database. RocksDB takes a directory without the file CURRENT for a new one, and clears away the
-  // data that it finds there.
+  // Sets `is_new` if the directory holds no database, and tightens file permissions. Data files without CURRENT are
+  // reported as corruption, because RocksDB would treat the directory as new and delete them.
   static rocksdb::Status inspect_directory(const std::string& path, bool* is_new) noexcept {
     std::vector<std::string> names;
     rocksdb::Status status = rocksdb::Env::Default()->GetChildren(path, &names);
@@ -231,7 +227,7 @@ class Database {
     const bool has_data = std::any_of(names.begin(), names.end(), [](const std::string& name) {
       return name.ends_with(".sst") || name.ends_with(".log") || name.ends_with(".blob");
     });
-    if (*is_new && has_data) return rocksdb::Status::Corruption("the file CURRENT is missing, and there is data");
+    if (*is_new && has_data) return rocksdb::Status::Corruption("the file CURRENT is missing, but data files exist");
     return status;
   }
 
@@ -243,15 +239,16 @@ class Database {
     options.stats_dump_period_sec = 0;
     options.stats_persist_period_sec = 0;
     options.max_background_jobs = 2;
-    // All files stay open. With a bound RocksDB 7.8 reopens them for a scan, and when descriptors run out it ends the
-    // scan early with an OK status: rows are missed in silence.
+    // Keep every SST file open. With a limit, RocksDB 7.8 reopens files during a scan, and if descriptors run out it
+    // ends the scan early with an OK status, silently skipping rows.
     options.max_open_files = -1;
-    options.wal_bytes_per_sync = 1 << 20;  // so that little is left to do when a log is fsynced
+    options.wal_bytes_per_sync = 1 << 20;  // start writeback early to keep WAL fsyncs short
     options.max_total_wal_size = 4 * settings.memtable_bytes;
     return options;
   }
 
-  // Later releases hand the database out as a unique_ptr; a template, so that the form a release lacks is not compiled.
+  // Newer RocksDB releases return the database in a unique_ptr, older ones in a raw pointer. These are templates so
+  // that `if constexpr` discards the overload that the linked release lacks.
   template <typename Options, typename Families, typename Handles, typename Owner>
   static rocksdb::Status open_into(const Options& options, const std::string& path, const Families& families,
                                    Handles* handles, Owner* owner) noexcept {
@@ -280,7 +277,7 @@ class Database {
 
   OptionsOverride options_override_;
   WalGapFilter gap_filter_;
-  std::shared_ptr<BackgroundErrors> background_errors_;  // of the database that is open
+  std::shared_ptr<BackgroundErrors> background_errors_;  // replaced on every open
   SyncedFiles synced_files_;
   std::unique_ptr<rocksdb::Env> env_ = rocksdb::NewCompositeEnv(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;

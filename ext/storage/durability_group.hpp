@@ -32,19 +32,20 @@ class SyncThread {
       std::lock_guard lock(mutex_);
       is_stopping_ = true;
     }
-    stop_.notify_all();
+    stop_cv_.notify_all();
     if (thread_.joinable()) thread_.join();
   }
 
-  // Something was written in mode group.
+  // Call after each write in mode `group`, so that the next tick fsyncs the WAL.
   void set_dirty() noexcept { is_dirty_.store(true, std::memory_order_release); }
 
-  // Takes everything written so far to disk. `durable`: the sequence number of its newest row.
-  rocksdb::Status sync(uint64_t* durable) noexcept {
+  // Makes all completed writes durable. On success, raises `synced_sequence` to the newest sequence number covered,
+  // which must be read before the fsync starts. An error is also recorded as the store's write failure.
+  rocksdb::Status sync(uint64_t* synced_sequence) noexcept {
     const uint64_t sequence = database_->newest_sequence();
     const rocksdb::Status status = database_->sync();
     if (status.ok()) {
-      *durable = std::max(*durable, sequence);
+      *synced_sequence = std::max(*synced_sequence, sequence);
     } else {
       failure_->set_if_first(status);
     }
@@ -52,28 +53,29 @@ class SyncThread {
   }
 
  private:
-  static constexpr std::chrono::milliseconds kMarkInterval{1000};  // at least, between two marks
+  static constexpr std::chrono::milliseconds kMarkInterval{1000};  // minimum time between periodic sync mark updates
 
   void run() noexcept {
-    const bool groups = settings_->durability == Durability::kGroup;
-    const auto pause = groups ? std::chrono::milliseconds(settings_->group_sync_ms) : kMarkInterval;
+    const bool is_group_mode = settings_->durability == Durability::kGroup;
+    const auto interval = is_group_mode ? std::chrono::milliseconds(settings_->group_sync_ms) : kMarkInterval;
     auto marked_at = std::chrono::steady_clock::now();
-    uint64_t durable = 0;
+    uint64_t synced_sequence = 0;
     std::unique_lock lock(mutex_);
-    while (!stop_.wait_for(lock, pause, [this] { return is_stopping_; })) {
-      if (groups) sync_if_dirty(&durable);  // after a failed write too, for those before it
+    while (!stop_cv_.wait_for(lock, interval, [this] { return is_stopping_; })) {
+      if (is_group_mode) sync_if_dirty(&synced_sequence);  // even after a failed write, to persist earlier ones
       if (failure_->is_set()) continue;
-      if (!groups) durable = database_->newest_sequence();  // a row gets there when it is on disk
+      // In mode `sync`, RocksDB publishes a sequence number only after the fsync.
+      if (!is_group_mode) synced_sequence = database_->newest_sequence();
       const auto now = std::chrono::steady_clock::now();
-      if (now - marked_at < kMarkInterval || durable == 0) continue;
+      if (now - marked_at < kMarkInterval || synced_sequence == 0) continue;
       marked_at = now;
-      (void)database_->mark(durable);  // if it cannot be written, the older one is true too
+      (void)database_->mark(synced_sequence);  // on failure the previous mark is still valid
     }
-    if (groups) sync_if_dirty(&durable);
+    if (is_group_mode) sync_if_dirty(&synced_sequence);
   }
 
-  void sync_if_dirty(uint64_t* durable) noexcept {
-    if (is_dirty_.exchange(false)) (void)sync(durable);
+  void sync_if_dirty(uint64_t* synced_sequence) noexcept {
+    if (is_dirty_.exchange(false)) (void)sync(synced_sequence);
   }
 
   const Settings* settings_;
@@ -81,7 +83,7 @@ class SyncThread {
   WriteFailure* failure_;
   std::thread thread_;
   std::mutex mutex_;
-  std::condition_variable stop_;
+  std::condition_variable stop_cv_;
   std::atomic<bool> is_dirty_{false};
   bool is_stopping_ = false;
 };

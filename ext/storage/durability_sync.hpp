@@ -1,9 +1,9 @@
 // Durability mode `sync`: every write waits for an fsync, which concurrent writers share (group commit).
 //
-// RocksDB shares an fsync among the writers that stand in its queue when one begins. With a handful of threads that is
-// half of them at a time, because those whom an fsync has just let go arrive while the next one runs. So writers line
-// up here first: whoever leads waits a moment for as many as there were lately, for less than an fsync takes, and
-// writes for all. A thread that is alone waits for nobody.
+// RocksDB's own group commit covers only the writers already queued when an fsync starts. With a few threads that is
+// about half of them, because the writers released by one fsync return while the next is running. Writers therefore
+// queue here first. The leader waits for as many writers as were active in the last round, for at most the average
+// fsync time, and then writes for all of them. A lone writer does not wait.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -21,12 +21,13 @@ namespace telha {
 
 class GroupCommit {
  public:
-  // Writes the batch, with those of others, and returns when it is on disk. All of a group share one outcome.
+  // Writes the batch, possibly merged with others, and blocks until it is durable. All writers in a group get the same
+  // status. After an error, every write returns that error until reset().
   rocksdb::Status write(const Database& database, rocksdb::WriteBatch* batch) noexcept {
     Writer self{batch};
     std::unique_lock lock(mutex_);
-    (last_ == nullptr ? first_ : last_->next) = &self;
-    last_ = &self;
+    (tail_ == nullptr ? head_ : tail_->next) = &self;
+    tail_ = &self;
     ++waiting_;
     if (has_leader_) {
       if (waiting_ >= expected_) group_ready_.notify_one();
@@ -38,10 +39,10 @@ class GroupCommit {
     return self.status;
   }
 
-  // After the database was opened again.
+  // Clears the sticky error. Call after reopening the database.
   void reset() noexcept {
     std::lock_guard lock(mutex_);
-    failed_ = rocksdb::Status();
+    first_error_ = rocksdb::Status();
   }
 
  private:
@@ -56,70 +57,71 @@ class GroupCommit {
     std::condition_variable cv{};
   };
 
-  // Copies the writes of another batch behind those of one.
+  // Appends the operations of one batch to another.
   class Appender : public rocksdb::WriteBatch::Handler {
    public:
-    Appender(const Database& database, rocksdb::WriteBatch* to) noexcept : database_(database), to_(to) {}
+    Appender(const Database& database, rocksdb::WriteBatch* target) noexcept : database_(database), target_(target) {}
     rocksdb::Status PutCF(uint32_t family, const rocksdb::Slice& key, const rocksdb::Slice& value) override {
-      return to_->Put(database_.family_by_id(family), key, value);
+      return target_->Put(database_.family_by_id(family), key, value);
     }
     rocksdb::Status DeleteCF(uint32_t family, const rocksdb::Slice& key) override {
-      return to_->Delete(database_.family_by_id(family), key);
+      return target_->Delete(database_.family_by_id(family), key);
     }
-    rocksdb::Status DeleteRangeCF(uint32_t family, const rocksdb::Slice& from, const rocksdb::Slice& end) override {
-      return to_->DeleteRange(database_.family_by_id(family), from, end);
+    rocksdb::Status DeleteRangeCF(uint32_t family, const rocksdb::Slice& begin, const rocksdb::Slice& end) override {
+      return target_->DeleteRange(database_.family_by_id(family), begin, end);
     }
 
    private:
     const Database& database_;
-    rocksdb::WriteBatch* to_;
+    rocksdb::WriteBatch* target_;
   };
 
+  // Commits one group, then promotes the next waiting writer to leader. Releases `lock` while waiting and writing.
   void lead(const Database& database, std::unique_lock<std::mutex>& lock) noexcept {
     if (waiting_ < expected_) {
       group_ready_.wait_for(lock, fsync_time_, [this] { return waiting_ >= expected_; });
     }
-    Writer* const group = first_;
-    const size_t size = take_group();
-    expected_ = SIZE_MAX;  // nobody need tell a leader that has left
+    Writer* const group = head_;
+    const size_t size = pop_group();
+    expected_ = SIZE_MAX;  // the leader has stopped waiting, so new writers need not notify it
     lock.unlock();
     const auto started = Clock::now();
-    const rocksdb::Status status = failed_.ok() ? write_all(database, group) : failed_;
-    const auto took = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - started);
+    const rocksdb::Status status = first_error_.ok() ? write_group(database, group) : first_error_;
+    const auto elapsed = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - started);
     lock.lock();
-    if (failed_.ok()) failed_ = status;
-    fsync_time_ = std::min((7 * fsync_time_ + took) / 8, kMaxWait);
+    if (first_error_.ok()) first_error_ = status;
+    fsync_time_ = std::min((7 * fsync_time_ + elapsed) / 8, kMaxWait);
     expected_ = size + waiting_;
     for (Writer* writer = group; writer != nullptr;) {
-      Writer* const next = writer->next;  // it may be gone once it is done
+      Writer* const next = writer->next;  // a Writer lives on its thread's stack, only until it is done
       writer->status = status;
       writer->is_done = true;
       writer->cv.notify_one();
       writer = next;
     }
-    has_leader_ = first_ != nullptr;
+    has_leader_ = head_ != nullptr;
     if (has_leader_) {
-      first_->is_leader = true;
-      first_->cv.notify_one();
+      head_->is_leader = true;
+      head_->cv.notify_one();
     }
   }
 
-  // Takes the first writers off the line, as many as make a batch of bounded size; returns how many.
-  size_t take_group() noexcept {
-    size_t size = 1, bytes = first_->batch->GetDataSize();
-    Writer* end = first_;
+  // Dequeues the first writer and as many more as fit in kMaxGroupBytes. Returns their number. Requires the mutex.
+  size_t pop_group() noexcept {
+    size_t size = 1, bytes = head_->batch->GetDataSize();
+    Writer* end = head_;
     while (end->next != nullptr && bytes + end->next->batch->GetDataSize() <= kMaxGroupBytes) {
       end = end->next;
       bytes += end->batch->GetDataSize();
       ++size;
     }
-    first_ = std::exchange(end->next, nullptr);
-    if (first_ == nullptr) last_ = nullptr;
+    head_ = std::exchange(end->next, nullptr);
+    if (head_ == nullptr) tail_ = nullptr;
     waiting_ -= size;
     return size;
   }
 
-  rocksdb::Status write_all(const Database& database, Writer* group) noexcept {
+  rocksdb::Status write_group(const Database& database, Writer* group) noexcept {
     if (group->next == nullptr) return database.write(true, group->batch);
     merged_batch_.Clear();
     Appender appender(database, &merged_batch_);
@@ -134,15 +136,15 @@ class GroupCommit {
   static constexpr size_t kMaxGroupBytes = 1024 * 1024;
 
   std::mutex mutex_;
-  Writer* first_ = nullptr;
-  Writer* last_ = nullptr;
+  Writer* head_ = nullptr;
+  Writer* tail_ = nullptr;
   size_t waiting_ = 0;
-  size_t expected_ = 0;  // how many writers the leader may hope for
+  size_t expected_ = 0;  // number of writers that the leader waits for
   bool has_leader_ = false;
   std::condition_variable group_ready_;
-  rocksdb::Status failed_;                  // the first write that failed: nothing may be written to that log any more
-  std::chrono::nanoseconds fsync_time_{0};  // lately
-  rocksdb::WriteBatch merged_batch_;        // the leader's
+  rocksdb::Status first_error_;             // sticky: a WAL must not be appended to after a failed write
+  std::chrono::nanoseconds fsync_time_{0};  // moving average, capped at kMaxWait
+  rocksdb::WriteBatch merged_batch_;        // used only by the leader
 };
 
 }  // namespace telha

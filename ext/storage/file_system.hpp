@@ -17,17 +17,15 @@
 
 namespace telha {
 
-// A quota that is used up, told as a full disk is. RocksDB takes EDQUOT for any error of the disk.
-
-// `call` reaches the file system.
+// Runs a file system call and reports an exceeded quota as NoSpace. RocksDB treats EDQUOT as a generic I/O error.
 template <typename Call>
 rocksdb::IOStatus map_quota_error(Call call) noexcept {
   errno = 0;
   rocksdb::IOStatus status = call();
   if (status.ok() || errno != EDQUOT) return status;
-  rocksdb::IOStatus full = rocksdb::IOStatus::NoSpace(status.ToString());
-  full.SetRetryable(true);  // as RocksDB's own
-  return full;
+  rocksdb::IOStatus no_space = rocksdb::IOStatus::NoSpace(status.ToString());
+  no_space.SetRetryable(true);  // as RocksDB does for ENOSPC
+  return no_space;
 }
 
 class QuotaFile final : public rocksdb::FSWritableFileOwnerWrapper {
@@ -57,43 +55,42 @@ class QuotaFile final : public rocksdb::FSWritableFileOwnerWrapper {
   }
 };
 
-// RocksDB's way to the file system: makes files that are closed to others, keeps tables from it that
-// it cannot bear, and keeps count of what is on disk. What is done with the count is storage/synced_files.hpp's affair.
-
-// Makes a file that only the owner may read, before RocksDB opens it with a mode of its own. Whatever keeps it from
-// being made will keep RocksDB too, which then says so. A file that is there is not opened: closing LOCK again would
-// drop a lock that this process may hold on it.
+// Creates a file with mode 0600 before RocksDB can create it with a wider mode. Errors are ignored, because RocksDB
+// will hit and report the same ones. An existing file is never opened: closing any descriptor of LOCK would release
+// this process's fcntl lock on it.
 inline void create_private_file(const std::string& path) noexcept {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file >= 0) {
-    (void)::fchmod(file, 0600);  // whatever the umask is
+    (void)::fchmod(file, 0600);  // regardless of the umask
     ::close(file);
   } else {
     (void)::chmod(path.c_str(), 0600);
   }
 }
 
-// Files of an earlier release may be readable to others.
+// Removes group and world access from files that an earlier release may have created with a wider mode.
 inline void restrict_permissions(const std::string& directory, const std::vector<std::string>& names) noexcept {
   for (const std::string& name : names) {
     const std::string path = directory + '/' + name;
     struct stat status{};
-    const bool is_open = ::lstat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && (status.st_mode & 077) != 0;
-    if (is_open) (void)::chmod(path.c_str(), 0600);
+    const bool is_exposed =
+        ::lstat(path.c_str(), &status) == 0 && S_ISREG(status.st_mode) && (status.st_mode & 077) != 0;
+    if (is_exposed) (void)::chmod(path.c_str(), 0600);
   }
 }
 
+// A WAL or MANIFEST that reports its appends, fsyncs and failures to SyncedFiles.
 class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
  public:
   using IOStatus = rocksdb::IOStatus;
   using Options = rocksdb::IOOptions;
   using Debug = rocksdb::IODebugContext;
 
-  TrackingWritableFile(std::unique_ptr<rocksdb::FSWritableFile>&& file, std::shared_ptr<TrackedFile> counted,
-                       SyncedFiles* durable, bool is_wal) noexcept
+  TrackingWritableFile(std::unique_ptr<rocksdb::FSWritableFile>&& file, std::shared_ptr<TrackedFile> tracked,
+                       SyncedFiles* synced_files, bool is_wal) noexcept
       : FSWritableFileOwnerWrapper(std::move(file)),
-        tracked_(std::move(counted)),
-        synced_files_(durable),
+        tracked_(std::move(tracked)),
+        synced_files_(synced_files),
         is_wal_(is_wal) {}
 
   IOStatus Append(const rocksdb::Slice& data, const Options& options, Debug* debug) override {
@@ -122,8 +119,8 @@ class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
   template <typename Sync>
   IOStatus sync_and_record(Sync sync) noexcept {
     const uint64_t bytes = tracked_->written_bytes.load();
-    if (is_wal_ && tracked_->synced_bytes.load() == bytes)
-      return IOStatus::OK();  // a flush asks again for logs that ended
+    // A flush fsyncs closed WALs again. Skip those that are already fully synced.
+    if (is_wal_ && tracked_->synced_bytes.load() == bytes) return IOStatus::OK();
     IOStatus status = sync();
     if (!status.ok()) {
       tracked_->fail();
@@ -133,7 +130,7 @@ class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
     return is_wal_ ? status : rocksdb::status_to_io_status(synced_files_->write_mark());
   }
 
-  // Before RocksDB acts on it.
+  // Flags a WAL error before RocksDB sees it, and so before RocksDB can advance its sequence number.
   IOStatus record_failure(IOStatus status) noexcept {
     if (!status.ok() && is_wal_) synced_files_->set_wal_failed();
     return status;
@@ -144,32 +141,33 @@ class TrackingWritableFile final : public rocksdb::FSWritableFileOwnerWrapper {
   bool is_wal_;  // otherwise a MANIFEST
 };
 
-// RocksDB fsyncs the directory when it has made files there.
+// Observes RocksDB's directory fsyncs, which make the directory entries of new WALs durable.
 class TrackingDirectory final : public rocksdb::FSDirectoryWrapper {
  public:
-  TrackingDirectory(std::unique_ptr<rocksdb::FSDirectory>&& directory, SyncedFiles* durable) noexcept
-      : FSDirectoryWrapper(std::move(directory)), synced_files_(durable) {}
+  TrackingDirectory(std::unique_ptr<rocksdb::FSDirectory>&& directory, SyncedFiles* synced_files) noexcept
+      : FSDirectoryWrapper(std::move(directory)), synced_files_(synced_files) {}
 
   rocksdb::IOStatus Fsync(const rocksdb::IOOptions& options, rocksdb::IODebugContext* debug) override {
     return sync_and_record([&] { return FSDirectoryWrapper::Fsync(options, debug); });
   }
   rocksdb::IOStatus FsyncWithDirOptions(const rocksdb::IOOptions& options, rocksdb::IODebugContext* debug,
-                                        const rocksdb::DirFsyncOptions& why) override {
-    return sync_and_record([&] { return FSDirectoryWrapper::FsyncWithDirOptions(options, debug, why); });
+                                        const rocksdb::DirFsyncOptions& dir_options) override {
+    return sync_and_record([&] { return FSDirectoryWrapper::FsyncWithDirOptions(options, debug, dir_options); });
   }
 
  private:
   template <typename Fsync>
   rocksdb::IOStatus sync_and_record(Fsync fsync) noexcept {
-    const SyncedFiles::TrackedFileList unnamed = synced_files_->wals_awaiting_dir_sync();
+    const SyncedFiles::TrackedFileList wals = synced_files_->wals_awaiting_dir_sync();
     rocksdb::IOStatus status = fsync();
-    synced_files_->record_dir_sync(unnamed, status.ok());
+    synced_files_->record_dir_sync(wals, status.ok());
     return status;
   }
 
   SyncedFiles* synced_files_;
 };
 
+// Creates files with mode 0600, rejects SST files that would crash RocksDB, and calls the SyncedFiles hooks.
 class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
  public:
   using IOStatus = rocksdb::IOStatus;
@@ -177,14 +175,14 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   using Debug = rocksdb::IODebugContext;
   using WritableFile = std::unique_ptr<rocksdb::FSWritableFile>;
 
-  explicit TrackingFileSystem(SyncedFiles* durable)
-      : FileSystemWrapper(rocksdb::FileSystem::Default()), synced_files_(durable) {}
+  explicit TrackingFileSystem(SyncedFiles* synced_files)
+      : FileSystemWrapper(rocksdb::FileSystem::Default()), synced_files_(synced_files) {}
 
   const char* Name() const override { return "TelhaWatchedFiles"; }
 
   IOStatus NewWritableFile(const std::string& path, const Options& options, WritableFile* out, Debug* debug) override {
-    rocksdb::Status settled = synced_files_->before_create(path);
-    if (!settled.ok()) return rocksdb::status_to_io_status(std::move(settled));
+    rocksdb::Status sync_status = synced_files_->before_create(path);
+    if (!sync_status.ok()) return rocksdb::status_to_io_status(std::move(sync_status));
     create_private_file(path);
     return track(path, 0, map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); }), out);
   }
@@ -208,8 +206,8 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   }
   IOStatus RenameFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,
                       Debug* debug) override {
-    rocksdb::Status settled = synced_files_->before_rename(to);
-    if (!settled.ok()) return rocksdb::status_to_io_status(std::move(settled));
+    rocksdb::Status sync_status = synced_files_->before_rename(to);
+    if (!sync_status.ok()) return rocksdb::status_to_io_status(std::move(sync_status));
     return map_quota_error([&] { return target()->RenameFile(from, to, options, debug); });
   }
   IOStatus LinkFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,
@@ -228,8 +226,8 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     return target()->LockFile(path, options, lock, debug);
   }
   IOStatus DeleteFile(const std::string& path, const rocksdb::IOOptions& options, Debug* debug) override {
-    rocksdb::Status marked = synced_files_->before_delete(path);
-    if (!marked.ok()) return rocksdb::status_to_io_status(std::move(marked));
+    rocksdb::Status mark_status = synced_files_->before_delete(path);
+    if (!mark_status.ok()) return rocksdb::status_to_io_status(std::move(mark_status));
     return target()->DeleteFile(path, options, debug);
   }
 
@@ -237,13 +235,13 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   IOStatus track(const std::string& path, uint64_t bytes, IOStatus status, WritableFile* out) noexcept {
     if (!status.ok()) return status;
     *out = std::make_unique<QuotaFile>(std::move(*out));
-    std::shared_ptr<TrackedFile> counted;
-    if (rocksdb::Status begun = synced_files_->track(path, bytes, &counted); !begun.ok()) {
+    std::shared_ptr<TrackedFile> tracked;
+    if (rocksdb::Status track_status = synced_files_->track(path, bytes, &tracked); !track_status.ok()) {
       out->reset();
-      return rocksdb::status_to_io_status(std::move(begun));
+      return rocksdb::status_to_io_status(std::move(track_status));
     }
-    if (counted == nullptr) return status;
-    *out = std::make_unique<TrackingWritableFile>(std::move(*out), std::move(counted), synced_files_,
+    if (tracked == nullptr) return status;
+    *out = std::make_unique<TrackingWritableFile>(std::move(*out), std::move(tracked), synced_files_,
                                                   path.ends_with(".log"));
     return status;
   }

@@ -1,6 +1,5 @@
-// Whether a directory still holds what its mark says is on disk. Asked before RocksDB opens it, because
-// RocksDB takes a shorter log or MANIFEST for all there is, opens with fewer rows, and clears away what it did not
-// read.
+// Verifies that a directory still holds everything that its sync mark records as durable. This must run before RocksDB
+// opens the directory: RocksDB accepts a truncated WAL or MANIFEST, opens with fewer rows and deletes the remainder.
 #pragma once
 
 #include <unistd.h>
@@ -19,48 +18,50 @@
 namespace telha {
 
 struct OpenCheck {
-  std::vector<std::string> damage;  // a sentence each
-  std::string torn_manifest;  // a MANIFEST with an end that was never on disk and is garbled: RocksDB refuses those
-  uint64_t torn_offset = 0;   // where that begins
-  int error = 0;              // an errno: a file could not be read, so nothing is known of it
-  bool is_stale = false;      // the store was opened since by something that keeps no mark: RocksDB's own tools
+  std::vector<std::string> damage;  // one message per problem
+  // Path of a MANIFEST whose unsynced tail is garbled. RocksDB rejects such a file, so the caller truncates it.
+  std::string torn_manifest;
+  uint64_t torn_offset = 0;  // start of the garbled tail
+  int error = 0;             // errno if a file could not be read; the check is then inconclusive
+  // CURRENT names a newer MANIFEST than the sync mark does, as after an open by RocksDB's own tools.
+  bool is_stale = false;
 
   static OpenCheck run(const std::string& directory, const SyncMark& mark) noexcept {
-    OpenCheck guard;
-    guard.check_current(directory, mark);
-    if (guard.is_stale) return guard;
-    std::vector<MarkedFile> logs;
+    OpenCheck result;
+    result.check_current(directory, mark);
+    if (result.is_stale) return result;
+    std::vector<MarkedFile> wals;
     for (const MarkedFile& file : mark.files) {
-      if (file.kind != FileKind::kManifest) logs.push_back(file);
+      if (file.kind != FileKind::kManifest) wals.push_back(file);
     }
-    std::sort(logs.begin(), logs.end(), [](const auto& left, const auto& right) { return left.number < right.number; });
-    uint64_t readable = 0;  // rows up to this one can be read from the logs
-    bool is_whole = true;   // so far
-    for (const MarkedFile& log : logs) {
-      const WalCheck check = guard.check_file(directory, log);
-      is_whole = is_whole && guard.damage.empty();
-      if (check.last_sequence > 0 && (is_whole || readable == 0)) readable = check.last_sequence;
-      if (!is_whole) break;
+    std::sort(wals.begin(), wals.end(), [](const auto& left, const auto& right) { return left.number < right.number; });
+    uint64_t readable = 0;  // highest sequence number readable from the WALs
+    bool is_intact = true;
+    for (const MarkedFile& wal : wals) {
+      const WalCheck check = result.check_file(directory, wal);
+      is_intact = is_intact && result.damage.empty();
+      if (check.last_sequence > 0 && (is_intact || readable == 0)) readable = check.last_sequence;
+      if (!is_intact) break;
     }
-    if (is_whole || mark.sequence == 0) return guard;
-    guard.damage.push_back(
-        "rows up to sequence number " + std::to_string(mark.sequence) + " were on disk" +
+    if (is_intact || mark.sequence == 0) return result;
+    result.damage.push_back(
+        "rows up to sequence number " + std::to_string(mark.sequence) + " had been synced" +
         (readable == 0 || readable >= mark.sequence
              ? std::string()
              : ", the last " + std::to_string(mark.sequence - readable) + " are gone or unreadable"));
-    return guard;
+    return result;
   }
 
-  // What RocksDB came back with.
+  // Reports damage if the sequence number that RocksDB recovered is behind the sync mark.
   void compare(uint64_t sequence, const SyncMark& mark) noexcept {
     if (sequence >= mark.sequence) return;
     damage.push_back("the last " + std::to_string(mark.sequence - sequence) + " of " + std::to_string(mark.sequence) +
-                     " sequence numbers that were on disk are gone");
+                     " synced sequence numbers are gone");
   }
 
   std::string text() const noexcept {
     std::string text;
-    for (const std::string& sentence : damage) text += (text.empty() ? "" : "; ") + sentence;
+    for (const std::string& message : damage) text += (text.empty() ? "" : "; ") + message;
     return text;
   }
 
@@ -100,13 +101,13 @@ struct OpenCheck {
   WalCheck check_file(const std::string& directory, const MarkedFile& file) noexcept {
     const std::string name = FileName::of(file.kind, file.number);
     const WalCheck check = WalCheck::of(directory + '/' + name, file.bytes, file.kind);
-    const std::string durable = std::to_string(file.bytes);
+    const std::string synced = std::to_string(file.bytes);
     if (check.error == ENOENT) {
-      damage.push_back(name + " is missing, of which " + durable + " bytes were on disk");
+      damage.push_back(name + " is missing, but " + synced + " bytes had been synced");
     } else if (check.error != 0) {
       error = check.error;
     } else if (check.size < file.bytes) {
-      damage.push_back(name + " has " + std::to_string(check.size) + " bytes, of which " + durable + " were on disk");
+      damage.push_back(name + " has " + std::to_string(check.size) + " bytes, but " + synced + " had been synced");
     } else if (!check.is_valid) {
       damage.push_back(name + " is damaged at byte " + std::to_string(check.valid_bytes));
     }

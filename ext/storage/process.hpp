@@ -14,54 +14,54 @@
 
 namespace telha::fork {
 
-// Notices that this process is a forked copy of one that had a store open.
-//
-// RocksDB does not survive fork: its background threads are gone in the child, an open store writes into the parent's
-// log, and even a store opened afresh in the child hangs at its first flush. So once a store was ever opened, a forked
-// child may use none: every call is refused, and nothing of the copy is closed or freed.
+// RocksDB is not fork-safe. Its background threads do not exist in the child, an inherited store would write to the
+// parent's WAL, and even a newly opened store hangs at its first flush. Once a process has opened any store, its forked
+// children therefore reject every store call, and never close or free an inherited store.
 
-// Held by a fork, and by whoever takes or drops a lock file: no child is born with a descriptor that is not tracked.
+// Held across fork() and while acquiring or releasing an owner lock, so that a fork never sees a half-registered lock.
 inline std::mutex locks_mutex;
 
-// An open lock file stays locked for as long as any copy of its descriptor is open, so the child must drop its copies,
-// or a forked worker would keep the directory locked after its parent has died. Fixed size: the handler that runs in
-// the child may not allocate. Stores beyond it are still guarded; only their copies are not dropped.
+// An flock lasts while any copy of its descriptor is open. The child must close its copies, or it would keep the
+// directory locked after the parent dies. The array has a fixed size because the child's fork handler must not
+// allocate. Stores beyond the limit are still locked and unusable in the child, but their descriptors stay open there.
 inline constexpr size_t kTrackedLocks = 256;
 inline std::array<std::atomic<int>, kTrackedLocks> tracked_locks{};  // descriptor + 1; 0 is a free slot
-inline std::atomic<bool> opened{false};
-inline std::atomic<bool> child{false};
+inline std::atomic<bool> has_opened_store{false};
+inline std::atomic<bool> is_child{false};
 
-// RocksDB's static destructors join threads that a forked child does not have: they hang or crash it. So the child ends
-// as it would have, with the same status and its streams flushed, but without running them.
+// RocksDB's static destructors join threads that a forked child does not have, and hang or crash. This exit handler
+// flushes stdio and exits with the original status before they run.
 inline void exit_without_destructors(int status, void*) noexcept {
   std::fflush(nullptr);
   ::_exit(status);
 }
 
-// Called in a child that is about to exit: handlers run last one first. Not called by the fork itself, for a thread of
-// the parent may have been registering a handler of its own, and the lock for that is then never given back in here.
+// Call in a forked child just before it exits; exit handlers run in reverse order of registration. The fork handler
+// cannot do this: another thread may have held libc's exit handler lock at the fork, leaving it locked in the child.
 inline void skip_destructors() noexcept { (void)::on_exit(exit_without_destructors, nullptr); }
 
 inline void before_fork() noexcept { locks_mutex.lock(); }
-inline void in_parent() noexcept { locks_mutex.unlock(); }
+inline void after_fork_in_parent() noexcept { locks_mutex.unlock(); }
 
-inline void in_child() noexcept {
+inline void after_fork_in_child() noexcept {
   locks_mutex.unlock();
-  if (!opened.load(std::memory_order_relaxed) || child.exchange(true, std::memory_order_relaxed)) return;
+  if (!has_opened_store.load(std::memory_order_relaxed) || is_child.exchange(true, std::memory_order_relaxed)) return;
   for (auto& slot : tracked_locks) {
     const int stored = slot.exchange(0, std::memory_order_relaxed);
     if (stored != 0) ::close(stored - 1);
   }
 }
 
-// Whether stores are out of bounds in this process. Cheap enough for every call.
-inline bool is_forked_child() noexcept { return child.load(std::memory_order_relaxed); }
+// True if this process was forked after a store was opened, and so must not use any store. Cheap enough for every call.
+inline bool is_forked_child() noexcept { return is_child.load(std::memory_order_relaxed); }
 
-// Called once, when the module is loaded: a process that forks while its first store is being opened is watched too.
-inline int install_handlers() noexcept { return ::pthread_atfork(before_fork, in_parent, in_child); }
+// Call once at module load, so that a fork during the first open is detected too.
+inline int install_handlers() noexcept {
+  return ::pthread_atfork(before_fork, after_fork_in_parent, after_fork_in_child);
+}
 
-// Called before a store is opened. From then on the process has what a fork would tear.
-inline void set_opened() noexcept { opened.store(true, std::memory_order_relaxed); }
+// Call before opening a store. Children forked from then on cannot use stores.
+inline void set_opened() noexcept { has_opened_store.store(true, std::memory_order_relaxed); }
 
 inline void track_lock(int descriptor) noexcept {
   for (auto& slot : tracked_locks) {
@@ -81,44 +81,42 @@ inline void untrack_lock(int descriptor) noexcept {
 
 namespace telha {
 
-// Every store of the process, so that none is open when the process runs its static destructors.
-//
-// RocksDB's own are among them: a store that is open, or half opened by a daemon thread, crashes the process then.
-
+// Tracks every store in the process, so that all can be closed before RocksDB's static destructors run. Those crash if
+// a store is still open, or is being opened by a daemon thread. Thread-safe.
 template <typename Store>
 class StoreRegistry {
  public:
-  // Lives as long as the process: threads may still ask when destructors run.
+  // Leaked on purpose: other threads may still use the registry while static destructors run.
   static StoreRegistry& of_process() noexcept {
     static StoreRegistry* const registry = new StoreRegistry();
     return *registry;
   }
 
-  // Around the opening of a store; false when the process is ending and nothing may be opened any more.
+  // Registers a store before it opens; pair with end_open(). Returns false if the process is shutting down.
   bool begin_open(Store* store) noexcept {
     std::lock_guard lock(mutex_);
     if (is_shutting_down_) return false;
     stores_.insert(store);
-    ++opening_;
+    ++opens_in_progress_;
     return true;
   }
 
   void end_open() noexcept {
     std::lock_guard lock(mutex_);
-    if (--opening_ == 0) opened_.notify_all();
+    if (--opens_in_progress_ == 0) opens_done_.notify_all();
   }
 
-  // Before a store is freed; waits while close_all() may be closing it.
+  // Call before freeing a store. Blocks while close_all() is closing stores.
   void remove(Store* store) noexcept {
     std::lock_guard lock(mutex_);
     stores_.erase(store);
   }
 
-  // Refuses to open more, waits for those that are half open, and closes all. Returns how many did not close well.
+  // Rejects new opens, waits for opens in progress and closes every store. Returns the number of failed closes.
   size_t close_all() noexcept {
     std::unique_lock lock(mutex_);
     is_shutting_down_ = true;
-    opened_.wait(lock, [this] { return opening_ == 0; });
+    opens_done_.wait(lock, [this] { return opens_in_progress_ == 0; });
     size_t failed = 0;
     for (Store* store : stores_) failed += store->close().ok() ? 0 : 1;
     return failed;
@@ -126,9 +124,9 @@ class StoreRegistry {
 
  private:
   std::mutex mutex_;
-  std::condition_variable opened_;
+  std::condition_variable opens_done_;
   std::unordered_set<Store*> stores_;
-  size_t opening_ = 0;
+  size_t opens_in_progress_ = 0;
   bool is_shutting_down_ = false;
 };
 

@@ -1,6 +1,6 @@
-"""The part of the RocksDB C++ API that the core uses, and no more.
+"""Cython declarations for the subset of the RocksDB C++ API that the engine uses.
 
-Everything is declared noexcept: RocksDB reports through Status. (Running out of memory inside it ends the process.)
+Everything is noexcept because RocksDB reports errors through Status. Running out of memory inside it is fatal.
 """
 
 from libc.stdint cimport uint64_t
@@ -26,7 +26,7 @@ cdef extern from "rocksdb/status.h" namespace "rocksdb" nogil:
         bint IsNoSpace() noexcept
         string ToString() noexcept
 
-    RocksStatus aborted "rocksdb::Status::Aborted"(const char* why) noexcept
+    RocksStatus aborted "rocksdb::Status::Aborted"(const char* message) noexcept
 
 cdef extern from "rocksdb/options.h" namespace "rocksdb" nogil:
     cdef cppclass ReadOptions:
@@ -49,7 +49,7 @@ cdef extern from "rocksdb/write_batch.h" namespace "rocksdb" nogil:
         WriteBatch() noexcept
         RocksStatus Put(ColumnFamilyHandle* family, const Slice& key, const Slice& value) noexcept
         RocksStatus Delete(ColumnFamilyHandle* family, const Slice& key) noexcept
-        RocksStatus PutLogData(const Slice& note) noexcept
+        RocksStatus PutLogData(const Slice& blob) noexcept
         size_t Count() noexcept
 
 cdef extern from "rocksdb/snapshot.h" namespace "rocksdb" nogil:

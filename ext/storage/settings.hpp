@@ -1,4 +1,4 @@
-// What a store is told when it is opened.
+// The settings that a store is opened with.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace telha {
 
-// Ordered from strong to weak; the numbers are those of telha_queue.config.DURABILITIES.
+// Strongest first. The values are indexes into telha_queue.config.DURABILITIES.
 enum class Durability : int { kSync = 0, kGroup = 1, kOs = 2 };
 
 struct Settings {
@@ -25,9 +25,9 @@ struct Settings {
   int64_t backoff_base_secs = 10;
   int64_t backoff_factor = 4;
   int64_t backoff_cap_secs = 3600;
-  int64_t archive_after_us = 0;  // 0 is never, here and below
-  int64_t purge_after_us = 0;
-  int64_t idempotency_us = 0;  // 0: for as long as the job is kept
+  int64_t archive_after_us = 0;  // 0: never
+  int64_t purge_after_us = 0;    // 0: never
+  int64_t idempotency_us = 0;    // 0: for as long as the job is stored
 
   void set_path(const char* data, size_t size) noexcept { path.assign(data, size); }
 
@@ -35,7 +35,7 @@ struct Settings {
     kind_bases_.emplace_back(std::string(kind, size), base_secs);
   }
 
-  // The backoff base of a kind that has one of its own, matched whole; -1 for all others.
+  // Returns the backoff base configured for exactly this kind, or -1 if there is none.
   int64_t kind_base_secs(const char* kind, size_t size) const noexcept {
     for (const auto& [name, base_secs] : kind_bases_) {
       if (std::string_view(kind, size) == name) return base_secs;

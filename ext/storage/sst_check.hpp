@@ -1,9 +1,9 @@
-// Whether RocksDB can open a table without ending the process. It allots what the footer says, and
-// takes the properties apart, before it has compared a checksum; any other damage it finds itself, and tells. Reads the
-// end of one file and changes nothing.
+// Detects SST file damage that would crash RocksDB. When it opens a file, RocksDB allocates the block sizes given in
+// the footer and parses the properties block before verifying a checksum. It detects and reports other damage itself.
+// This check only reads the end of the file.
 //
-// The format: a table ends with its properties, an index of such blocks, and a footer of 53 bytes that says where that
-// index is. Five bytes with a checksum follow each block.
+// An SST file ends with the properties block, the metaindex block that locates it, and a 53-byte footer that locates
+// the metaindex. Each block is followed by a 5-byte trailer that holds its checksum.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -21,56 +21,57 @@ class SstCheck {
  public:
   using IOStatus = rocksdb::IOStatus;
 
-  // Corruption, or what reading the file came to.
+  // Returns OK, Corruption, or the I/O error from reading the file.
   static IOStatus of(const std::string& path, rocksdb::FSRandomAccessFile* file, uint64_t bytes) noexcept {
     SstCheck check(file, bytes);
     if (check.is_valid() || !check.status_.ok()) return check.status_;
-    return IOStatus::Corruption(path, "the end of this table is damaged");
+    return IOStatus::Corruption(path, "the footer or properties block of this SST file is damaged");
   }
 
  private:
   static constexpr uint64_t kFooterBytes = 53, kTrailerBytes = 5;
-  static constexpr uint64_t kMaxBlockBytes = 64 << 10;  // of the index and of the properties, which have about 1,000
+  static constexpr uint64_t kMaxBlockBytes = 64 << 10;  // metaindex and properties; normally about 1,000 bytes
   static constexpr uint64_t kMagic = 0x88E241B785F4CFF7;
   static constexpr std::string_view kProperties = "rocksdb.properties";
 
-  struct Block {
-    uint64_t at = 0, bytes = 0;
+  struct BlockHandle {
+    uint64_t offset = 0, bytes = 0;
   };
 
-  SstCheck(rocksdb::FSRandomAccessFile* file, uint64_t bytes) noexcept : file_(file), bytes_(bytes) {}
+  SstCheck(rocksdb::FSRandomAccessFile* file, uint64_t bytes) noexcept : file_(file), file_bytes_(bytes) {}
 
   bool is_valid() noexcept {
-    if (bytes_ < kFooterBytes) return true;  // RocksDB says so, as it does of another magic number
-    const std::string footer = read({bytes_ - kFooterBytes, kFooterBytes});
+    if (file_bytes_ < kFooterBytes) return true;  // RocksDB itself reports a short file or a wrong magic number
+    const std::string footer = read({file_bytes_ - kFooterBytes, kFooterBytes});
     if (footer.empty() || load_little_endian<uint64_t>(&footer[45]) != kMagic) return true;
-    Block index;
-    if (load_little_endian<uint32_t>(&footer[41]) >= 6) {
-      index.bytes = load_little_endian<uint32_t>(&footer[13]);
-      index.at = bytes_ - kFooterBytes - kTrailerBytes - index.bytes;
+    BlockHandle metaindex;
+    if (load_little_endian<uint32_t>(&footer[41]) >= 6) {  // format_version 6 stores only the metaindex size
+      metaindex.bytes = load_little_endian<uint32_t>(&footer[13]);
+      metaindex.offset = file_bytes_ - kFooterBytes - kTrailerBytes - metaindex.bytes;
     } else {
       std::string_view handles = std::string_view(footer).substr(1, 40);
-      Block rows;
-      if (!consume(&handles, &index) || !consume(&handles, &rows) || !is_in_bounds(rows)) return false;
+      BlockHandle index;
+      if (!consume(&handles, &metaindex) || !consume(&handles, &index) || !is_in_bounds(index)) return false;
     }
-    if (!is_in_bounds(index) || index.bytes > kMaxBlockBytes) return false;
-    const std::string names = read(index);
+    if (!is_in_bounds(metaindex) || metaindex.bytes > kMaxBlockBytes) return false;
+    const std::string names = read(metaindex);
     const size_t found = names.find(kProperties);
-    if (found == std::string::npos) return true;  // the index has a checksum that is compared first
+    if (found == std::string::npos) return true;  // RocksDB verifies the metaindex checksum before parsing it
     std::string_view rest = std::string_view(names).substr(found + kProperties.size());
-    Block properties;
+    BlockHandle properties;
     if (!consume(&rest, &properties) || !is_in_bounds(properties) || properties.bytes > kMaxBlockBytes) return false;
     return is_valid_block(read(properties));
   }
 
-  // Entries, each the lengths of what its key shares with the one before, of the rest of the key, and of the value, and
-  // then that rest and the value; the restart points, of which the first is where the entries begin; their count.
+  // A block consists of entries, restart offsets (the first is 0) and the number of restarts. An entry has three
+  // varints (key bytes shared with the previous key, remaining key bytes, value bytes), the rest of the key, and the
+  // value.
   static bool is_valid_block(std::string_view block) noexcept {
-    constexpr uint64_t kEach = sizeof(uint32_t);
-    if (block.size() < 2 * kEach) return false;
-    const uint64_t points = load_little_endian<uint32_t>(block.data() + block.size() - kEach);
-    if (points == 0 || (points + 1) * kEach > block.size()) return false;
-    std::string_view entries = block.substr(0, block.size() - (points + 1) * kEach);
+    constexpr uint64_t kRestartBytes = sizeof(uint32_t);
+    if (block.size() < 2 * kRestartBytes) return false;
+    const uint64_t restarts = load_little_endian<uint32_t>(block.data() + block.size() - kRestartBytes);
+    if (restarts == 0 || (restarts + 1) * kRestartBytes > block.size()) return false;
+    std::string_view entries = block.substr(0, block.size() - (restarts + 1) * kRestartBytes);
     if (load_little_endian<uint32_t>(entries.data() + entries.size()) != 0) return false;
     for (uint64_t key = 0, shared = 0, rest = 0, value = 0; !entries.empty(); key = shared + rest) {
       if (!consume(&entries, &shared) || !consume(&entries, &rest) || !consume(&entries, &value)) return false;
@@ -80,29 +81,29 @@ class SstCheck {
     return true;
   }
 
-  bool is_in_bounds(const Block& block) const noexcept {
-    const uint64_t end = bytes_ - kFooterBytes - kTrailerBytes;
-    return end < bytes_ && block.bytes > 0 && block.bytes <= end && block.at <= end - block.bytes;
+  bool is_in_bounds(const BlockHandle& block) const noexcept {
+    const uint64_t end = file_bytes_ - kFooterBytes - kTrailerBytes;
+    return end < file_bytes_ && block.bytes > 0 && block.bytes <= end && block.offset <= end - block.bytes;
   }
 
-  // Empty when it cannot be read: `status_` says why.
-  std::string read(const Block& block) noexcept {
+  // Returns an empty string after a short or failed read. A failed read also sets `status_`.
+  std::string read(const BlockHandle& block) noexcept {
     std::string bytes(block.bytes, '\0');
     rocksdb::Slice read;
-    status_ = file_->Read(block.at, bytes.size(), {}, &read, bytes.data(), nullptr);
+    status_ = file_->Read(block.offset, bytes.size(), {}, &read, bytes.data(), nullptr);
     return status_.ok() && read.size() == bytes.size() ? std::string(read.data(), read.size()) : std::string();
   }
 
-  static bool consume(std::string_view* from, Block* block) noexcept {
-    return consume(from, &block->at) && consume(from, &block->bytes);
+  static bool consume(std::string_view* input, BlockHandle* block) noexcept {
+    return consume(input, &block->offset) && consume(input, &block->bytes);
   }
 
-  // Seven bits of a number in each byte, the lowest first; the last byte has its high bit clear.
-  static bool consume(std::string_view* from, uint64_t* number) noexcept {
+  // Consumes a varint: 7 bits per byte, least significant first, with the high bit clear in the last byte.
+  static bool consume(std::string_view* input, uint64_t* number) noexcept {
     *number = 0;
-    for (int shift = 0; shift < 64 && !from->empty(); shift += 7) {
-      const auto byte = static_cast<uint8_t>(from->front());
-      from->remove_prefix(1);
+    for (int shift = 0; shift < 64 && !input->empty(); shift += 7) {
+      const auto byte = static_cast<uint8_t>(input->front());
+      input->remove_prefix(1);
       *number |= uint64_t{byte & 0x7FU} << shift;
       if (byte < 0x80) return true;
     }
@@ -110,7 +111,7 @@ class SstCheck {
   }
 
   rocksdb::FSRandomAccessFile* file_;
-  uint64_t bytes_;
+  uint64_t file_bytes_;
   IOStatus status_;
 };
 

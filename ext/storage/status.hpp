@@ -1,5 +1,5 @@
-// Why a verb did not do what it was asked. A value, because nothing is thrown inside the core; `_rocks.pyx`
-// turns it into one of the errors of telha_queue/errors.py.
+// The result of an engine operation. Native code returns errors as values and does not throw; python/errors.pxd
+// converts them to the exceptions in telha_queue/errors.py.
 #pragma once
 
 #include <rocksdb/status.h>
@@ -12,27 +12,27 @@ namespace telha {
 
 enum class StatusCode : int {
   kOk = 0,
-  kNotFound,             // no such job in that scope
-  kLeaseConflict,        // held: generation in the row; state: state of the row
-  kInvalidTransition,    // state: state of the row
-  kIdempotencyConflict,  // its outcome has the row of the job that has the key
-  kUniqueConflict,       // likewise; state: state of the row
-  kAwaited,              // other jobs wait for it
-  kCorrupt,              // why: what does not decode
+  kNotFound,             // no such job in the scope
+  kLeaseConflict,        // `generation` and `state` describe the stored job
+  kInvalidTransition,    // `state` is the stored job's state
+  kIdempotencyConflict,  // the Outcome holds the row of the job that owns the key
+  kUniqueConflict,       // as above, and `state` is that job's state
+  kAwaited,              // other jobs are blocked on this one
+  kCorrupt,              // `reason` names what failed to decode
   kUnsupportedVersion,
   kClosed,
   kForked,
-  kWriteFailed,  // an earlier write failed; status: that first cause
-  kStorage,      // status: what RocksDB said
+  kWriteFailed,  // rejected because an earlier write failed; `cause` is that error
+  kStorage,      // `cause` is the RocksDB error
 };
 
 struct Status {
   StatusCode code = StatusCode::kOk;
-  bool outcome_unknown = false;  // a write was under way: it may be there after a reopen
+  bool outcome_unknown = false;  // the failed write may still be present after a reopen
   uint8_t state = 0;
   uint64_t generation = 0;
-  const char* reason = "";  // static text
-  // Null for none: every verb returns faults, nearly all of them fine, and a Status takes long to make and to move.
+  const char* reason = "";  // static string
+  // Null if there is none. A pointer keeps the common OK case cheap: rocksdb::Status is slow to construct and move.
   std::shared_ptr<const rocksdb::Status> cause;
 
   rocksdb::Status rocks_status() const noexcept { return cause ? *cause : rocksdb::Status(); }

@@ -33,8 +33,8 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
 
     Status status_of "telha::Status::of"(StatusCode code) noexcept
     Status status_from_read "telha::Status::from_read"(RocksStatus status) noexcept
-    Status status_rejected "telha::Status::rejected"(StatusCode code, uint64_t held, uint8_t state) noexcept
-    Status status_corrupt "telha::Status::corrupt"(const char* why) noexcept
+    Status status_rejected "telha::Status::rejected"(StatusCode code, uint64_t generation, uint8_t state) noexcept
+    Status status_corrupt "telha::Status::corrupt"(const char* reason) noexcept
 
 cdef extern from "storage/settings.hpp" namespace "telha" nogil:
     cdef enum Durability "telha::Durability":

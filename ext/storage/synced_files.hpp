@@ -24,9 +24,7 @@
 
 namespace telha {
 
-// A log or MANIFEST: how much of it was written, and how much of that is on disk. Fsyncs a log
-// without RocksDB; knows nothing of other files.
-
+// The written and fsynced lengths of one WAL or MANIFEST.
 class TrackedFile {
  public:
   explicit TrackedFile(uint64_t bytes) noexcept : written_bytes(bytes) {}
@@ -37,30 +35,30 @@ class TrackedFile {
   }
 
   std::atomic<uint64_t> written_bytes;
-  std::atomic<uint64_t> synced_bytes{0};   // of those, fsynced
-  std::atomic<bool> is_dir_synced{false};  // its entry in the directory is on disk
+  std::atomic<uint64_t> synced_bytes{0};
+  std::atomic<bool> is_dir_synced{false};  // the file's directory entry is durable
 
   void advance_synced(uint64_t bytes) noexcept {
-    uint64_t known = synced_bytes.load();
-    while (known < bytes && !synced_bytes.compare_exchange_weak(known, bytes)) {
+    uint64_t current = synced_bytes.load();
+    while (current < bytes && !synced_bytes.compare_exchange_weak(current, bytes)) {
     }
   }
 
-  // So that it can be fsynced without RocksDB. Returns 0 or an errno.
+  // Opens a separate descriptor, so that sync() can bypass RocksDB. Returns 0 or an errno.
   int open(const std::string& path) noexcept {
     file_ = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
     return file_ < 0 ? errno : 0;
   }
 
-  // Returns 0 or an errno: the first, for good. What it was told of may be lost, and a later fsync would not say so.
-  // One at a time, because the system tells each descriptor once.
+  // Returns 0 or an errno. The first error is sticky: the kernel reports a failed writeback only once per descriptor,
+  // so a later fsync could succeed although data was lost. Calls are serialized for the same reason.
   int sync() noexcept {
-    std::lock_guard one_at_a_time(mutex_);
+    std::lock_guard io_lock(mutex_);
     if (error_ == 0 && ::fdatasync(file_) != 0) error_ = errno;
     return error_;
   }
 
-  // An fsync failed that it needs.
+  // Makes every later sync() fail. Call when another fsync of this file, or of its directory entry, has failed.
   void fail() noexcept {
     std::lock_guard lock(mutex_);
     if (error_ == 0) error_ = EIO;
@@ -72,13 +70,7 @@ class TrackedFile {
   int error_ = 0;
 };
 
-// What of a store's logs and MANIFEST is on disk, while it is open, and the mark that says so.
-//
-// The mark must never demand what a power cut may take, nor what RocksDB has removed. So a file counts up to where it
-// was when its last fsync began; the mark is written when a MANIFEST was fsynced, before RocksDB acts on what stands
-// in it, and before a log is removed; and from time to time for the logs.
-
-// A log or MANIFEST, by its name in the directory.
+// The parsed name of a WAL or MANIFEST file.
 struct FileName {
   bool is_wal = false;
   uint64_t number = 0;
@@ -105,13 +97,19 @@ struct FileName {
   }
 };
 
+// Tracks the WALs and MANIFESTs of an open store and maintains its sync mark.
+//
+// Invariant: the mark never lists data that a power failure could lose or that RocksDB has deleted. A file therefore
+// counts only up to its length at the start of its last successful fsync, and a WAL only once its directory entry is
+// durable. The mark is written after each MANIFEST fsync (before RocksDB acts on the new contents), before a WAL is
+// created or deleted, and periodically by SyncThread.
 class SyncedFiles {
  public:
-  // Why CURRENT could not be opened to be read. RocksDB, which tries that first, tells of it as of wrong options.
+  // The error from opening CURRENT for reading. RocksDB tries that first, and misreports a failure as InvalidArgument.
   rocksdb::Status current_file_error;
 
-  // `syncs_every_write`: every write is on disk before the next one begins. What the mark demanded goes on being
-  // demanded.
+  // Loads the sync mark, whose files remain listed until finish_open(). `syncs_every_write` means that each write is
+  // durable before the next begins. Returns 0 or an errno.
   int open(const std::string& directory, bool syncs_every_write) noexcept {
     directory_ = directory;
     syncs_every_write_ = syncs_every_write;
@@ -134,17 +132,17 @@ class SyncedFiles {
     file_.close();
   }
 
-  // The files that the mark named are demanded no more.
+  // Stops tracking all files, so that the next sync mark omits them.
   void clear() noexcept {
     std::lock_guard lock(files_mutex_);
     files_.clear();
   }
 
-  // As it was last written or read.
+  // The sync mark that was most recently read or written.
   const SyncMark& last_mark() const noexcept { return last_mark_; }
 
-  // Before RocksDB begins another log: takes those before it to disk. Else a power cut could keep a newer log and lose
-  // an older one, and RocksDB would read over the gap.
+  // Fsyncs the existing WALs before RocksDB creates a new one. Otherwise a power failure could keep the new WAL and
+  // lose writes from an older one, and recovery would replay across the gap.
   rocksdb::Status before_create(const std::string& path) noexcept {
     const auto name = name_of(path);
     if (!name || !name->is_wal) return rocksdb::Status::OK();
@@ -152,73 +150,76 @@ class SyncedFiles {
     return status.ok() ? write_mark() : status;
   }
 
-  // Takes to disk all that was written to logs so far, without a word to RocksDB: one with assertions ends the process
-  // when it is asked to fsync a log while a write to it fails in another thread.
+  // Makes everything written to the WALs so far durable. Bypasses DB::SyncWAL, which aborts a RocksDB built with
+  // assertions if a write to the same WAL fails in another thread.
   rocksdb::Status sync_wals() noexcept {
     std::vector<std::pair<std::shared_ptr<TrackedFile>, uint64_t>> unsynced;
-    bool are_named = true;
-    for (const auto& [name, log] : unsynced_wals()) {
-      unsynced.emplace_back(log, log->written_bytes.load());
-      are_named = are_named && log->is_dir_synced;
-      if (const int error = log->sync(); error != 0) return status_of(error, name);
+    bool are_entries_synced = true;
+    for (const auto& [name, wal] : unsynced_wals()) {
+      unsynced.emplace_back(wal, wal->written_bytes.load());
+      are_entries_synced = are_entries_synced && wal->is_dir_synced;
+      if (const int error = wal->sync(); error != 0) return status_of(error, name);
     }
-    if (!are_named) {
+    if (!are_entries_synced) {
       const rocksdb::Status status = sync_directory();
       if (!status.ok()) return status;
     }
-    for (const auto& [log, bytes] : unsynced) log->advance_synced(bytes);
+    for (const auto& [wal, bytes] : unsynced) wal->advance_synced(bytes);
     return rocksdb::Status::OK();
   }
 
-  // Takes to disk which files the directory has.
+  // Makes the directory's entries durable.
   rocksdb::Status sync_directory() noexcept {
-    const TrackedFileList unnamed = wals_awaiting_dir_sync();
+    const TrackedFileList wals = wals_awaiting_dir_sync();
     const int error = sync_file(directory_, O_DIRECTORY);
-    record_dir_sync(unnamed, error == 0);
+    record_dir_sync(wals, error == 0);
     return status_of(error, directory_);
   }
 
-  // Logs whose entries in the directory may not be on disk.
   using TrackedFileList = std::vector<std::shared_ptr<TrackedFile>>;
+
+  // Returns the WALs whose directory entries may not be durable yet.
   TrackedFileList wals_awaiting_dir_sync() noexcept {
-    TrackedFileList unnamed;
+    TrackedFileList wals;
     std::lock_guard lock(files_mutex_);
     for (const auto& [name, file] : files_) {
-      if (file.kind != FileKind::kManifest && !file.tracked->is_dir_synced) unnamed.push_back(file.tracked);
+      if (file.kind != FileKind::kManifest && !file.tracked->is_dir_synced) wals.push_back(file.tracked);
     }
-    return unnamed;
+    return wals;
   }
 
-  // An fsync of the directory has ended that was begun after those were asked for.
-  void record_dir_sync(const TrackedFileList& logs, bool is_ok) noexcept {
-    for (const auto& log : logs) {
-      if (is_ok) log->is_dir_synced = true;
-      if (!is_ok) log->fail();
+  // Records the result of a directory fsync. `wals` must have been listed before that fsync started.
+  void record_dir_sync(const TrackedFileList& wals, bool is_ok) noexcept {
+    for (const auto& wal : wals) {
+      if (is_ok) wal->is_dir_synced = true;
+      if (!is_ok) wal->fail();
     }
-    if (!is_ok && !logs.empty()) set_wal_failed();
+    if (!is_ok && !wals.empty()) set_wal_failed();
   }
 
-  // RocksDB begins to write a file of this directory. `tracked` stays null when it is none that counts.
+  // Starts tracking a file that RocksDB opened for writing. Sets `tracked` only for a WAL or MANIFEST of this store.
   rocksdb::Status track(const std::string& path, uint64_t bytes, std::shared_ptr<TrackedFile>* tracked) noexcept {
     const auto name = name_of(path);
     if (!name) return rocksdb::Status::OK();
     auto file = std::make_shared<TrackedFile>(bytes);
     if (const int error = name->is_wal ? file->open(path) : 0; error != 0) return status_of(error, path);
-    const FileKind log = syncs_every_write_ ? FileKind::kSyncedWal : FileKind::kWal;
-    const FileKind kind = name->is_wal ? log : FileKind::kManifest;
+    const FileKind wal_kind = syncs_every_write_ ? FileKind::kSyncedWal : FileKind::kWal;
+    const FileKind kind = name->is_wal ? wal_kind : FileKind::kManifest;
     std::lock_guard lock(files_mutex_);
     files_[FileName::of(kind, name->number)] = {kind, name->number, file, false};
     *tracked = std::move(file);
     return rocksdb::Status::OK();
   }
 
-  // RocksDB is about to have CURRENT name another MANIFEST: a power cut could keep that, and lose the MANIFEST's entry.
+  // Fsyncs the directory before RocksDB points CURRENT at a new MANIFEST. Otherwise a power failure could keep the
+  // rename and lose the MANIFEST's directory entry.
   rocksdb::Status before_rename(const std::string& path) noexcept {
     const bool is_current = path == directory_ + "/CURRENT";
     return is_current ? sync_directory() : rocksdb::Status::OK();
   }
 
-  // RocksDB is about to remove a file.
+  // Stops tracking a file that RocksDB is about to delete. A WAL must leave the stored sync mark first. An old MANIFEST
+  // need not, because OpenCheck examines only the one that CURRENT names.
   rocksdb::Status before_delete(const std::string& path) noexcept {
     const auto name = name_of(path);
     if (!name) return rocksdb::Status::OK();
@@ -229,34 +230,34 @@ class SyncedFiles {
     return name->is_wal ? write_mark() : rocksdb::Status::OK();
   }
 
-  // A write to a log failed, in whatever way. RocksDB may count its rows nevertheless.
+  // Records that a WAL append or fsync failed. RocksDB's sequence number may still include the rows of that write.
   void set_wal_failed() noexcept { has_wal_failed_.store(true); }
   bool has_wal_failed() const noexcept { return has_wal_failed_.load(); }
 
-  // Rows up to this sequence number are on disk.
+  // Records that rows up to `sequence` are durable.
   void advance_synced(uint64_t sequence) noexcept {
     std::lock_guard lock(files_mutex_);
     sequence_ = std::max(sequence, sequence_);
   }
 
-  // The store was opened and all that it has is on disk, in files that were begun since: older ones no longer count.
+  // Call once recovery has made all data durable in new files. Drops the files inherited from the previous sync mark.
   void finish_open(uint64_t sequence) noexcept {
     std::lock_guard lock(files_mutex_);
     std::erase_if(files_, [](const auto& file) { return file.second.is_from_last_open; });
     sequence_ = sequence;
   }
 
-  // Writes the mark, unless it says so already.
+  // Writes and fsyncs the sync mark if it has changed.
   rocksdb::Status write_mark() noexcept {
-    std::lock_guard one_at_a_time(write_mutex_);
+    std::lock_guard io_lock(write_mutex_);
     SyncMark mark;
     {
       std::lock_guard lock(files_mutex_);
       mark.sequence = sequence_;
       for (const auto& [name, file] : files_) {
         const uint64_t bytes = file.tracked->synced_bytes.load();
-        const bool is_there = file.kind == FileKind::kManifest || file.tracked->is_dir_synced;
-        if (bytes > 0 && is_there) mark.files.push_back({file.kind, file.number, bytes});
+        const bool is_entry_synced = file.kind == FileKind::kManifest || file.tracked->is_dir_synced;
+        if (bytes > 0 && is_entry_synced) mark.files.push_back({file.kind, file.number, bytes});
       }
     }
     if (mark == last_mark_) return rocksdb::Status::OK();
@@ -278,7 +279,7 @@ class SyncedFiles {
     FileKind kind;
     uint64_t number;
     std::shared_ptr<TrackedFile> tracked;
-    bool is_from_last_open;  // the mark names it, and nothing was written to it since
+    bool is_from_last_open;  // loaded from the sync mark and not written to since
   };
 
   std::map<std::string, std::shared_ptr<TrackedFile>> unsynced_wals() noexcept {
@@ -292,14 +293,15 @@ class SyncedFiles {
     return unsynced;
   }
 
-  // Of a file that stands right in the directory.
+  // Returns nullopt unless `path` is a WAL or MANIFEST directly inside the store's directory.
   std::optional<FileName> name_of(const std::string& path) const noexcept {
     const size_t slash = path.rfind('/');
-    if (slash == std::string::npos || trimmed(path.substr(0, slash)) != trimmed(directory_)) return std::nullopt;
+    if (slash == std::string::npos || trim_slashes(path.substr(0, slash)) != trim_slashes(directory_))
+      return std::nullopt;
     return FileName::parse(std::string_view(path).substr(slash + 1));
   }
 
-  static std::string trimmed(std::string path) noexcept {
+  static std::string trim_slashes(std::string path) noexcept {
     while (path.size() > 1 && path.ends_with('/')) path.pop_back();
     return path;
   }
@@ -307,10 +309,10 @@ class SyncedFiles {
   std::string directory_;
   bool syncs_every_write_ = false;
   std::atomic<bool> has_wal_failed_{false};
-  std::mutex files_mutex_;
+  std::mutex files_mutex_;  // guards files_ and sequence_
   std::map<std::string, File> files_;
   uint64_t sequence_ = 0;
-  std::mutex write_mutex_;  // taken before the other
+  std::mutex write_mutex_;  // serializes write_mark(); acquire before files_mutex_
   SyncMarkFile file_;
   SyncMark last_mark_;
 };

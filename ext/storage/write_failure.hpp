@@ -16,11 +16,10 @@
 
 namespace telha {
 
-// The first write that failed, and when to try again.
+// The store's sticky write error. Thread-safe.
 //
-// After a failed write every later one is refused with its cause: the log's tail is then in doubt, and RocksDB with
-// assertions may abort when it is synced or appended to again. Opening the database anew ends that.
-
+// After a write fails, later writes are rejected with the same cause until the database is reopened. The tail of the
+// WAL is in an unknown state, and a RocksDB built with assertions may abort on another append or sync.
 class WriteFailure {
  public:
   bool is_set() const noexcept { return is_set_.load(std::memory_order_acquire); }
@@ -28,29 +27,29 @@ class WriteFailure {
   Status status() const noexcept {
     std::lock_guard lock(mutex_);
     Status status = Status::of(StatusCode::kWriteFailed);
-    status.cause = std::make_shared<rocksdb::Status>(first_);
+    status.cause = std::make_shared<rocksdb::Status>(error_);
     return status;
   }
 
   void set_if_first(const rocksdb::Status& status) noexcept {
     std::lock_guard lock(mutex_);
-    if (!is_set_.exchange(true)) first_ = status;
+    if (!is_set_.exchange(true)) error_ = status;
   }
 
-  // The newest cause takes the place of the first: it is why the store cannot be written to now.
+  // Overwrites the recorded error with a newer one, which is now the reason that writes are rejected.
   void replace(const rocksdb::Status& status) noexcept {
     std::lock_guard lock(mutex_);
-    first_ = status;
+    error_ = status;
     is_set_.store(true);
   }
 
   void clear() noexcept {
     std::lock_guard lock(mutex_);
-    first_ = rocksdb::Status();
+    error_ = rocksdb::Status();
     is_set_.store(false);
   }
 
-  // Whether the caller is the one to try again: one of all threads, at most once a second.
+  // Returns true if the caller should attempt recovery. Succeeds at most once per second across all threads.
   bool try_begin_retry() noexcept {
     const int64_t now = std::chrono::steady_clock::now().time_since_epoch().count();
     int64_t not_before = next_retry_.load();
@@ -63,24 +62,23 @@ class WriteFailure {
 
   mutable std::mutex mutex_;
   std::atomic<bool> is_set_{false};
-  rocksdb::Status first_;
+  rocksdb::Status error_;
   std::atomic<int64_t> next_retry_{INT64_MIN};
 };
 
-// Whether a directory takes writes again. A try costs a small file; opening the database to find out would
-// close it for readers meanwhile.
-
+// Tests whether a directory accepts writes by writing and fsyncing a small file. Reopening the database to find out
+// would interrupt readers.
 inline bool accepts_writes(const std::string& directory) noexcept {
-  constexpr size_t kBytes = 1 << 20;  // of the size of what opening writes
+  constexpr size_t kProbeBytes = 1 << 20;  // roughly what opening the database writes
   const std::string path = directory + "/telha.probe";
-  const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
-  if (file < 0) return false;
+  const int fd = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
+  if (fd < 0) return false;
   (void)::unlink(path.c_str());
-  const std::vector<char> zeros(kBytes);
-  const ssize_t written = ::write(file, zeros.data(), kBytes);
-  const bool is_fine = written == static_cast<ssize_t>(kBytes) && ::fsync(file) == 0;
-  ::close(file);
-  return is_fine;
+  const std::vector<char> zeros(kProbeBytes);
+  const ssize_t written = ::write(fd, zeros.data(), kProbeBytes);
+  const bool is_ok = written == static_cast<ssize_t>(kProbeBytes) && ::fsync(fd) == 0;
+  ::close(fd);
+  return is_ok;
 }
 
 }  // namespace telha

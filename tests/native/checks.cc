@@ -1,12 +1,12 @@
-// checks.cc: classes of the core that need neither RocksDB nor Python, against plain models of themselves.
+// Tests the cache classes, which need neither RocksDB nor Python, against simple reference models.
 //
-//   checks job_table SEED     random claims and rows, beside a std::map
-//   checks window SEED        random offers, gates, withdrawals and scans, beside a sorted list of all jobs
-//   checks turns THREADS      one at a time, and everybody gets on
-//   checks end ROUNDS         turns that are over keep nobody
-//   checks age JOBS           what was read of a band is not read again, whatever comes back to it
+//   checks job_table SEED     random job locks and leased rows, compared with a std::map
+//   checks window SEED        random offers, delays, removals and scans, compared with a sorted list of all jobs
+//   checks turns THREADS      write turns are exclusive, and every thread makes progress
+//   checks end ROUNDS         shutting down WriteTurns releases all waiters
+//   checks age JOBS           OldestReady never rescans part of a band, even when jobs return to it
 //
-// test_native.py builds it with sanitizers and runs it. Exits 0, or says what differs and exits 1.
+// test_native.py builds it with sanitizers. Exits with 0, or prints the failed check and exits with 1.
 #include <algorithm>
 #include <atomic>
 #include <cstdio>
@@ -31,9 +31,9 @@ using telha::JobKey;
 using telha::JobLock;
 using telha::Row;
 
-void require(bool holds, const char* what, int step) {
-  if (holds) return;
-  std::fprintf(stderr, "checks: %s, at step %d\n", what, step);
+void require(bool condition, const char* message, int step) {
+  if (condition) return;
+  std::fprintf(stderr, "checks: %s, at step %d\n", message, step);
   std::exit(1);
 }
 
@@ -53,7 +53,7 @@ Row row_of(int job, int version) {
 
 std::string text(const Row& row) { return row.is_null() ? "" : std::string(row.value().data, row.value().size); }
 
-int job_table(unsigned seed) {
+int check_job_table(unsigned seed) {
   struct Entry {
     JobLock job_lock = JobLock::kNone;
     std::string row;
@@ -67,47 +67,48 @@ int job_table(unsigned seed) {
     const int job = static_cast<int>(random() % (step % 3000 < 1500 ? 3000 : 40));
     const std::string key = key_of(job);
     const JobId id(key.data() + Row::kJobIdAt);
-    Entry& held = model[job];
+    Entry& expected = model[job];
     switch (random() % 5) {
       case 0:
-        if (held.job_lock != JobLock::kNone) break;
-        held.job_lock = random() % 2 == 0 ? JobLock::kLease : JobLock::kOther;
-        locks.acquire(id, held.job_lock);
+        if (expected.job_lock != JobLock::kNone) break;
+        expected.job_lock = random() % 2 == 0 ? JobLock::kLease : JobLock::kOther;
+        locks.acquire(id, expected.job_lock);
         break;
       case 1:
-        if (held.job_lock == JobLock::kNone) break;
-        held.job_lock = JobLock::kNone;
+        if (expected.job_lock == JobLock::kNone) break;
+        expected.job_lock = JobLock::kNone;
         locks.release(id);
         break;
       case 2:
         leased.put(row_of(job, step));
-        held.row = text(row_of(job, step));
+        expected.row = text(row_of(job, step));
         break;
       case 3:
         leased.erase(key.data() + Row::kJobIdAt);
-        held.row.clear();
+        expected.row.clear();
         break;
       default: break;
     }
-    require(locks.state(id) == held.job_lock, "a claim differs", step);
-    require(text(leased.find(key.data() + Row::kJobIdAt)) == held.row, "a row differs", step);
+    require(locks.state(id) == expected.job_lock, "wrong job lock", step);
+    require(text(leased.find(key.data() + Row::kJobIdAt)) == expected.row, "wrong leased row", step);
     if (step % 1000 != 0) continue;
-    for (const auto& [other, is] : model) {
+    for (const auto& [other, entry] : model) {
       const std::string other_key = key_of(other);
-      require(locks.state(JobId(other_key.data() + Row::kJobIdAt)) == is.job_lock, "another claim differs", step);
-      require(text(leased.find(other_key.data() + Row::kJobIdAt)) == is.row, "another row differs", step);
+      require(locks.state(JobId(other_key.data() + Row::kJobIdAt)) == entry.job_lock, "another job's lock changed",
+              step);
+      require(text(leased.find(other_key.data() + Row::kJobIdAt)) == entry.row, "another job's row changed", step);
     }
   }
   return 0;
 }
 
-// What is pending, by job: when its gate opens (-1: it is open) and which row it has.
+// The model of a pending job: its not_before (-1 if not delayed) and the version of its row.
 struct Pending {
   int64_t not_before;
   int version;
 };
 
-int window(unsigned seed) {
+int check_ready_window(unsigned seed) {
   constexpr size_t kReadyLimit = 16;
   std::mt19937 random(seed);
   telha::ReadyWindow window(nullptr, "", kReadyLimit);
@@ -118,19 +119,19 @@ int window(unsigned seed) {
     const std::string cursor(window.cursor(), window.cursor_size());
     int scanned = 0;
     std::string last;
-    bool is_cut = false;
-    for (const auto& [job, is] : model) {
+    bool is_partial = false;
+    for (const auto& [job, entry] : model) {
       const std::string key = key_of(job);
       if (key.substr(JobKey::kOrderAt) < cursor) continue;
       if (scanned++ == 5) {
-        is_cut = true;
+        is_partial = true;
         break;
       }
       last = key.substr(JobKey::kOrderAt);
-      const std::string value = "row " + std::to_string(is.version);
-      window.add(key.data(), Bytes{value.data(), value.size()}, is.not_before > now ? is.not_before : -1);
+      const std::string value = "row " + std::to_string(entry.version);
+      window.add(key.data(), Bytes{value.data(), value.size()}, entry.not_before > now ? entry.not_before : -1);
     }
-    window.end_scan(is_cut ? last.data() : nullptr);
+    window.end_scan(is_partial ? last.data() : nullptr);
   };
   for (int step = 0; step < 100'000; ++step) {
     const int job = static_cast<int>(random() % 300);
@@ -138,10 +139,10 @@ int window(unsigned seed) {
     switch (random() % 6) {
       case 0:
       case 1: {  // enqueued, released or failed
-        const Pending is{random() % 3 == 0 ? now + static_cast<int64_t>(random() % 40) + 1 : -1, step};
-        model[job] = is;
+        const Pending entry{random() % 3 == 0 ? now + static_cast<int64_t>(random() % 40) + 1 : -1, step};
+        model[job] = entry;
         window.remove(key.data());
-        window.offer(row_of(job, step), is.not_before, random() % 4 != 0);
+        window.offer(row_of(job, step), entry.not_before, random() % 4 != 0);
         break;
       }
       case 2:  // leased through another window
@@ -158,26 +159,26 @@ int window(unsigned seed) {
             fill();
             continue;
           }
-          // An entry that is out of date is taken out by whoever looks at its row.
-          const auto found = std::find_if(model.begin(), model.end(), [&](const auto& one) {
-            return std::memcmp(key_of(one.first).data(), ready->key.bytes, JobKey::kBytes) == 0;
+          // The window may hold stale entries. The caller removes one after checking the stored row.
+          const auto found = std::find_if(model.begin(), model.end(), [&](const auto& item) {
+            return std::memcmp(key_of(item.first).data(), ready->key.bytes, JobKey::kBytes) == 0;
           });
           if (found != model.end() && found->second.not_before <= now) break;
-          require(ready->row.is_null(), "a row stands for a job that is not ready", step);
-          const telha::ReadyJob taken = *ready;
-          window.remove(taken.key.bytes);
+          require(ready->row.is_null(), "a row is cached for a job that is not ready", step);
+          const telha::ReadyJob copy = *ready;
+          window.remove(copy.key.bytes);
           if (found != model.end())
             window.offer(row_of(found->first, found->second.version), found->second.not_before, true);
         }
         const auto first =
-            std::find_if(model.begin(), model.end(), [&](const auto& one) { return one.second.not_before <= now; });
-        require((ready == nullptr) == (first == model.end()), "one finds a job and the other none", step);
+            std::find_if(model.begin(), model.end(), [&](const auto& item) { return item.second.not_before <= now; });
+        require((ready == nullptr) == (first == model.end()), "only one of window and model has a ready job", step);
         if (ready == nullptr) break;
-        require(key_of(first->first) == std::string(ready->key.bytes, JobKey::kBytes), "another job is next", step);
+        require(key_of(first->first) == std::string(ready->key.bytes, JobKey::kBytes), "wrong next job", step);
         require(ready->row.is_null() || text(ready->row) == text(row_of(first->first, first->second.version)),
-                "the row is not the stored one", step);
-        const telha::ReadyJob taken = *ready;
-        window.remove(taken.key.bytes);
+                "the cached row is stale", step);
+        const telha::ReadyJob copy = *ready;
+        window.remove(copy.key.bytes);
         model.erase(first);
       }
     }
@@ -185,8 +186,8 @@ int window(unsigned seed) {
   return 0;
 }
 
-// Some wait in the line when it is over.
-int end(int rounds) {
+// Shuts down while threads are waiting for a turn. Hangs if one of them is not released.
+int check_turns_shutdown(int rounds) {
   for (int round = 0; round < rounds; ++round) {
     telha::WriteTurns turns;
     std::vector<std::thread> threads;
@@ -206,59 +207,59 @@ int end(int rounds) {
   return 0;
 }
 
-int turns(int count) {
-  constexpr int kEach = 3000;
+int check_turns_exclusive(int count) {
+  constexpr int kTurnsPerThread = 3000;
   telha::WriteTurns turns;
-  int syncs_every_write = 0, total = 0;  // guarded by the turn: a sanitizer sees whether they are
+  int active = 0, total = 0;  // guarded only by the turn, so ThreadSanitizer reports any overlap
   std::atomic<bool> overlapped{false};
   std::vector<std::thread> threads;
   for (int t = 0; t < count; ++t) {
     threads.emplace_back([&] {
-      for (int i = 0; i < kEach; ++i) {
+      for (int i = 0; i < kTurnsPerThread; ++i) {
         turns.acquire();
-        if (++syncs_every_write != 1) overlapped = true;
+        if (++active != 1) overlapped = true;
         ++total;
         if (i % 500 == 0) std::this_thread::sleep_for(std::chrono::milliseconds(2));
-        --syncs_every_write;
+        --active;
         turns.release();
       }
     });
   }
   for (auto& thread : threads) thread.join();
-  require(!overlapped, "two had a turn at once", 0);
-  require(total == count * kEach, "a turn was lost", total);
+  require(!overlapped, "two threads held the turn at once", 0);
+  require(total == count * kTurnsPerThread, "a turn was lost", total);
   return 0;
 }
 
-int age(int jobs) {
-  telha::OldestReady age(nullptr, telha::KindFilter{}, static_cast<size_t>(jobs));
-  age.begin();
-  age.register_band(key_of(1).data());
-  age.begin_scan(key_of(1).data());
-  for (int job = 2; job < jobs; ++job) age.offer(key_of(job).data(), 0);  // each comes back as the band is read
-  age.end_scan_before(key_of(jobs).data());
-  require(age.is_front(key_of(jobs).data()), "a job that came back is the front of what was read", jobs);
-  age.begin_scan(key_of(jobs).data());
-  age.end_scan_after(key_of(jobs).data());
+int check_oldest_ready(int jobs) {
+  telha::OldestReady oldest(nullptr, telha::KindFilter{}, static_cast<size_t>(jobs));
+  oldest.begin();
+  oldest.register_band(key_of(1).data());
+  oldest.begin_scan(key_of(1).data());
+  for (int job = 2; job < jobs; ++job) oldest.offer(key_of(job).data(), 0);  // jobs return during the scan
+  oldest.end_scan_before(key_of(jobs).data());
+  require(oldest.is_front(key_of(jobs).data()), "a returning job moved the scan position back", jobs);
+  oldest.begin_scan(key_of(jobs).data());
+  oldest.end_scan_after(key_of(jobs).data());
   for (int job = 1; job <= jobs; ++job) {
-    age.offer(key_of(job).data(), 0);
-    require(!age.is_front(key_of(job).data()), "a band that was read to its end is read again", job);
+    oldest.offer(key_of(job).data(), 0);
+    require(!oldest.is_front(key_of(job).data()), "a fully scanned band would be scanned again", job);
   }
-  age.offer(key_of(jobs + 1).data(), 0);
-  require(age.is_front(key_of(jobs + 1).data()), "a new job at the end is not the front", jobs + 1);
+  oldest.offer(key_of(jobs + 1).data(), 0);
+  require(oldest.is_front(key_of(jobs + 1).data()), "a new job at the end is not the front", jobs + 1);
   return 0;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string what = argc == 3 ? argv[1] : "";
+  const std::string scenario = argc == 3 ? argv[1] : "";
   const int number = argc == 3 ? std::atoi(argv[2]) : 0;
-  if (what == "job_table") return job_table(static_cast<unsigned>(number));
-  if (what == "window") return window(static_cast<unsigned>(number));
-  if (what == "turns") return turns(number);
-  if (what == "end") return end(number);
-  if (what == "age") return age(number);
-  std::fprintf(stderr, "checks: see the top of checks.cc for what to say\n");
+  if (scenario == "job_table") return check_job_table(static_cast<unsigned>(number));
+  if (scenario == "window") return check_ready_window(static_cast<unsigned>(number));
+  if (scenario == "turns") return check_turns_exclusive(number);
+  if (scenario == "end") return check_turns_shutdown(number);
+  if (scenario == "age") return check_oldest_ready(number);
+  std::fprintf(stderr, "usage: checks job_table|window|turns|end|age NUMBER\n");
   return 2;
 }

@@ -1,10 +1,10 @@
-// keeper.cc: the keeper of leases on a store that is a table, while many threads hold, end, wait and close.
+// Tests the lease keeper against a fake store, with concurrent calls to hold(), end(), wait() and close().
 //
-//   keeper holds THREADS     each hold is ended, or told of once, for the reason that is true of it
-//   keeper closes ROUNDS     closed by several, or by its store, at every moment of a renewal
-//   keeper bounds SEED       bounds that are reached at once, never, or while the store refuses
+//   keeper holds THREADS     each hold is either ended, or reported once with the correct reason
+//   keeper closes ROUNDS     several threads, or the store, close the keeper at varying points of a renewal
+//   keeper bounds SEED       timeouts that expire immediately, never, or while renewals are failing
 //
-// test_native.py builds it with sanitizers and runs it. Exits 0, or says what differs and exits 1.
+// test_native.py builds it with sanitizers. Exits with 0, or prints the failed check and exits with 1.
 #include "keeper/keeper.hpp"
 
 #include <cstdio>
@@ -27,13 +27,13 @@ using telha::StopReason;
 constexpr int64_t kForeverUs = int64_t{3600} * 1'000'000;
 constexpr int64_t kTtlUs = 6'000;
 
-void require(bool holds, const char* what) {
-  if (holds) return;
-  std::fprintf(stderr, "keeper: %s\n", what);
+void require(bool condition, const char* message) {
+  if (condition) return;
+  std::fprintf(stderr, "keeper: %s\n", message);
   std::exit(1);
 }
 
-void pause_us(int64_t us) { std::this_thread::sleep_for(std::chrono::microseconds(us)); }
+void sleep_us(int64_t us) { std::this_thread::sleep_for(std::chrono::microseconds(us)); }
 
 int64_t wall_now_us() {
   int64_t wall_us = 0, monotonic_ns = 0;
@@ -47,12 +47,12 @@ std::string id_of(int job) {
   return id;
 }
 
-// Leases by job id, and what became of them.
-class Table {
+// Stores leases by job id, counts their renewals and returns preset results.
+class FakeStore {
  public:
   struct Lease {
     uint64_t generation = 1;
-    RenewResult answer = RenewResult::kRenewed;
+    RenewResult result = RenewResult::kRenewed;
     int64_t deadline_us = 0;
     int renewals = 0;
   };
@@ -60,8 +60,8 @@ class Table {
   Renewer renewer() {
     return {.store = this,
             .renew = [](void* store, Renewal* renewals, size_t count,
-                        int64_t now_us) { return static_cast<Table*>(store)->renew(renewals, count, now_us); },
-            .seen_us = [](void* store) { return static_cast<Table*>(store)->seen_us_.load(); }};
+                        int64_t now_us) { return static_cast<FakeStore*>(store)->renew(renewals, count, now_us); },
+            .seen_us = [](void* store) { return static_cast<FakeStore*>(store)->seen_us_.load(); }};
   }
 
   Renewal lease(int job, int64_t ttl_us = kTtlUs) {
@@ -77,9 +77,9 @@ class Table {
             .ttl_us = ttl_us};
   }
 
-  void answer(int job, RenewResult result) {
+  void set_result(int job, RenewResult result) {
     std::lock_guard lock(mutex_);
-    leases_[id_of(job)].answer = result;
+    leases_[id_of(job)].result = result;
   }
 
   int renewals(int job) {
@@ -88,26 +88,26 @@ class Table {
   }
 
   std::atomic<bool> is_open{true};
-  std::atomic<bool> fails{false};
-  std::atomic<int64_t> takes_us{0};
+  std::atomic<bool> is_failing{false};
+  std::atomic<int64_t> latency_us{0};
   std::atomic<int> calls{0};
 
  private:
   bool renew(Renewal* renewals, size_t count, int64_t now_us) {
     ++calls;
-    if (takes_us > 0) pause_us(takes_us);
+    if (latency_us > 0) sleep_us(latency_us);
     require(count > 0 && count <= Keeper::kMaxBatch, "a batch is empty or too large");
     require(now_us >= seen_us_.exchange(now_us), "time went back");
-    if (!is_open || fails) return is_open;
+    if (!is_open || is_failing) return is_open;
     std::lock_guard lock(mutex_);
     for (size_t i = 0; i < count; ++i) {
       Renewal& renewal = renewals[i];
       Lease& lease = leases_[std::string(renewal.job_id, 16)];
-      require(renewal.lease_generation == lease.generation, "another lease is renewed");
-      require(std::string(renewal.worker_id.data, renewal.worker_id.size) == "worker", "for another worker");
-      require(now_us >= lease.deadline_us - kTtlUs + kTtlUs / 3 - kTtlUs / 10, "it was not due yet");
+      require(renewal.lease_generation == lease.generation, "wrong lease generation");
+      require(std::string(renewal.worker_id.data, renewal.worker_id.size) == "worker", "wrong worker id");
+      require(now_us >= lease.deadline_us - kTtlUs + kTtlUs / 3 - kTtlUs / 10, "a lease was renewed too early");
       ++lease.renewals;
-      renewal.result = lease.answer;
+      renewal.result = lease.result;
       renewal.deadline_us = lease.deadline_us = std::max(lease.deadline_us, now_us + kTtlUs);
       renewal.ttl_us = kTtlUs;
     }
@@ -119,60 +119,60 @@ class Table {
   std::atomic<int64_t> seen_us_{0};
 };
 
-int holds(int count) {
+int check_holds(int count) {
   constexpr int kJobs = 60, kRounds = 40;
-  Table table;
-  Keeper keeper(table.renewer(), wall_now_us());
+  FakeStore store;
+  Keeper keeper(store.renewer(), wall_now_us());
   std::mutex mutex;
-  std::map<const Hold*, StopReason> expected;  // of holds that nobody ends
-  std::set<const Hold*> told;
-  std::vector<HoldPtr> all;  // so that no two ever have one address
-  std::atomic<bool> is_over{false};
+  std::map<const Hold*, StopReason> expected;  // holds that the keeper must stop by itself
+  std::set<const Hold*> reported;
+  std::vector<HoldPtr> all;  // keeps every hold alive, so that addresses are not reused
+  std::atomic<bool> is_done{false};
 
   const auto work = [&](int thread) {
     std::mt19937 random(static_cast<unsigned>(thread));
     for (int round = 0; round < kRounds; ++round) {
-      std::vector<HoldPtr> mine;
+      std::vector<HoldPtr> holds;
       for (int i = 0; i < kJobs; ++i) {
         const int job = (thread * kRounds + round) * kJobs + i;
-        const int fate = static_cast<int>(random() % 12);
-        const Renewal lease = table.lease(job);
-        if (fate == 0) table.answer(job, RenewResult::kLost);
-        if (fate == 1) table.answer(job, RenewResult::kCompleted);
-        const int64_t timeout_us = fate == 2 ? 1000 : kForeverUs, progress_us = fate == 3 ? 1000 : -1;
-        mine.push_back(telha::make_hold(lease, timeout_us, progress_us));
+        const int outcome = static_cast<int>(random() % 12);
+        const Renewal lease = store.lease(job);
+        if (outcome == 0) store.set_result(job, RenewResult::kLost);
+        if (outcome == 1) store.set_result(job, RenewResult::kCompleted);
+        const int64_t timeout_us = outcome == 2 ? 1000 : kForeverUs, progress_us = outcome == 3 ? 1000 : -1;
+        holds.push_back(telha::make_hold(lease, timeout_us, progress_us));
         std::lock_guard lock(mutex);
-        all.push_back(mine.back());
-        if (fate == 0) expected[mine.back().get()] = StopReason::kLost;
-        if (fate == 2) expected[mine.back().get()] = StopReason::kTimeout;
-        if (fate == 3) expected[mine.back().get()] = StopReason::kStalled;
+        all.push_back(holds.back());
+        if (outcome == 0) expected[holds.back().get()] = StopReason::kLost;
+        if (outcome == 2) expected[holds.back().get()] = StopReason::kTimeout;
+        if (outcome == 3) expected[holds.back().get()] = StopReason::kStalled;
       }
       const size_t batch = 1 + random() % 16;
-      for (size_t at = 0; at < mine.size(); at += batch) {
-        require(keeper.hold(&mine[at], std::min(batch, mine.size() - at)) == 0, "a hold was refused");
+      for (size_t start = 0; start < holds.size(); start += batch) {
+        require(keeper.hold(&holds[start], std::min(batch, holds.size() - start)) == 0, "hold() failed");
       }
-      if (random() % 4 == 0) pause_us(static_cast<int64_t>(random() % 4000));
-      for (const HoldPtr& held : mine) {
-        held->progress();
+      if (random() % 4 == 0) sleep_us(static_cast<int64_t>(random() % 4000));
+      for (const HoldPtr& hold : holds) {
+        hold->progress();
         std::unique_lock lock(mutex);
-        if (expected.contains(held.get())) continue;
+        if (expected.contains(hold.get())) continue;
         lock.unlock();
-        keeper.end(held);
-        require(held->stop_reason() == StopReason::kEnded, "an ended hold is over for another reason");
+        keeper.end(hold);
+        require(hold->stop_reason() == StopReason::kEnded, "wrong stop reason after end()");
       }
     }
   };
   const auto wait = [&] {
-    std::vector<HoldPtr> found;
-    while (!is_over) {
-      require(keeper.wait(1000, &found), "it was closed");
+    std::vector<HoldPtr> stopped;
+    while (!is_done) {
+      require(keeper.wait(1000, &stopped), "the keeper closed unexpectedly");
       std::lock_guard lock(mutex);
-      for (const HoldPtr& held : found) {
-        require(told.insert(held.get()).second, "a hold was told of twice");
-        require(expected.contains(held.get()), "a hold was told of that somebody has ended");
-        require(held->stop_reason() == expected[held.get()], "for another reason");
+      for (const HoldPtr& hold : stopped) {
+        require(reported.insert(hold.get()).second, "a hold was reported twice");
+        require(expected.contains(hold.get()), "an ended hold was reported");
+        require(hold->stop_reason() == expected[hold.get()], "wrong stop reason");
       }
-      found.clear();
+      stopped.clear();
     }
   };
 
@@ -180,94 +180,95 @@ int holds(int count) {
   for (int t = 0; t < 2; ++t) waiters.emplace_back(wait);
   for (int t = 0; t < count; ++t) workers.emplace_back(work, t);
   for (auto& thread : workers) thread.join();
-  const auto all_told = [&] {
+  const auto all_reported = [&] {
     std::lock_guard lock(mutex);
-    return told.size() == expected.size();
+    return reported.size() == expected.size();
   };
-  while (!all_told()) pause_us(1000);
-  is_over = true;
+  while (!all_reported()) sleep_us(1000);
+  is_done = true;
   for (auto& thread : waiters) thread.join();
   keeper.close();
-  for (const HoldPtr& held : all) require(held->stop_reason() != StopReason::kNone, "a hold outlives its keeper");
+  for (const HoldPtr& hold : all) require(hold->stop_reason() != StopReason::kNone, "a hold is active after close()");
   return 0;
 }
 
-int closes(int rounds) {
+int check_close(int rounds) {
   for (int round = 0; round < rounds; ++round) {
-    Table table;
-    table.takes_us = 150;
+    FakeStore store;
+    store.latency_us = 150;
     const bool by_store = round % 3 == 0;
-    Keeper keeper(table.renewer(), wall_now_us());
-    std::vector<HoldPtr> held;
-    for (int job = 0; job < 20; ++job) held.push_back(telha::make_hold(table.lease(job, 1), kForeverUs, -1));
-    if (round % 7 != 0) require(keeper.hold(held.data(), held.size()) == 0, "a hold was refused");
+    Keeper keeper(store.renewer(), wall_now_us());
+    std::vector<HoldPtr> holds;
+    for (int job = 0; job < 20; ++job) holds.push_back(telha::make_hold(store.lease(job, 1), kForeverUs, -1));
+    if (round % 7 != 0) require(keeper.hold(holds.data(), holds.size()) == 0, "hold() failed");
     std::vector<std::thread> threads;
     threads.emplace_back([&] {
-      std::vector<HoldPtr> found;
-      if (round % 7 != 0 || !by_store) require(!keeper.wait(kForeverUs, &found), "something is told of");
+      std::vector<HoldPtr> stopped;
+      if (round % 7 != 0 || !by_store) require(!keeper.wait(kForeverUs, &stopped), "a hold was reported unexpectedly");
     });
     threads.emplace_back([&] {
-      for (const HoldPtr& one : held) keeper.end(one);
-      const HoldPtr more = telha::make_hold(table.lease(21), kForeverUs, -1);
-      while (by_store && keeper.hold(&more, 1) == 0) {
-        table.is_open = false;
-        pause_us(20);
-        keeper.end(more);
+      for (const HoldPtr& hold : holds) keeper.end(hold);
+      const HoldPtr extra = telha::make_hold(store.lease(21), kForeverUs, -1);
+      while (by_store && keeper.hold(&extra, 1) == 0) {
+        store.is_open = false;
+        sleep_us(20);
+        keeper.end(extra);
       }
     });
-    pause_us(round * 3 % 400);
+    sleep_us(round * 3 % 400);
     if (by_store) {
-      const HoldPtr due = telha::make_hold(table.lease(22, 1), kForeverUs, -1);
+      const HoldPtr due = telha::make_hold(store.lease(22, 1), kForeverUs, -1);
       (void)keeper.hold(&due, 1);
-      table.is_open = false;
+      store.is_open = false;
     } else {
       for (int t = 0; t < 3; ++t) threads.emplace_back([&] { keeper.close(); });
     }
     for (auto& thread : threads) thread.join();
     if (!by_store) {
-      require(keeper.hold(held.data(), 1) == Keeper::kClosed, "a closed keeper holds");
+      require(keeper.hold(holds.data(), 1) == Keeper::kClosed, "a closed keeper accepted a hold");
     }
   }
   return 0;
 }
 
-int bounds(unsigned seed) {
+int check_timeouts(unsigned seed) {
   std::mt19937 random(seed);
-  Table table;
-  Keeper keeper(table.renewer(), wall_now_us());
-  std::vector<HoldPtr> held, found;
-  for (int job = 0; job < 3000; ++job) {  // more than go into one batch
-    held.push_back(telha::make_hold(table.lease(job), random() % 3 == 0 ? 0 : kForeverUs, random() % 3 == 0 ? 0 : -1));
+  FakeStore store;
+  Keeper keeper(store.renewer(), wall_now_us());
+  std::vector<HoldPtr> holds, stopped;
+  for (int job = 0; job < 3000; ++job) {  // more than kMaxBatch
+    holds.push_back(telha::make_hold(store.lease(job), random() % 3 == 0 ? 0 : kForeverUs, random() % 3 == 0 ? 0 : -1));
   }
-  require(keeper.hold(held.data(), held.size()) == 0, "a hold was refused");
-  table.fails = true;
-  const int calls = table.calls;
-  while (table.calls < calls + 20) pause_us(500);  // far beyond the deadlines
-  table.fails = false;
-  size_t left = 0;
-  for (const HoldPtr& one : held) left += one->stop_reason() == StopReason::kNone ? 1 : 0;
-  require(left > 1000 && left < 2000, "holds are over that have no bound, or are not over");
+  require(keeper.hold(holds.data(), holds.size()) == 0, "hold() failed");
+  store.is_failing = true;
+  const int calls = store.calls;
+  while (store.calls < calls + 20) sleep_us(500);  // far beyond the deadlines
+  store.is_failing = false;
+  size_t active = 0;
+  for (const HoldPtr& hold : holds) active += hold->stop_reason() == StopReason::kNone ? 1 : 0;
+  require(active > 1000 && active < 2000, "too many or too few holds timed out");
   const auto all_renewed = [&] {
     for (int job = 0; job < 3000; ++job) {
-      if (held[static_cast<size_t>(job)]->stop_reason() == StopReason::kNone && table.renewals(job) < 3) return false;
+      if (holds[static_cast<size_t>(job)]->stop_reason() == StopReason::kNone && store.renewals(job) < 3) return false;
     }
     return true;
   };
-  while (!all_renewed()) pause_us(500);
-  require(keeper.wait(0, &found) && found.size() == held.size() - left, "not all that is over is told of");
-  for (const HoldPtr& one : found)
-    require(one->stop_reason() == StopReason::kTimeout || one->stop_reason() == StopReason::kStalled, "for no bound");
+  while (!all_renewed()) sleep_us(500);
+  require(keeper.wait(0, &stopped) && stopped.size() == holds.size() - active, "a stopped hold was not reported");
+  for (const HoldPtr& hold : stopped)
+    require(hold->stop_reason() == StopReason::kTimeout || hold->stop_reason() == StopReason::kStalled,
+            "wrong stop reason");
   return 0;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string what = argc == 3 ? argv[1] : "";
+  const std::string scenario = argc == 3 ? argv[1] : "";
   const int number = argc == 3 ? std::atoi(argv[2]) : 0;
-  if (what == "holds") return holds(number);
-  if (what == "closes") return closes(number);
-  if (what == "bounds") return bounds(static_cast<unsigned>(number));
-  std::fprintf(stderr, "keeper: see the top of keeper.cc for what to say\n");
+  if (scenario == "holds") return check_holds(number);
+  if (scenario == "closes") return check_close(number);
+  if (scenario == "bounds") return check_timeouts(static_cast<unsigned>(number));
+  std::fprintf(stderr, "usage: keeper holds|closes|bounds NUMBER\n");
   return 2;
 }

@@ -27,9 +27,9 @@ def run(*command):
 
 
 @pytest.mark.parametrize("seed", range(3))
-@pytest.mark.parametrize("what", ["job_table", "window"])
-def test_matches_reference_model(program, what, seed):
-    run(program(CHECKS, "address,undefined"), what, seed)
+@pytest.mark.parametrize("scenario", ["job_table", "window"])
+def test_matches_reference_model(program, scenario, seed):
+    run(program(CHECKS, "address,undefined"), scenario, seed)
 
 
 @pytest.mark.parametrize("threads", [1, 2, 8])
@@ -50,18 +50,18 @@ def test_no_double_lease_or_lost_wakeup(program):
 
 
 @pytest.mark.parametrize(
-    ("fault", "message"),
-    [("forgets-to-wake", "somebody sleeps beside a job"), ("forgets-claims", "a job was handed out to two")],
+    ("bug", "message"),
+    [("skip-wakeups", "a wakeup was lost"), ("ignore-locks", "a job was leased twice")],
 )
-def test_races_detects_injected_bug(program, fault, message):
-    result = execute(program(RACES, "thread"), 1, 200, fault)
+def test_races_detects_injected_bug(program, bug, message):
+    result = execute(program(RACES, "thread"), 1, 200, bug)
     assert result.returncode == 1
     assert message in result.stderr
 
 
 def test_recount_includes_each_concurrent_write_once(program):
     run(program(COUNTS, "thread"), 30)
-    result = execute(program(COUNTS, "thread"), 1000, "forgets-the-gate")
+    result = execute(program(COUNTS, "thread"), 1000, "skip-barrier")
     assert result.returncode == 1
     assert "counted twice or not at all" in result.stderr
 
