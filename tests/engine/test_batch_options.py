@@ -106,7 +106,7 @@ def test_fail_many_rejects_malformed_items(queue, leases, refused, bad):
 def test_fail_many_error_names_invalid_item(queue, leases, refused):
     with refused(queue, InvalidType) as caught:
         queue.fail_many([(leases[0], "x"), (leases[2], None)])
-    assert str(caught.value).startswith("failure 1: error is a str")
+    assert str(caught.value).startswith("failure 1: error must be a str")
 
 
 @pytest.mark.parametrize("atomic", [None, 1, "yes"])

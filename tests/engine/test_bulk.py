@@ -328,5 +328,5 @@ def test_bulk_includes_archived_jobs_only_on_request(queue, reopen, engine):
 
 @pytest.mark.parametrize("action", ["cancel", "archive"])
 def test_bulk_rejects_actions_unsupported_on_archived_jobs(queue, action):
-    with pytest.raises(InvalidArgument, match=f"{action} is not for archived jobs"):
+    with pytest.raises(InvalidArgument, match=f"{action} does not apply to archived jobs"):
         queue.bulk(action, JobFilter(archived=True), actor="alice")

@@ -15,7 +15,10 @@ from telha_queue.testing import START_US, ManualClock
 
 ACME = Scope.named("acme")
 NOW = datetime.datetime(2025, 6, 15, tzinfo=datetime.UTC)
-UNITS = "not_before is microseconds since the epoch; {} looks like seconds or milliseconds; or use delay_secs"
+UNITS = (
+    "not_before must be microseconds since the epoch, but {} looks like seconds or milliseconds; "
+    "convert it or use delay_secs"
+)
 
 MESSAGES = {
     "seconds": (
@@ -31,110 +34,110 @@ MESSAGES = {
     "datetime": (
         lambda q, _: q.enqueue(ACME, "k", not_before=NOW),
         InvalidType,
-        "not_before is an int of microseconds since the epoch, not datetime; or use delay_secs",
+        "not_before must be an int of microseconds since the epoch, not datetime; convert it or use delay_secs",
     ),
     "str payload": (
         lambda q, _: q.enqueue(ACME, "k", "text"),
         InvalidType,
-        "payload is bytes-like, not str; encode it",
+        "payload must be bytes-like, not str; encode it",
     ),
     "str scope": (
         lambda q, _: q.enqueue("acme", "k"),
         InvalidScope,
-        "a scope is a telha_queue.Scope, such as Scope.named('acme'), not str",
+        "scope must be a telha_queue.Scope, such as Scope.named('acme'), not str",
     ),
     "str scope key": (
         lambda q, _: Scope("acme"),
         InvalidScope,
-        "a scope key is 32 bytes, not str; use Scope.named or Scope.tenant",
+        "a scope key must be 32 bytes, not str; use Scope.named or Scope.tenant",
     ),
     "str tenant_id": (
         lambda q, _: Scope.tenant("acme"),
         InvalidScope,
-        "tenant_id and space_id are uuid.UUID values, not str",
+        "tenant_id and space_id must be uuid.UUID values, not str",
     ),
     "str space_id": (
         lambda q, _: Scope.tenant(UUID(int=1), "space"),
         InvalidScope,
-        "tenant_id and space_id are uuid.UUID values, not str",
+        "tenant_id and space_id must be uuid.UUID values, not str",
     ),
     "int kinds": (
         lambda q, _: q.lease_next(ACME, 5, worker_id="w"),
         InvalidType,
-        "kinds is a str or an iterable of str, not int",
+        "kinds must be a str or an iterable of str, not int",
     ),
     "bytes kinds": (
         lambda q, _: q.lease_next(ACME, b"k", worker_id="w"),
         InvalidType,
-        "kinds is a str or an iterable of str, not bytes",
+        "kinds must be a str or an iterable of str, not bytes",
     ),
     "spec instead of list": (
         lambda q, _: q.enqueue_many(ACME, JobSpec("k")),
         InvalidType,
-        "jobs is a list of JobSpec, not one of them",
+        "jobs must be a list of JobSpec, not a single JobSpec",
     ),
     "lease instead of list": (
         lambda q, lease: q.complete_many(lease),
         InvalidType,
-        "leases is a list of leases, not one of them",
+        "leases must be a list of leases, not a single lease",
     ),
     "invalid spec": (
         lambda q, _: q.enqueue_many(ACME, [JobSpec("k"), JobSpec("k", priority=256)], atomic=True),
         InvalidArgument,
-        "job 1: priority is from 0 to 255, not 256",
+        "job 1: priority must be from 0 to 255, not 256",
     ),
     "str instead of spec": (
         lambda q, _: q.enqueue_many(ACME, [JobSpec("k"), "k"], atomic=True),
         InvalidType,
-        "job 1: a job to enqueue is a JobSpec, not str",
+        "job 1: a job to enqueue must be a JobSpec, not str",
     ),
     "invalid lease": (
         lambda q, lease: q.complete_many([lease, None]),
         InvalidType,
-        "lease 1: a lease is a JobRecord or a Lease, not NoneType",
+        "lease 1: a lease must be a JobRecord or a Lease, not NoneType",
     ),
     "exception instead of str": (
         lambda q, lease: q.fail(lease, ValueError("x")),
         InvalidType,
-        "error is a str, not ValueError: use str(error)",
+        "error must be a str, not ValueError: use str(error)",
     ),
     "then is None": (
         lambda q, lease: q.complete(lease, then=None),
         InvalidType,
-        "then is a list or another iterable, not NoneType",
+        "then must be a list or another iterable, not NoneType",
     ),
     "then is a single spec": (
         lambda q, lease: q.complete(lease, then=JobSpec("k")),
         InvalidType,
-        "then is a list of JobSpec, not one of them",
+        "then must be a list of JobSpec, not a single JobSpec",
     ),
     "then too long": (
         lambda q, lease: q.complete(lease, then=[JobSpec("k")] * 1000),
         InvalidArgument,
-        "then holds more than 999 items",
+        "then has more than 999 items",
     ),
     "chain too long": (
         lambda q, lease: q.enqueue_chained(lease, [JobSpec("k")] * 1000),
         InvalidArgument,
-        "jobs holds more than 999 items",
+        "jobs has more than 999 items",
     ),
     "record instead of id": (
         lambda q, lease: q.cancel(ACME, lease),
         InvalidType,
-        "a job id is a uuid.UUID of 128 bits, not JobRecord: use its job_id",
+        "a job id must be a 128-bit uuid.UUID, not JobRecord: use its job_id",
     ),
     "str job id": (
         lambda q, lease: q.wait(ACME, str(lease.job_id), 1),
         InvalidType,
-        "a job id is a uuid.UUID of 128 bits, not str: use uuid.UUID(text)",
+        "a job id must be a 128-bit uuid.UUID, not str: use uuid.UUID(text)",
     ),
-    "int progress text": (lambda q, lease: q.progress(lease, 0.5, 7), InvalidType, "text is a str, not int"),
+    "int progress text": (lambda q, lease: q.progress(lease, 0.5, 7), InvalidType, "text must be a str, not int"),
     "str state": (
         lambda q, _: q.list(state="dead"),
         InvalidType,
-        "state is a JobState, not str: use JobState.DEAD",
+        "state must be a JobState, not str: use JobState.DEAD",
     ),
-    "unknown state": (lambda q, _: q.list(state="gone"), InvalidType, "state is a JobState, not str"),
+    "unknown state": (lambda q, _: q.list(state="gone"), InvalidType, "state must be a JobState, not str"),
 }
 
 

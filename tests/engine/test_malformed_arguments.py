@@ -215,12 +215,12 @@ def test_delays_saturate_at_max_timestamp(engine):
 @pytest.mark.parametrize("reading", [None, "7", 1.5, True, b"", 1e15])
 def test_non_integer_clock_is_rejected(engine, reading):
     queue = Queue(engine, None, lambda: reading)
-    with pytest.raises(InvalidType, match="the clock returns"):
+    with pytest.raises(InvalidType, match="the clock must return"):
         queue.enqueue(ACME, "embed")
 
 
 def test_negative_clock_is_rejected_and_huge_clock_saturates(engine):
     for reading in (-1, -HUGE):
-        with pytest.raises(InvalidArgument, match="the clock returns"):
+        with pytest.raises(InvalidArgument, match="the clock must return"):
             Queue(engine, None, lambda reading=reading: reading).enqueue(ACME, "embed")
     assert Queue(engine, None, lambda: HUGE).enqueue(ACME, "embed").created_at == MAX_TIME_US

@@ -139,7 +139,7 @@ def test_transaction_limits(make_queue):
     with queue.transaction() as tx:
         tx.enqueue_many(ACME, [JobSpec("x")] * 999)
         tx.enqueue(ACME, "x")
-        with pytest.raises(InvalidArgument, match="1000 verbs"):
+        with pytest.raises(InvalidArgument, match="1000 job operations"):
             tx.retry(ACME, UUID(int=1))
         for n in range(1000):
             tx.put("f", n.to_bytes(2), b"")
