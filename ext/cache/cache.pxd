@@ -32,9 +32,9 @@ cdef extern from "cache/outcome.hpp" namespace "telha" nogil:
         void clear() noexcept
         vector[Item]& items() noexcept
 
-    # The members of libcpp's string may raise, which no code without the GIL can do.
+    # Cython declares libcpp's string methods as raising, so noexcept nogil code uses these helpers instead.
     void assign_bytes(string* out, const char* data, size_t size) noexcept
-    void sort_unique(List[string]* names) noexcept
+    void sort_unique(List[string]* strings) noexcept
     void append_bytes(string* out, const char* data, size_t size) noexcept
 
     cdef cppclass UniqueKeyOwner:
@@ -75,7 +75,7 @@ cdef extern from "cache/job_locks.hpp" namespace "telha" nogil:
 
     cdef cppclass JobLocks:
         JobLock state(const JobId& id) noexcept
-        void acquire(const JobId& id, JobLock why) noexcept
+        void acquire(const JobId& id, JobLock lock_type) noexcept
         void wait_for(MutexLock& lock, JobId id) noexcept
         size_t acquire_all(MutexLock& lock, const vector[JobId]& ids) noexcept
         void release(const JobId& id) noexcept
@@ -201,7 +201,7 @@ cdef extern from "cache/waiters.hpp" namespace "telha" nogil:
     cdef cppclass FinishWaiters:
         uint64_t ticket(const char* job_id) noexcept
         void notify(const char* job_id) noexcept
-        bint sleep(MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept
+        bint sleep(MutexLock& lock, Waiter* self, uint64_t last_ticket, int64_t timeout_us) noexcept
 
     cdef cppclass Waiters:
         FinishWaiters finished
@@ -210,7 +210,7 @@ cdef extern from "cache/waiters.hpp" namespace "telha" nogil:
         Waiter* first() noexcept
         void wake(Waiter* waiter) noexcept
         void wake_all() noexcept
-        bint sleep(MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept
+        bint sleep(MutexLock& lock, Waiter* self, uint64_t last_ticket, int64_t timeout_us) noexcept
 
 cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
     enum:
@@ -246,7 +246,7 @@ cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
         void begin_count() noexcept
         bint sum(const char* scope, const KindFilter& kinds, StateCounts* out) noexcept
         bint list(const char* scope, List[KindCount]* out) noexcept
-        void end_count(const CountTable* counted) noexcept
+        void end_count(const CountTable* scanned) noexcept
         bint is_known() noexcept
         void invalidate() noexcept
         void set_limit(size_t pairs) noexcept

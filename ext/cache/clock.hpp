@@ -9,9 +9,7 @@
 
 namespace telha {
 
-// The clocks of the system.
-
-// The wall clock, in microseconds since the epoch, and one that is never set, in nanoseconds since whenever.
+// Reads the wall clock (since the Unix epoch) and the monotonic clock (since an arbitrary origin).
 inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept {
   timespec now{};
   clock_gettime(CLOCK_REALTIME, &now);
@@ -20,31 +18,30 @@ inline void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept
   *monotonic_ns = int64_t{now.tv_sec} * 1'000'000'000 + now.tv_nsec;
 }
 
-// Time that never steps back: while the wall clock is behind the latest time seen, it goes on at the pace of the
+// Wall time that never decreases. While the wall clock is behind the latest time seen, it advances at the rate of the
 // monotonic clock.
 struct MonotonicTime {
   int64_t now_us = 0;
   int64_t monotonic_ns = 0;
 
-  // The time when the system's clocks read so.
+  // Returns the current time, given readings of both system clocks.
   int64_t at(int64_t wall_us, int64_t monotonic_read_ns) noexcept {
     const int64_t elapsed_us = (monotonic_read_ns - monotonic_ns) / 1000;
     if (elapsed_us > 0) {
-      monotonic_ns += 1000 * elapsed_us;  // what is left counts next time, however often one asks
+      monotonic_ns += 1000 * elapsed_us;  // carry the remainder, so that frequent calls lose no time
       advance_time(now_us + std::min(elapsed_us, INT64_MAX - now_us));
     }
     return advance_time(wall_us);
   }
 
-  // Takes note of a time; returns the time now.
+  // Advances to at least `seen_us` and returns the current time.
   int64_t advance_time(int64_t seen_us) noexcept { return now_us = std::max(now_us, seen_us); }
 };
 
-// The times that a store has seen, and the creation times that it gives to jobs.
-
+// Tracks the latest time that the store has seen and assigns creation timestamps to jobs. Thread-safe.
 class StoreClock {
  public:
-  // Strictly increasing over all jobs of the store, across ties and steps of the clock.
+  // Strictly increasing across the store, even if the clock repeats a value or steps backwards.
   uint64_t next_created_at(int64_t now_us) noexcept {
     uint64_t last = last_created_at_.load();
     uint64_t next = 0;
@@ -54,11 +51,11 @@ class StoreClock {
     return next;
   }
 
-  // The latest time that stored jobs, a clean close or a verb bear witness to.
+  // The latest time known from stored jobs, the last clean close or any operation.
   uint64_t last_seen_us() const noexcept { return std::max(seen_us_.load(), last_created_at_.load()); }
 
-  // Takes note of the time of a call; returns the latest of any call. A thread that has read the clock and then waited
-  // must not decide as of an earlier time than others have.
+  // Records the time of a call and returns the latest time of any call. A thread that was delayed after reading the
+  // clock must not act on an earlier time than other threads already have.
   int64_t advance_time(int64_t now_us) noexcept {
     uint64_t seen = seen_us_.load(std::memory_order_relaxed);
     const auto now = static_cast<uint64_t>(now_us);
@@ -73,7 +70,7 @@ class StoreClock {
     has_clock_.store(true);
   }
 
-  // Whether the times are what the store says, so that they may be written back.
+  // True once restore_clock() has run. Until then the times must not be written to disk.
   bool has_clock() const noexcept { return has_clock_.load(); }
 
  private:

@@ -18,20 +18,16 @@
 
 namespace telha {
 
-// What one write does to the numbers of jobs: how many of a scope and kind come into a state or leave.
-// Gathered beside the batch that says the same in rows; knows nothing of what is stored already.
-//
-// A number per state and run of jobs: a write of a thousand jobs of one kind is one entry.
-
 inline constexpr size_t kJobStates = 5;
 inline constexpr size_t kScopeBytes = 32;
 inline constexpr size_t kMaxKindBytes = 128;
 
-using StateCounts = std::array<int64_t, kJobStates>;  // of jobs, by state
+using StateCounts = std::array<int64_t, kJobStates>;  // job counts indexed by state
 
+// The effect of one write batch on the job counts. Consecutive jobs of the same scope and kind share an entry.
 class CountDeltas {
  public:
-  static constexpr size_t kMaxRetainedEntries = 64;  // more are not kept for the life of the thread
+  static constexpr size_t kMaxRetainedEntries = 64;  // limit on the capacity that a thread reuses
 
   struct Entry {
     char scope[kScopeBytes];
@@ -39,15 +35,15 @@ class CountDeltas {
     uint8_t kind_bytes;
     StateCounts change{};
 
-    Entry() noexcept {}  // so that making one does not write to all of it
+    Entry() noexcept {}  // leaves the buffers uninitialized, for speed
 
     std::string_view scope_text() const noexcept { return {scope, sizeof scope}; }
     std::string_view kind_text() const noexcept { return {kind, kind_bytes}; }
   };
 
-  // A job of that kind, whose key begins with its scope, has come into a state.
+  // A job enters `state`. `key` starts with the job's scope.
   void increment(const char* key, const Bytes& kind, uint8_t state) noexcept { entry(key, kind)->change[state] += 1; }
-  // One that goes for good.
+  // A job in `state` is archived or purged.
   void decrement(const char* key, const Bytes& kind, uint8_t state) noexcept { entry(key, kind)->change[state] -= 1; }
   void transfer(const char* key, const Bytes& kind, uint8_t from, uint8_t to) noexcept {
     StateCounts& change = entry(key, kind)->change;
@@ -64,7 +60,7 @@ class CountDeltas {
   }
 
  private:
-  // The last one if it is of the same scope and kind, because jobs come in runs; else another.
+  // Reuses the last entry if scope and kind match, which is the common case. Otherwise appends one.
   Entry* entry(const char* key, const Bytes& kind) noexcept {
     if (!entries_.empty()) {
       Entry& last = entries_.back();
@@ -75,12 +71,12 @@ class CountDeltas {
     }
     Entry& added = entries_.emplace_back();
     std::memcpy(added.scope, key, sizeof added.scope);
-    added.kind_bytes = static_cast<uint8_t>(kind.size);  // a record that decodes has no longer one
+    added.kind_bytes = static_cast<uint8_t>(kind.size);  // a valid record never exceeds kMaxKindBytes
     std::memcpy(added.kind, kind.data, kind.size);
     return &added;
   }
 
-  // By words: a call of memcmp takes longer than to compare.
+  // Compares word by word, because the call to memcmp would cost more than the comparison.
   static bool scopes_equal(const char* left, const char* right) noexcept {
     uint64_t other = 0;
     for (size_t i = 0; i < kScopeBytes; i += 8) other |= load<uint64_t>(left + i) ^ load<uint64_t>(right + i);
@@ -90,37 +86,33 @@ class CountDeltas {
   std::vector<Entry> entries_;
 };
 
-// How many jobs there are, by scope, kind and state. Knows numbers only; who tells it of jobs, and
-// when they can be believed, is cache/job_counts.hpp's affair.
-//
-// Some 250 bytes for each pair of a scope and a kind that has jobs. A row that does not decode is one of no kind.
-
 struct KindCount {
-  std::string kind;  // empty: of rows that do not decode
+  std::string kind;  // empty for undecodable rows
   StateCounts jobs{};
 };
 
+// Job counts by scope, kind and state. Uses about 250 bytes per (scope, kind) pair that has jobs. Undecodable rows are
+// counted under the empty kind. Not thread-safe; see JobCounts.
 class CountTable {
  public:
   static constexpr size_t kMaxPairs = 64 * 1024;
 
   explicit CountTable(size_t max_pairs = kMaxPairs) noexcept : max_pairs_(max_pairs) {}
 
-  // Whether there is no room for another pair.
   bool is_full() const noexcept { return pairs_ >= max_pairs_; }
 
-  // Adds to the numbers of a scope and kind, and to those of all that they are part of. A pair without jobs goes.
+  // Adds `change` to a (scope, kind) pair and to the totals that include it. Erases a pair that is left with no jobs.
   void add(std::string_view scope, std::string_view kind, const StateCounts& change) noexcept {
     if (last_[0] == nullptr || scope != last_scope_ || kind != last_kind_) find(scope, kind);
     int64_t jobs = 0;
-    for (StateCounts* numbers : last_) {
-      for (size_t state = 0; state < kJobStates; ++state) (*numbers)[state] += change[state];
+    for (StateCounts* counts : last_) {
+      for (size_t state = 0; state < kJobStates; ++state) (*counts)[state] += change[state];
     }
-    for (const int64_t moved : change) jobs += moved;
+    for (const int64_t delta : change) jobs += delta;
     if (jobs < 0) erase_if_empty();
   }
 
-  // One job more.
+  // Counts one job.
   void count(const char* scope, const Bytes& kind, uint8_t state) noexcept {
     StateCounts one{};
     one[state] = 1;
@@ -128,68 +120,68 @@ class CountTable {
   }
   void count_undecodable(const char* scope, uint8_t state) noexcept { count(scope, text(""), state); }
 
-  // The numbers of a scope (null: all scopes) and filter. Takes a look-up for all kinds and for one whole kind, and a
-  // step for each kind that begins with a prefix.
+  // Sums the counts for a scope (null: all scopes) and filter. An empty filter or an exact kind costs one lookup. A
+  // prefix also costs one step per matching kind.
   StateCounts sum(const char* scope, const KindFilter& kinds) const noexcept {
     const Group* const group = group_of(scope);
     StateCounts sum{};
     if (group == nullptr) return sum;
     if (kinds.count == 0) return group->all;
     for (size_t i = 0; i < kinds.count; ++i) {
-      const std::string_view wanted = text_of(kinds.patterns[i]);
-      for (auto at = group->kinds.lower_bound(wanted); at != group->kinds.end(); ++at) {
-        if (!matches(kinds.patterns[i], at->first)) break;
-        if (!matches_earlier_pattern(kinds, i, at->first)) add_to(&sum, at->second);
+      const std::string_view prefix = text_of(kinds.patterns[i]);
+      for (auto position = group->kinds.lower_bound(prefix); position != group->kinds.end(); ++position) {
+        if (!matches(kinds.patterns[i], position->first)) break;
+        if (!matches_earlier_pattern(kinds, i, position->first)) add_to(&sum, position->second);
       }
     }
     return sum;
   }
 
-  // The numbers of each kind of a scope (null: all scopes), in the order of their texts.
+  // Lists the counts per kind in a scope (null: all scopes), sorted by kind.
   void list(const char* scope, List<KindCount>* out) const noexcept {
     const Group* const group = group_of(scope);
     if (group == nullptr) return;
-    for (const auto& [kind, numbers] : group->kinds) {
-      if (numbers != StateCounts{}) *out->add() = {kind, numbers};
+    for (const auto& [kind, counts] : group->kinds) {
+      if (counts != StateCounts{}) *out->add() = {kind, counts};
     }
   }
 
   void add_all(const CountTable& other) noexcept {
     for (const auto& [scope, group] : other.scopes_) {
-      for (const auto& [kind, numbers] : group.kinds) add(scope, kind, numbers);
+      for (const auto& [kind, counts] : group.kinds) add(scope, kind, counts);
     }
   }
 
-  // As bytes behind those that are there: for each pair the scope, the length of the kind, the kind, and the numbers.
+  // Appends the serialized table. Per pair: scope, kind length (1 byte), kind, and a big-endian int64 per state.
   void write(std::string* out) const noexcept {
     for (const auto& [scope, group] : scopes_) {
-      for (const auto& [kind, numbers] : group.kinds) {
+      for (const auto& [kind, counts] : group.kinds) {
         out->append(scope);
         out->push_back(static_cast<char>(kind.size()));
         out->append(kind);
-        for (const int64_t jobs : numbers) {
+        for (const int64_t jobs : counts) {
           for (int shift = 56; shift >= 0; shift -= 8) out->push_back(static_cast<char>(jobs >> shift));
         }
       }
     }
   }
 
-  // Adds what write() wrote; false for anything else, and then of no use.
+  // Adds counts serialized by write(). Returns false on invalid input or a full table; discard the table in that case.
   bool read(std::string_view bytes) noexcept {
     while (!bytes.empty()) {
       const size_t kind_bytes = bytes.size() > kScopeBytes ? static_cast<unsigned char>(bytes[kScopeBytes]) : 0;
-      const size_t numbers_at = kScopeBytes + 1 + kind_bytes;
-      if (kind_bytes > kMaxKindBytes || bytes.size() < numbers_at + 8 * kJobStates || is_full()) return false;
-      StateCounts numbers{};
-      const char* at = bytes.data() + numbers_at;
-      for (int64_t& jobs : numbers) {
+      const size_t counts_offset = kScopeBytes + 1 + kind_bytes;
+      if (kind_bytes > kMaxKindBytes || bytes.size() < counts_offset + 8 * kJobStates || is_full()) return false;
+      StateCounts counts{};
+      const char* position = bytes.data() + counts_offset;
+      for (int64_t& jobs : counts) {
         uint64_t number = 0;
-        for (int i = 0; i < 8; ++i) number = number << 8 | static_cast<unsigned char>(*at++);
+        for (int i = 0; i < 8; ++i) number = number << 8 | static_cast<unsigned char>(*position++);
         jobs = static_cast<int64_t>(number);
         if (jobs < 0) return false;
       }
-      add(bytes.substr(0, kScopeBytes), bytes.substr(kScopeBytes + 1, kind_bytes), numbers);
-      bytes.remove_prefix(numbers_at + 8 * kJobStates);
+      add(bytes.substr(0, kScopeBytes), bytes.substr(kScopeBytes + 1, kind_bytes), counts);
+      bytes.remove_prefix(counts_offset + 8 * kJobStates);
     }
     return true;
   }
@@ -216,11 +208,11 @@ class CountTable {
     last_ = {&all_.all, &all_.kinds[last_kind_], &group.all, &pair->second};
   }
 
-  // What was added to last, if nothing is left of it.
+  // Erases the most recently updated pair if all its counts are zero.
   void erase_if_empty() noexcept {
-    const StateCounts none{};
-    if (*last_[3] != none) return;
-    if (*last_[1] == none) all_.kinds.erase(last_kind_);
+    const StateCounts zero{};
+    if (*last_[3] != zero) return;
+    if (*last_[1] == zero) all_.kinds.erase(last_kind_);
     Group& group = scopes_[last_scope_];
     group.kinds.erase(last_kind_);
     if (group.kinds.empty()) scopes_.erase(last_scope_);
@@ -228,8 +220,8 @@ class CountTable {
     last_ = {};
   }
 
-  static void add_to(StateCounts* sum, const StateCounts& more) noexcept {
-    for (size_t state = 0; state < kJobStates; ++state) (*sum)[state] += more[state];
+  static void add_to(StateCounts* sum, const StateCounts& addend) noexcept {
+    for (size_t state = 0; state < kJobStates; ++state) (*sum)[state] += addend[state];
   }
 
   static std::string_view text_of(const KindPattern& pattern) noexcept {
@@ -240,7 +232,7 @@ class CountTable {
     return pattern.is_exact ? kind == text_of(pattern) : kind.starts_with(text_of(pattern));
   }
 
-  // By a pattern before that one.
+  // True if a pattern at an index below `before` matches `kind`.
   static bool matches_earlier_pattern(const KindFilter& kinds, size_t before, std::string_view kind) noexcept {
     for (size_t i = 0; i < before; ++i) {
       if (matches(kinds.patterns[i], kind)) return true;
@@ -248,48 +240,49 @@ class CountTable {
     return false;
   }
 
-  Group all_;  // of all scopes together
+  Group all_;  // totals across scopes
   Scopes scopes_;
   size_t pairs_ = 0;
   size_t max_pairs_;
-  std::string last_scope_;  // whose numbers are at hand, because jobs come in runs
+  std::string last_scope_;  // the pair cached in last_; consecutive jobs usually share it
   std::string last_kind_;
   std::array<StateCounts*, 4> last_{};
 };
 
-// The numbers of jobs, kept up to date with every write, so that nobody has to count.
+// Job counts that every write updates, so that queries need no scan.
 //
-// They are known from the last clean close, if nothing was written since; else from the first count that is asked for:
-// a scan of what there is at one moment, to which is added what is written meanwhile. A write is told of when it has
-// been made, so that moment is one at which no write is under way. Has a mutex of its own, under which nothing waits.
-
+// The counts are loaded from the last clean close if nothing was written after it. Otherwise the first query scans a
+// snapshot and adds the deltas of later writes. Deltas are applied after their write, so the snapshot must be taken
+// while no write is in flight (see WriteBarrier).
+//
+// Thread-safe. No method blocks while holding the internal mutex.
 class JobCounts {
  public:
-  // What a caller is to do who wants to know numbers.
+  // How the caller should obtain counts.
   enum class Availability : int {
-    kKnown,      // ask for them
-    kNeedsScan,  // begin_count(), read the rows as they are then, end_count()
-    kTooMany,    // read the rows: there are more pairs of a scope and a kind than are kept
+    kKnown,      // call sum() or list()
+    kNeedsScan,  // call begin_count(), scan a snapshot, call end_count()
+    kTooMany,    // scan for each query: there are too many (scope, kind) pairs to cache
   };
 
-  // How many pairs of a scope and a kind are kept. Forgets what is known.
+  // Sets the maximum number of (scope, kind) pairs and invalidates the counts.
   void set_limit(size_t pairs) noexcept {
     std::lock_guard lock(mutex_);
     max_pairs_ = pairs;
     reset(Phase::kUnknown);
   }
 
-  // An empty table to count into.
+  // Returns an empty table with the configured limit.
   CountTable new_table() noexcept {
     std::lock_guard lock(mutex_);
     return CountTable(max_pairs_);
   }
 
-  // After a write that moves jobs, which has not left the gate yet.
+  // Applies and clears the deltas of a write. Call after the write, before leaving the write barrier.
   void apply(bool is_written, CountDeltas* deltas) noexcept {
     std::lock_guard lock(mutex_);
     if (!is_written) {
-      reset(Phase::kUnknown);  // a write that failed may be there nevertheless
+      reset(Phase::kUnknown);  // a failed write may still have reached the disk
     } else if (phase_ == Phase::kKnown || phase_ == Phase::kCounting) {
       for (const auto& entry : deltas->entries()) table_.add(entry.scope_text(), entry.kind_text(), entry.change);
       if (table_.is_full()) reset(Phase::kTooMany);
@@ -297,7 +290,7 @@ class JobCounts {
     deltas->clear();
   }
 
-  // Whether the numbers are known. Of those who ask while they are not, one is to count; the others wait meanwhile.
+  // If the counts are unknown, exactly one caller gets kNeedsScan. Other callers block until its end_count().
   Availability check_availability() noexcept {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, [this] { return !is_counting_; });
@@ -306,36 +299,36 @@ class JobCounts {
     return Availability::kNeedsScan;
   }
 
-  // After Answer::kNeedsScan, at the moment as of which rows are counted: with the gate shut.
+  // Starts accumulating deltas. Call after kNeedsScan, while the write barrier is blocked for taking the snapshot.
   void begin_count() noexcept {
     std::lock_guard lock(mutex_);
     reset(Phase::kCounting);
   }
 
-  // Those of a scope (null: all scopes) and filter; false when they are not known.
+  // Sums the counts for a scope (null: all scopes) and filter. Returns false if the counts are unknown.
   bool sum(const char* scope, const KindFilter& kinds, StateCounts* out) noexcept {
     std::lock_guard lock(mutex_);
     if (phase_ == Phase::kKnown) *out = table_.sum(scope, kinds);
     return phase_ == Phase::kKnown;
   }
 
-  // Those of each kind of a scope (null: all scopes), likewise.
+  // Lists the counts per kind in a scope (null: all scopes). Returns false if the counts are unknown.
   bool list(const char* scope, List<KindCount>* out) noexcept {
     std::lock_guard lock(mutex_);
     if (phase_ == Phase::kKnown) table_.list(scope, out);
     return phase_ == Phase::kKnown;
   }
 
-  // What the rows of that moment came to, or null when they could not be read.
-  void end_count(const CountTable* counted) noexcept {
+  // Merges the result of the snapshot scan. Pass null if the scan failed.
+  void end_count(const CountTable* scanned) noexcept {
     std::lock_guard lock(mutex_);
     if (phase_ == Phase::kCounting) {
-      if (counted == nullptr) {
+      if (scanned == nullptr) {
         reset(Phase::kUnknown);
-      } else if (counted->is_full()) {
+      } else if (scanned->is_full()) {
         reset(Phase::kTooMany);
       } else {
-        table_.add_all(*counted);
+        table_.add_all(*scanned);
         phase_ = table_.is_full() ? Phase::kTooMany : Phase::kKnown;
       }
     }
@@ -348,13 +341,14 @@ class JobCounts {
     return phase_ == Phase::kKnown;
   }
 
-  // What may not be so any more.
+  // Discards the counts, so that the next query scans.
   void invalidate() noexcept {
     std::lock_guard lock(mutex_);
     reset(Phase::kUnknown);
   }
 
-  // The value of the row that a clean close leaves: the sequence number that the store then has, and the numbers.
+  // Serializes the counts for a clean close, prefixed with the store's final sequence number. Returns false if the
+  // counts are unknown.
   bool save(uint64_t sequence, std::string* out) noexcept {
     std::lock_guard lock(mutex_);
     if (phase_ != Phase::kKnown) return false;
@@ -363,13 +357,13 @@ class JobCounts {
     return true;
   }
 
-  // Takes over such a row, unless something was written since.
+  // Loads a value from save(), unless the sequence number shows that the store was written to afterwards.
   void load_if_current(uint64_t sequence, const Bytes& row) noexcept {
     std::lock_guard lock(mutex_);
-    uint64_t saved = 0;
+    uint64_t saved_sequence = 0;
     if (row.size < 8) return;
-    for (size_t i = 0; i < 8; ++i) saved = saved << 8 | static_cast<unsigned char>(row.data[i]);
-    if (saved != sequence) return;
+    for (size_t i = 0; i < 8; ++i) saved_sequence = saved_sequence << 8 | static_cast<unsigned char>(row.data[i]);
+    if (saved_sequence != sequence) return;
     phase_ = table_.read({row.data + 8, row.size - 8}) ? Phase::kKnown : Phase::kUnknown;
     if (phase_ == Phase::kUnknown) reset(phase_);
   }

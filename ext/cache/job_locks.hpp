@@ -12,28 +12,26 @@
 
 namespace telha {
 
-// What memory holds of jobs by their ids: a claim, a row, or both. One probe finds either.
-//
-// An open-addressed table, because every verb looks several jobs up and a list of nodes per bucket costs a cache miss
-// for each. A slot that holds neither is free. It grows to what it held at most and stays that large; who puts rows in
-// bounds them. Wants the store's mutex held.
-
-// Why a job is claimed. A lease in progress takes the job away, so that other leases pass it by. Any other verb may be
-// refused and leave the job as ready as it was, so a lease that needs the job waits for the verb to end.
+// The kind of operation that holds a job's lock. A lease takes the job, so other leases skip it. Any other operation
+// may be rejected and leave the job ready, so a lease that reaches the job waits for that operation.
 enum class JobLock : uint8_t { kNone, kLease, kOther };
 
+// Hash table from job id to the job's lock and cached row, so that one probe finds both.
+//
+// Uses open addressing, because every operation looks up several jobs and chaining costs a cache miss per lookup. The
+// table never shrinks; LeasedRows limits the cached rows. Requires the store mutex.
 class JobTable {
  public:
   struct Slot {
     JobId id;
     Row row;
     JobLock job_lock = JobLock::kNone;
-    bool is_reserved = false;  // by the call that comes next, whoever has the claim
+    bool is_reserved = false;  // by a waiting acquire_all(), regardless of the current holder
 
     bool is_free() const noexcept { return job_lock == JobLock::kNone && row.is_null() && !is_reserved; }
   };
 
-  // Null when nothing is held of the job. Valid until the next call of find_or_insert() or erase_if_free().
+  // Returns null if the job has no slot. The pointer is valid until the next find_or_insert() or erase_if_free().
   Slot* find(const JobId& id) const noexcept {
     for (size_t i = home(id);; i = next(i)) {
       Slot& slot = slots_[i];
@@ -42,8 +40,7 @@ class JobTable {
     }
   }
 
-  // The slot of a job, free if nothing was held of it. The caller puts something in, and calls erase_if_free() on what
-  // it takes things out of.
+  // Returns the job's slot, which is empty if it is new. The caller must fill it or pass it to erase_if_free().
   Slot* find_or_insert(const JobId& id) noexcept {
     if (2 * (used_ + 1) > size()) grow();
     size_t i = home(id);
@@ -55,14 +52,14 @@ class JobTable {
     return &slots_[i];
   }
 
-  // Something was taken out of a slot: if it is free now, the slots behind it move up, so that no search ends early.
+  // Call after clearing a field. If the slot is now empty, shifts later slots back so that no probe stops early.
   void erase_if_free(Slot* slot) noexcept {
     if (!slot->is_free()) return;
     --used_;
     size_t hole = static_cast<size_t>(slot - slots_.get());
     for (size_t i = next(hole); !slots_[i].is_free(); i = next(i)) {
-      const size_t behind_home = (i - home(slots_[i].id)) & (size() - 1);
-      if (behind_home < ((i - hole) & (size() - 1))) continue;  // its home lies behind the hole
+      const size_t probe_distance = (i - home(slots_[i].id)) & (size() - 1);
+      if (probe_distance < ((i - hole) & (size() - 1))) continue;  // its home slot is after the hole
       slots_[hole] = std::move(slots_[i]);
       slots_[i] = Slot();
       hole = i;
@@ -94,14 +91,12 @@ class JobTable {
   std::unique_ptr<Slot[]> slots_{new Slot[size_t{1} << kMinBits]};
 };
 
-// Which jobs a verb is changing right now.
+// Exclusive per-job locks. Idempotency keys and unique keys are locked the same way, under an id derived from the key.
 //
-// An idempotency key is claimed like a job, under a stand-in for an id.
+// An operation holds a job's lock from before it reads the row until after it writes. Operations on one job are
+// therefore serialized, while operations on different jobs run concurrently and share WAL writes and fsyncs.
 //
-// Every verb reads a row, decides, and writes. It holds the job's claim from before the read until after the write, so
-// no two verbs decide on the same row, while jobs that have nothing to do with each other are written side by side and
-// share RocksDB's log writes and fsyncs. All methods are called with the store's mutex held; it is the lock argument.
-
+// Requires the store mutex. Methods that wait release it through their `lock` argument.
 class JobLocks {
  public:
   using MutexLock = std::unique_lock<std::mutex>;
@@ -113,12 +108,12 @@ class JobLocks {
     return slot == nullptr ? JobLock::kNone : slot->job_lock;
   }
 
-  // Takes a claim that is free.
-  void acquire(const JobId& id, JobLock why) noexcept { table_->find_or_insert(id)->job_lock = why; }
+  // Requires that the job is unlocked.
+  void acquire(const JobId& id, JobLock lock_type) noexcept { table_->find_or_insert(id)->job_lock = lock_type; }
 
-  // Waits until none of the ids is taken, then takes all of them: all or nothing, so that two calls which want the
-  // same ids in different orders cannot wait for each other. Ids may repeat; returns how many are distinct. A call that
-  // has to wait reserves its ids, one call at a time, or calls on single jobs could keep one on many waiting for ever.
+  // Waits until all ids are unlocked, then locks them atomically, so that callers cannot deadlock on lock order. Ids
+  // may repeat; returns the number of distinct ids. One waiting caller at a time reserves its ids; otherwise single-job
+  // calls could starve a multi-job call.
   size_t acquire_all(MutexLock& lock, const std::vector<JobId>& ids) noexcept {
     while (!can_acquire(ids)) {
       if (reserver_ == nullptr) reserve(&ids, true);
@@ -137,7 +132,7 @@ class JobLocks {
     return distinct;
   }
 
-  // For a lease, which holds no claim meanwhile: waits until a job is free.
+  // Waits until the job is unlocked, without locking it. Only for leases: the caller must hold no kOther lock.
   void wait_for(MutexLock& lock, JobId id) noexcept {
     ++leases_waiting_;
     released_.wait(lock, [&] { return state(id) == JobLock::kNone; });
@@ -147,15 +142,15 @@ class JobLocks {
 
   void release(const JobId& id) noexcept {
     JobTable::Slot* const slot = table_->find(id);
-    if (slot == nullptr) return;  // an id that stood twice in a call is back already
+    if (slot == nullptr) return;  // duplicate id, already released
     slot->job_lock = JobLock::kNone;
     table_->erase_if_free(slot);
-    released_.notify_all();  // free of cost while nobody waits
+    released_.notify_all();  // cheap when there are no waiters
   }
 
  private:
   bool can_acquire(const std::vector<JobId>& ids) const noexcept {
-    // A lease that waits for a job comes first, or verbs that follow each other could keep the job from it for ever.
+    // Waiting leases go first. Otherwise back-to-back operations on a job could starve them.
     if (leases_waiting_ != 0) return false;
     for (const auto& id : ids) {
       const JobTable::Slot* const slot = table_->find(id);
@@ -169,7 +164,7 @@ class JobLocks {
     reserver_ = is_reserved ? ids : nullptr;
     for (const auto& id : *ids) {
       JobTable::Slot* const slot = is_reserved ? table_->find_or_insert(id) : table_->find(id);
-      if (slot == nullptr) continue;  // an id that stands twice
+      if (slot == nullptr) continue;  // duplicate id
       slot->is_reserved = is_reserved;
       table_->erase_if_free(slot);
     }
@@ -178,14 +173,13 @@ class JobLocks {
   JobTable* table_;
   std::condition_variable released_;
   size_t leases_waiting_ = 0;
-  const std::vector<JobId>* reserver_ = nullptr;  // of the call that comes next
+  const std::vector<JobId>* reserver_ = nullptr;  // ids of the caller that holds the reservation
 };
 
-// The rows of leased jobs, in memory, so that what is done under a lease need not read them first.
+// Bounded cache of the rows of leased jobs, which saves a read in each operation on a lease.
 //
-// A cache with a bound: a row that is not here is read from disk. One that is here is the stored one, because whoever
-// writes a job holds its claim and tells of it before giving the claim back. Wants the store's mutex held.
-
+// A cached row equals the stored row, because every writer updates the cache before another thread can acquire the
+// job's lock. Requires the store mutex.
 class LeasedRows {
  public:
   static constexpr size_t kMaxBytes = 64 << 20;
@@ -193,7 +187,7 @@ class LeasedRows {
 
   explicit LeasedRows(JobTable* table) noexcept : table_(table) {}
 
-  // A leased job was written.
+  // Call after writing a leased job. A row that exceeds the limits is not cached.
   void put(const Row& row) noexcept {
     JobTable::Slot* const slot = table_->find_or_insert(JobId(row.job_id()));
     clear_row(slot);
@@ -204,7 +198,7 @@ class LeasedRows {
     table_->erase_if_free(slot);
   }
 
-  // A job was written that is not leased, or may have been.
+  // Call when a job has left, or may have left, the Leased state.
   void erase(const char* job_id) noexcept {
     JobTable::Slot* const slot = table_->find(JobId(job_id));
     if (slot == nullptr) return;
@@ -212,7 +206,7 @@ class LeasedRows {
     table_->erase_if_free(slot);
   }
 
-  // Null when it is not here.
+  // Returns a null row on a cache miss.
   Row find(const char* job_id) const noexcept {
     const JobTable::Slot* const slot = table_->find(JobId(job_id));
     return slot == nullptr ? Row() : slot->row;

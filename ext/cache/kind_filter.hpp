@@ -1,4 +1,4 @@
-// A filter on kinds, as bytes. store/lease_order.pxd says what it lets through.
+// A filter on job kinds. matches_kind() in store/lease_order.pxd evaluates it.
 #pragma once
 
 #include <string>
@@ -14,10 +14,10 @@ struct KindPattern {
   bool is_exact = false;
 };
 
-// No patterns want every kind. The texts are borrowed.
+// An empty filter matches every kind. The pattern strings are borrowed.
 struct KindFilter {
   size_t count = 0;
-  union {  // so that making one does not write to all of them
+  union {  // leaves the patterns uninitialized, for speed
     KindPattern patterns[kMaxKinds];
   };
 
@@ -33,7 +33,7 @@ struct KindFilter {
     return true;
   }
 
-  // The filter as one string that no other filter has: what windows are found by.
+  // Serializes the filter unambiguously, for use as a cache key.
   std::string name() const noexcept {
     std::string name;
     for (size_t i = 0; i < count; ++i) {
@@ -44,15 +44,15 @@ struct KindFilter {
     return name;
   }
 
-  // The same filter, its texts borrowed from a name of it.
+  // The inverse of name(). The result borrows from `name`.
   static KindFilter of(const std::string& name) noexcept {
     KindFilter kinds;
-    for (size_t at = 0; at < name.size();) {
+    for (size_t offset = 0; offset < name.size();) {
       KindPattern& pattern = kinds.patterns[kinds.count++];
-      pattern.text.size = static_cast<unsigned char>(name[at]);
-      pattern.is_exact = name[at + 1] == '=';
-      pattern.text.data = name.data() + at + 2;
-      at += 2 + pattern.text.size;
+      pattern.text.size = static_cast<unsigned char>(name[offset]);
+      pattern.is_exact = name[offset + 1] == '=';
+      pattern.text.data = name.data() + offset + 2;
+      offset += 2 + pattern.text.size;
     }
     return kinds;
   }

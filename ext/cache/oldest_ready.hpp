@@ -19,22 +19,21 @@
 
 namespace telha {
 
-// Which pending jobs have been ready for longest, for one question: a scope, or all, and a filter on kinds.
+// Tracks candidates for the oldest ready job of one query: a scope (or all scopes) and a kind filter.
 //
-// Jobs of a band, that is of one scope and priority, stand in the order in which they were made, and none is ready
-// before that. So each band is read from its front on, and no further than its jobs may be the oldest. In memory are
-// the front of each band, and every job before it that became ready later than it was made, or will. The least of their
-// times is the answer, if the job's row still says so (ops/stats.pxd). What was read once is not read again: of a job
-// that comes back to where its band was read a write tells, and it is remembered.
+// A priority band is the pending jobs of one scope and priority. It is sorted by created_at, and no job is ready before
+// its created_at, so a scan can stop at the first job that no later one can precede. That position is the band's front.
+// This class holds each front, plus the jobs before it whose ready time is later than their created_at. The earliest of
+// these times answers the query, once ops/stats.pxd has verified it against the stored row.
 //
-// A cache and never the truth. All methods want the store's mutex held. No I/O, no clock.
-
+// Scanned ranges are not read again: offer() records any job that is later written into one.
+//
+// Entries may be stale. Requires the store mutex.
 class OldestReady {
  public:
-  // Of more jobs before the fronts than `delayed_limit` the later ones are forgotten, and read again when it is their
-  // time.
-  OldestReady(const char* scope, const KindFilter& wanted, size_t delayed_limit) noexcept
-      : filter_(wanted.name()),
+  // Holds at most `delayed_limit` jobs before the fronts. Beyond that the latest are evicted, and rescanned when due.
+  OldestReady(const char* scope, const KindFilter& filter, size_t delayed_limit) noexcept
+      : filter_(filter.name()),
         has_scope_(scope != nullptr),
         scope_(scope != nullptr ? std::string(scope, JobKey::kScopeBytes) : std::string()),
         delayed_(delayed_limit) {
@@ -45,14 +44,14 @@ class OldestReady {
 
   KindFilter kinds;  // borrows from filter_
 
-  bool matches(const char* scope, const KindFilter& wanted) const noexcept {
-    return has_scope_ == (scope != nullptr) && (scope == nullptr || covers(scope)) && kinds == wanted;
+  bool matches(const char* scope, const KindFilter& filter) const noexcept {
+    return has_scope_ == (scope != nullptr) && (scope == nullptr || covers(scope)) && kinds == filter;
   }
   bool covers(const char* scope) const noexcept {
     return !has_scope_ || std::memcmp(scope, scope_.data(), JobKey::kScopeBytes) == 0;
   }
 
-  // Whether it is told of jobs. Whoever begins tells it of every band that there is.
+  // True once tracking has started. The caller of begin() must register every existing band.
   bool is_tracking() const noexcept { return is_tracking_; }
   void begin() noexcept { is_tracking_ = true; }
   void reset() noexcept {
@@ -63,14 +62,14 @@ class OldestReady {
     is_tracking_ = false;
   }
 
-  // The first row of a band; a job that has come meanwhile may stand before it.
+  // Registers the first row of a band, unless offer() has already set an earlier front.
   void register_band(const char* key) noexcept {
     const auto found = fronts_.find(band_of(key));
     if (found == fronts_.end() || compare_order(key + JobKey::kOrderAt, found->second.key.order()) < 0) set_front(key);
   }
 
-  // Around the reading of a band behind its front: up to the next row, which was not read, or up to the last one that
-  // there is. Of jobs that come meanwhile nobody knows whether the reading meets them, so all are remembered.
+  // Bracket a scan that starts after a band's front. The scan ends either before `next`, which becomes the new front,
+  // or after the band's `last` row. It may miss concurrent writes to the band, so offer() records all of those.
   void begin_scan(const char* front) noexcept {
     scanned_band_ = band_of(front);
     is_scanning_ = true;
@@ -90,27 +89,27 @@ class OldestReady {
            compare_order(found->second.key.order(), key + JobKey::kOrderAt) == 0;
   }
 
-  // A job before the front of its band.
+  // Records a job that sorts before the front of its band.
   void add(const char* key, int64_t ready_us) noexcept { delayed_.push(ready_us, key); }
 
-  // Tells of a pending job that was written just now. One behind the front is met when the band is read on.
+  // Reports a pending job that was just written. A job after the front is left for a later scan.
   void offer(const char* key, int64_t not_before_us) noexcept {
     if (!is_tracking_) return;
     const Band band = band_of(key);
     const auto found = fronts_.find(band);
-    const bool is_known = found != fronts_.end();
-    if ((is_known && compare_order(key + JobKey::kOrderAt, found->second.key.order()) <= 0) ||
+    const bool has_front = found != fronts_.end();
+    if ((has_front && compare_order(key + JobKey::kOrderAt, found->second.key.order()) <= 0) ||
         (is_scanning_ && band == scanned_band_)) {
       add(key, std::max(created_at_us(key), not_before_us));
-    } else if (!is_known || found->second.is_at_end) {
+    } else if (!has_front || found->second.is_at_end) {
       set_front(key);
     }
   }
 
-  // The least time that it has; TimerHeap::kNever for none.
+  // The time of the earliest candidate, or TimerHeap::kNever if there is none.
   int64_t earliest_us() const noexcept { return std::min(earliest_of(front_heap_), earliest_of(delayed_)); }
 
-  // Takes out the job that it belongs to.
+  // Removes the earliest candidate and copies its key to `key`.
   void pop_earliest(char* key) noexcept {
     TimerHeap& heap = earliest_of(front_heap_) <= earliest_of(delayed_) ? front_heap_ : delayed_;
     std::memcpy(key, heap.top(heap.next_us()), JobKey::kBytes);
@@ -120,7 +119,7 @@ class OldestReady {
     (is_front(key) ? front_heap_ : delayed_).push(ready_us, key);
   }
 
-  // Whether a job may have been forgotten that is ready before this time.
+  // True if a job that is ready before `ready_us` may have been evicted.
   bool has_evicted_before(int64_t ready_us) const noexcept { return delayed_.is_past_horizon(ready_us - 1); }
 
   size_t size() const noexcept { return fronts_.size() + front_heap_.size() + delayed_.size(); }
@@ -130,7 +129,7 @@ class OldestReady {
 
   struct Front {
     JobKey key;
-    bool is_at_end = false;  // it was read too, and the next job that comes behind it is the front
+    bool is_at_end = false;  // the band is fully scanned; the next job written after `key` becomes the front
   };
 
   static int64_t earliest_of(const TimerHeap& heap) noexcept {
@@ -155,29 +154,26 @@ class OldestReady {
   std::string scope_;
   bool is_tracking_ = false;
   std::map<Band, Front> fronts_;
-  TimerHeap front_heap_{SIZE_MAX};  // the fronts, by when they were made
+  TimerHeap front_heap_{SIZE_MAX};  // fronts ordered by created_at
   TimerHeap delayed_;
   Band scanned_band_{};
   bool is_scanning_ = false;
 };
 
-// The questions for the oldest ready job that were asked last, and what is remembered for each
-// (cache/oldest_ready.hpp).
+// LRU cache with one OldestReady per recent query. It is small because every write of a pending job visits each entry.
 //
-// Every write tells each of them of its jobs, so they are few. Who asks holds `query_mutex`, so that one reads for all;
-// all else wants the store's mutex held.
-
+// Requires the store mutex. A query also holds `query_mutex` throughout, so that only one thread scans at a time.
 class OldestReadyCache {
  public:
   static constexpr size_t kMaxQueries = 32;
-  static constexpr size_t kMaxEntries = 1024 * 1024;  // in all of them, but for the one that was asked last
+  static constexpr size_t kMaxEntries = 1024 * 1024;  // across queries; the most recent query is never evicted
 
   std::mutex query_mutex;
 
-  // What is remembered for a question. It stays until the next call.
+  // Finds or creates the entry for a query. The pointer is valid until the next call.
   OldestReady* find(const char* scope, const KindFilter& kinds, size_t delayed_limit) noexcept {
     const auto found =
-        std::find_if(queries_.begin(), queries_.end(), [&](const auto& age) { return age->matches(scope, kinds); });
+        std::find_if(queries_.begin(), queries_.end(), [&](const auto& query) { return query->matches(scope, kinds); });
     if (found == queries_.end()) {
       queries_.insert(queries_.begin(), std::make_unique<OldestReady>(scope, kinds, delayed_limit));
     } else {
@@ -190,19 +186,19 @@ class OldestReadyCache {
   size_t size() const noexcept { return queries_.size(); }
   OldestReady* at(size_t i) const noexcept { return queries_[i].get(); }
 
-  // What is paused has changed.
+  // Call when a pause is added or removed.
   void reset() noexcept {
-    for (const auto& age : queries_) age->reset();
+    for (const auto& query : queries_) query->reset();
   }
 
  private:
   bool is_over_limit() const noexcept {
     size_t entries = 0;
-    for (const auto& age : queries_) entries += age->size();
+    for (const auto& query : queries_) entries += query->size();
     return queries_.size() > kMaxQueries || entries > kMaxEntries;
   }
 
-  std::vector<std::unique_ptr<OldestReady>> queries_;  // the one asked last in front
+  std::vector<std::unique_ptr<OldestReady>> queries_;  // most recently used first
 };
 
 }  // namespace telha

@@ -13,34 +13,32 @@
 
 namespace telha {
 
-// What comes out of a verb: one outcome per job asked for.
-
 inline void assign_bytes(std::string* out, const char* data, size_t size) noexcept { out->assign(data, size); }
 inline void append_bytes(std::string* out, const char* data, size_t size) noexcept { out->append(data, size); }
 
-// What became of one job: a fault, or the row as it is now.
+// The result of an operation for one job: an error, or the job's current row.
 struct Outcome {
   Status status;
   Row row;
-  Row old_row;              // the row that it had under another priority, or in the archive; null: it kept its place
-  int64_t due_us = -1;      // when the row's gate opens, or its lease runs out; -1: neither
-  bool is_written = false;  // by this call, so that others have to be told; not one that was only found
-  bool is_new = false;      // a job that this call has stored
+  Row old_row;              // the previous row if the job changed priority or left the archive, else null
+  int64_t due_us = -1;      // the lease deadline if leased, else not_before; -1 for none
+  bool is_written = false;  // this call wrote the row, so caches and waiters must be notified
+  bool is_new = false;      // this call created the job
 };
 
-// A scope's key and its name as it is stored; empty for none.
+// A metadata key and its stored value, such as a scope and its name. The value is empty if there is none.
 struct MetaRow {
   std::string key;
   std::string value;
 };
 
-// A growable list whose members are noexcept, as the core needs them.
+// A std::vector with noexcept methods, for use from nogil Cython code.
 template <typename Item>
 class List {
  public:
   size_t size() const noexcept { return items_.size(); }
   Item* at(size_t index) noexcept { return &items_[index]; }
-  Item* data() noexcept { return items_.data(); }  // all of them, and maybe none
+  Item* data() noexcept { return items_.data(); }  // unlike at(0), valid on an empty list
   Item* add() noexcept { return &items_.emplace_back(); }
   void resize(size_t size) noexcept { items_.resize(size); }
   void fill(size_t size, const Item& item) noexcept { items_.assign(size, item); }
@@ -55,26 +53,25 @@ class List {
 
 using StringList = List<std::string>;
 
-inline void sort_unique(StringList* names) noexcept {
-  auto& items = names->items();
+inline void sort_unique(StringList* strings) noexcept {
+  auto& items = strings->items();
   std::sort(items.begin(), items.end());
   items.erase(std::unique(items.begin(), items.end()), items.end());
 }
 
-// What a call that stores jobs has made of other jobs, and of its own, before any of it is written. It holds
-// the claims of all jobs that its keys lead to, so that what stands here and what is stored is all there is.
-
-// A job that has taken a unique key in this call, where a later one may meet it.
+// A job that acquired a unique key in the current call. Later jobs in the call may conflict with it.
 struct UniqueKeyOwner {
-  std::string name;  // the key of the row in the family `unique`
-  Row row;           // the job as it was stored; `latest` has it as it is by now
+  std::string name;  // row key in the `unique` column family
+  Row row;           // as of acquiring the key; see PendingChanges::latest()
 };
 
+// Changes that a call has staged but not yet committed. The call holds the locks of all jobs that its keys refer to, so
+// the stored rows plus these changes are the complete current state.
 struct PendingChanges {
-  List<Outcome>* updated = nullptr;  // by this call so far, before its first new job
-  List<Outcome> side_effects;        // jobs that have given way to new ones or taken what they brought, in order
+  List<Outcome>* updated = nullptr;  // explicit updates, staged before any new job
+  List<Outcome> side_effects;        // jobs changed indirectly (e.g. replaced or coalesced), in order
   List<UniqueKeyOwner> unique_owners;
-  bool has_duplicates = true;  // whether two of its jobs may have one key
+  bool has_duplicates = true;  // two jobs in the call may share a key
 
   UniqueKeyOwner* find_unique_owner(const std::string& name) noexcept {
     if (!has_duplicates) return nullptr;
@@ -84,7 +81,7 @@ struct PendingChanges {
     return nullptr;
   }
 
-  // A job as this call leaves it so far.
+  // Returns the most recently staged version of the job, or `row` if there is none.
   Row latest(const Row& row) noexcept {
     for (List<Outcome>* const jobs : {&side_effects, updated}) {
       for (size_t i = jobs->size(); i > 0; --i) {

@@ -1,7 +1,7 @@
-// What is paused, as far as a lease needs to know: whether a job may be handed out.
+// The in-memory set of paused scopes and kinds, which leases consult.
 //
-// Copies the keys of the rows of pauses (store/pauses.pxd), which are read when it is first needed and stay few. Knows
-// nothing of jobs, and not since when or by whom something is paused. All methods want the store's mutex held.
+// Mirrors the keys of the pause rows (store/pauses.pxd) and is loaded on first use. The time and actor of a pause are
+// only on disk. Requires the store mutex.
 #pragma once
 
 #include <cstring>
@@ -16,7 +16,8 @@
 
 namespace telha {
 
-// The key of such a row: "pause:", whether a scope follows, the scope, and the kind, which may be missing then.
+// The key of a pause row: "pause:", a flag byte, the scope if the flag is kOneScope, and the kind. The kind is optional
+// when there is a scope.
 struct PauseKey {
   static constexpr std::string_view kPrefix = "pause:";
   static constexpr size_t kMaxKindBytes = record::kMaxKindBytes;
@@ -27,7 +28,7 @@ struct PauseKey {
   size_t size = kPrefix.size() + 1;
 
   PauseKey() noexcept = default;
-  // A null scope is every scope, an empty kind every kind. Longer kinds than there are have no key.
+  // A null scope means all scopes, and an empty kind all kinds. Requires kind.size <= kMaxKindBytes.
   PauseKey(const char* scope, const Bytes& kind) noexcept {
     std::memcpy(bytes, kPrefix.data(), kPrefix.size());
     bytes[kPrefix.size()] = scope == nullptr ? kEveryScope : kOneScope;
@@ -37,15 +38,15 @@ struct PauseKey {
 
   std::string_view view() const noexcept { return {bytes, size}; }
 
-  // Whether a key that begins with the prefix is one that can be made here.
+  // True if a key that starts with kPrefix is well formed.
   static bool is_valid(const Bytes& key) noexcept {
     if (key.size <= kPrefix.size()) return false;
     const bool has_scope = key.data[kPrefix.size()] == kOneScope;
     if (!has_scope && key.data[kPrefix.size()] != kEveryScope) return false;
-    const size_t kind_at = kPrefix.size() + 1 + (has_scope ? JobKey::kScopeBytes : 0);
-    const size_t least = has_scope ? kind_at : kind_at + 1;  // something has to be named
-    if (key.size < least || key.size > kind_at + kMaxKindBytes) return false;
-    return is_utf8({key.data + kind_at, key.size - kind_at});
+    const size_t kind_offset = kPrefix.size() + 1 + (has_scope ? JobKey::kScopeBytes : 0);
+    const size_t min_size = has_scope ? kind_offset : kind_offset + 1;  // needs a scope or a kind
+    if (key.size < min_size || key.size > kind_offset + kMaxKindBytes) return false;
+    return is_utf8({key.data + kind_offset, key.size - kind_offset});
   }
 
  private:
@@ -57,9 +58,9 @@ struct PauseKey {
 
 class Pauses {
  public:
-  static constexpr size_t kMax = 4096;  // some 200 bytes each
+  static constexpr size_t kMax = 4096;  // about 200 bytes each
 
-  // Whether the rows were read. Before that, nobody needs to tell of new ones.
+  // True once the rows have been read from disk. Until then, new pauses need not be added.
   bool is_loaded() const noexcept { return is_loaded_; }
   void set_loaded() noexcept { is_loaded_ = true; }
 
@@ -71,10 +72,10 @@ class Pauses {
     if (found != keys_.end()) keys_.erase(found);
   }
 
-  // Whether nothing of a scope is handed out.
+  // True if the whole scope is paused.
   bool is_paused(const char* scope) const noexcept { return !keys_.empty() && has({scope, {}}); }
 
-  // Whether no job of that scope and kind is handed out.
+  // True if any pause covers this scope and kind.
   bool is_paused(const char* scope, const Bytes& kind) const noexcept {
     if (keys_.empty()) return false;
     if (has({scope, {}})) return true;

@@ -1,7 +1,7 @@
-// The scopes that have jobs, once they have been read from disk. What is done in all scopes starts
-// here: to find them on disk costs a seek each, through whatever was deleted at the head of each.
+// Cache of the scopes that have jobs, for operations that span all scopes. Listing scopes from disk costs one seek per
+// scope, and each seek must skip the tombstones at the start of that scope.
 //
-// Grows by 100 bytes or so with every scope that is used. Wants the store's mutex held.
+// Grows by about 100 bytes per scope and never shrinks. Requires the store mutex.
 #pragma once
 
 #include <set>
@@ -15,13 +15,13 @@ namespace telha {
 
 class KnownScopes {
  public:
-  // Whether the scopes on disk were all added. Before that, nobody needs to tell of new ones.
+  // True once all scopes on disk have been added. Until then, new scopes need not be added.
   bool is_complete() const noexcept { return is_complete_; }
   void set_complete() noexcept { is_complete_ = true; }
 
   void add(const char* scope) noexcept {
     const std::string_view bytes(scope, JobKey::kScopeBytes);
-    if (bytes == last_) return;  // jobs come in runs
+    if (bytes == last_) return;  // consecutive jobs usually share a scope
     last_ = *scopes_.emplace(bytes).first;
   }
 

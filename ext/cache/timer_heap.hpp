@@ -1,8 +1,8 @@
-// Jobs by the time at which something is due: a gate that opens, a lease that runs out.
+// A bounded min-heap of job keys, ordered by a due time such as not_before or a lease deadline.
 //
-// A cache with a bound. When it is full it forgets its later half and remembers from when on it knows nothing, its
-// horizon; whoever reaches the horizon has to fill it anew from disk. Entries may be out of date: each says where to
-// look, not what is there.
+// On overflow the heap evicts its later half and records the earliest evicted time as its horizon. The heap is
+// incomplete from that time on, so the caller must reload it from disk on reaching the horizon. Entries may be stale
+// and must be verified against the stored row.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 
 namespace telha {
 
-// A job key; record/keys.pxd says what is in it. Jobs are leased in the order of what follows scope and state.
+// A job key (layout in record/keys.pxd). order() is the suffix after scope and state, which determines lease order.
 struct JobKey {
   static constexpr size_t kBytes = 58;
   static constexpr size_t kScopeBytes = 32;
@@ -43,7 +43,7 @@ class TimerHeap {
     if (entries_.size() > limit_) evict_later_half();
   }
 
-  // The earliest entry that is due, null when none is; pop() removes it.
+  // Returns the key of the earliest entry if it is due, else null. pop() removes it.
   const char* top(int64_t now_us) const noexcept {
     return entries_.empty() || entries_.front().at_us > now_us ? nullptr : entries_.front().key.bytes;
   }
@@ -53,12 +53,12 @@ class TimerHeap {
     entries_.pop_back();
   }
 
-  // When to look next: the earliest entry, or the horizon.
+  // The time of the earliest entry, or the horizon if the heap is empty.
   int64_t next_us() const noexcept { return entries_.empty() ? horizon_us_ : entries_.front().at_us; }
 
   bool is_past_horizon(int64_t now_us) const noexcept { return has_horizon_ && now_us >= horizon_us_; }
 
-  // Forgets the jobs behind `order`, because a scan that starts there will add them again.
+  // Erases the jobs that sort after `order`, because a scan from there will add them again.
   void erase_after(const char* order) noexcept {
     std::erase_if(entries_, [order](const Entry& entry) { return compare_order(entry.key.order(), order) > 0; });
     std::make_heap(entries_.begin(), entries_.end(), later);
@@ -82,7 +82,7 @@ class TimerHeap {
 
   void evict_later_half() noexcept {
     std::sort(entries_.begin(), entries_.end(), [](const Entry& l, const Entry& r) { return l.at_us < r.at_us; });
-    // Entries that are due just at the horizon may stay: whoever works them off gets on, even if all are due at once.
+    // Entries due exactly at the horizon may remain. This guarantees progress even if all entries have the same time.
     const auto cut = entries_.begin() + static_cast<std::ptrdiff_t>(entries_.size() / 2);
     horizon_us_ = cut->at_us;
     has_horizon_ = true;
@@ -93,7 +93,7 @@ class TimerHeap {
   size_t limit_;
   std::vector<Entry> entries_;
   int64_t horizon_us_ = kNever;
-  bool has_horizon_ = false;  // the end of time is a time like any other
+  bool has_horizon_ = false;  // needed because kNever is also a valid horizon
 };
 
 }  // namespace telha

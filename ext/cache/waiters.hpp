@@ -1,9 +1,10 @@
-// Who sleeps until a job becomes ready, and who until one has ended.
+// Wait queues for threads that block until a job is ready or finished.
 //
-// A waiter takes a ticket, looks for a job, and sleeps only if nothing was announced under its ticket since: what
-// becomes ready between its look and its sleep cannot be missed. Tickets are kept per group of scopes, so that the
-// traffic of one tenant does not keep the waiters of another awake; those for the ends of jobs, per group of ids. All
-// methods want the store's mutex held.
+// A waiter reads a ticket (a notification counter), checks its condition, and sleeps only if the ticket is unchanged.
+// This prevents lost wakeups. Tickets are sharded by scope, so that one tenant's traffic does not keep another tenant's
+// waiters awake. Tickets for finished jobs are sharded by job id.
+//
+// Requires the store mutex.
 #pragma once
 
 #include <array>
@@ -17,15 +18,15 @@ namespace telha {
 
 struct Waiter {
   const char* scope = nullptr;   // 32 bytes; null waits for any scope
-  const void* kinds = nullptr;   // the filter, as store/lease_order.pxd knows it
-  const char* job_id = nullptr;  // 16 bytes; for those who wait for an end, who look at nothing else
-  bool woken = false;
+  const void* kinds = nullptr;   // points to a KindFilter
+  const char* job_id = nullptr;  // 16 bytes; if set, waits for this job to finish and ignores scope and kinds
+  bool is_woken = false;
   Waiter* next = nullptr;
   Waiter* previous = nullptr;
   std::condition_variable cv;
 };
 
-// Those asleep.
+// Intrusive list of sleeping waiters.
 class WaiterList {
  public:
   using MutexLock = std::unique_lock<std::mutex>;
@@ -33,7 +34,7 @@ class WaiterList {
   Waiter* first() const noexcept { return first_; }
 
   static void wake(Waiter* waiter) noexcept {
-    waiter->woken = true;
+    waiter->is_woken = true;
     waiter->cv.notify_one();
   }
 
@@ -41,54 +42,54 @@ class WaiterList {
     for (Waiter* waiter = first_; waiter != nullptr; waiter = waiter->next) wake(waiter);
   }
 
-  // Sleeps for at most `timeout_us`, or until woken. Returns whether it was. A waiter that was not may sleep again.
+  // Returns true if woken, false on timeout. A waiter that timed out may sleep again.
   bool sleep(MutexLock& lock, Waiter* self, int64_t timeout_us) noexcept {
     self->next = first_;
     self->previous = nullptr;
     if (first_ != nullptr) first_->previous = self;
     first_ = self;
-    self->cv.wait_for(lock, std::chrono::microseconds(timeout_us), [self] { return self->woken; });
+    self->cv.wait_for(lock, std::chrono::microseconds(timeout_us), [self] { return self->is_woken; });
     if (self->previous != nullptr) self->previous->next = self->next;
     if (self->next != nullptr) self->next->previous = self->previous;
     if (first_ == self) first_ = self->next;
-    return self->woken;
+    return self->is_woken;
   }
 
  private:
   Waiter* first_ = nullptr;
 };
 
-// Who waits until a job is completed or dead.
+// Threads waiting for a specific job to become completed or dead.
 class FinishWaiters {
  public:
-  uint64_t ticket(const char* job_id) const noexcept { return by_group_[group(job_id)]; }
+  uint64_t ticket(const char* job_id) const noexcept { return tickets_[shard(job_id)]; }
 
-  // That job is completed or dead. While nobody waits this is a count and a look.
+  // Wakes the waiters of a finished job. Without waiters this costs one increment and one null check.
   void notify(const char* job_id) noexcept {
-    ++by_group_[group(job_id)];
+    ++tickets_[shard(job_id)];
     for (Waiter* waiter = waiters_.first(); waiter != nullptr; waiter = waiter->next) {
       if (std::memcmp(waiter->job_id, job_id, kIdBytes) == 0) WaiterList::wake(waiter);
     }
   }
 
   void wake_all() noexcept {
-    for (auto& count : by_group_) ++count;
+    for (auto& count : tickets_) ++count;
     waiters_.wake_all();
   }
 
-  // As Waiters::sleep.
-  bool sleep(WaiterList::MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept {
-    return ticket(self->job_id) != held_ticket || waiters_.sleep(lock, self, timeout_us);
+  // See Waiters::sleep().
+  bool sleep(WaiterList::MutexLock& lock, Waiter* self, uint64_t last_ticket, int64_t timeout_us) noexcept {
+    return ticket(self->job_id) != last_ticket || waiters_.sleep(lock, self, timeout_us);
   }
 
  private:
   static constexpr size_t kIdBytes = 16;
-  static constexpr size_t kGroups = 64;
+  static constexpr size_t kShards = 64;
 
-  // By the last byte of an id, which is random.
-  static size_t group(const char* job_id) noexcept { return static_cast<uint8_t>(job_id[kIdBytes - 1]) % kGroups; }
+  // The last byte of a job id is random.
+  static size_t shard(const char* job_id) noexcept { return static_cast<uint8_t>(job_id[kIdBytes - 1]) % kShards; }
 
-  std::array<uint64_t, kGroups> by_group_{};
+  std::array<uint64_t, kShards> tickets_{};
   WaiterList waiters_;
 };
 
@@ -98,45 +99,44 @@ class Waiters {
 
   FinishWaiters finished;
 
-  uint64_t ticket(const char* scope) const noexcept { return scope ? by_group_[group(scope)] : all_; }
+  uint64_t ticket(const char* scope) const noexcept { return scope ? tickets_[shard(scope)] : global_ticket_; }
 
-  // Something became ready in the scope (null: anywhere). The caller then wakes the waiters whom it concerns.
+  // Advances the ticket of a scope (null: all scopes). The caller must then wake() the matching waiters.
   void notify(const char* scope) noexcept {
-    ++all_;
+    ++global_ticket_;
     if (scope != nullptr) {
-      ++by_group_[group(scope)];
+      ++tickets_[shard(scope)];
     } else {
-      for (auto& count : by_group_) ++count;
+      for (auto& count : tickets_) ++count;
     }
   }
 
   Waiter* first() const noexcept { return waiters_.first(); }
   static void wake(Waiter* waiter) noexcept { WaiterList::wake(waiter); }
 
-  // Those who wait for an end as well.
+  // Also wakes the waiters in `finished`.
   void wake_all() noexcept {
     notify(nullptr);
     waiters_.wake_all();
     finished.wake_all();
   }
 
-  // Sleeps for at most `timeout_us`, or until woken, or not at all when the ticket is out of date. Returns whether it
-  // is worth looking again.
-  bool sleep(MutexLock& lock, Waiter* self, uint64_t held_ticket, int64_t timeout_us) noexcept {
-    return ticket(self->scope) != held_ticket || waiters_.sleep(lock, self, timeout_us);
+  // Returns true when woken, or immediately if `last_ticket` is stale. Returns false on timeout.
+  bool sleep(MutexLock& lock, Waiter* self, uint64_t last_ticket, int64_t timeout_us) noexcept {
+    return ticket(self->scope) != last_ticket || waiters_.sleep(lock, self, timeout_us);
   }
 
  private:
-  static constexpr size_t kGroups = 64;
+  static constexpr size_t kShards = 64;
 
-  static size_t group(const char* scope) noexcept {
+  static size_t shard(const char* scope) noexcept {
     uint64_t words[4];
     std::memcpy(words, scope, sizeof words);
-    return (((words[0] ^ words[1] ^ words[2] ^ words[3]) * 0x9E3779B97F4A7C15u) >> 58) % kGroups;
+    return (((words[0] ^ words[1] ^ words[2] ^ words[3]) * 0x9E3779B97F4A7C15u) >> 58) % kShards;
   }
 
-  uint64_t all_ = 0;
-  std::array<uint64_t, kGroups> by_group_{};
+  uint64_t global_ticket_ = 0;
+  std::array<uint64_t, kShards> tickets_{};
   WaiterList waiters_;
 };
 

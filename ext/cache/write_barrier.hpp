@@ -1,4 +1,4 @@
-// Lets writes through, and can hold them for a moment at which none is under way.
+// Admits concurrent writes, and can block them briefly to reach a point at which none is in flight.
 #pragma once
 
 #include <atomic>
@@ -10,7 +10,7 @@ namespace telha {
 
 class WriteBarrier {
  public:
-  // Around a write.
+  // enter() and leave() bracket every write.
   void enter() noexcept {
     for (;;) {
       writers_.fetch_add(1);
@@ -27,7 +27,7 @@ class WriteBarrier {
     changed_.notify_all();
   }
 
-  // Returns when no write is under way; until unblock() none begins. One thread at a time.
+  // Waits for in-flight writes and blocks new ones until unblock(). Concurrent callers are serialized.
   void block() noexcept {
     block_mutex_.lock();
     std::unique_lock lock(mutex_);

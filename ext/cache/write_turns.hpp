@@ -1,14 +1,16 @@
-// One call at a time, in bursts, for verbs that take less time than it takes to wake a thread.
+// A deliberately unfair lock that serializes writing calls which are shorter than a thread wakeup. One acquisition is a
+// "write turn".
 //
-// A write that is not fsynced takes a few microseconds. When threads hand the GIL and RocksDB's write queue to each
-// other between such calls, they spend most of their time in going to sleep and waking up. So a thread that comes back
-// for its next call finds its turn free, and the others sleep on. The first in line looks again and again: it takes a
-// turn that is free, unless somebody is making call after call, whom it lets go on for kMaxBurst and then is given the
-// turn at the end of a call. Whoever calls now and then goes to the head of the line and is given the turn at the end
-// of the call that is under way: it does not wait for others to take their bursts.
+// A write without fsync takes a few microseconds. Threads that pass the GIL and RocksDB's write queue back and forth
+// between such writes spend most of their time sleeping and waking. release() therefore normally wakes no thread, which
+// lets the same thread reacquire the lock for a burst of calls.
 //
-// A turn is taken without the GIL and given back with it, before any Python code runs: a thread that waits for the GIL
-// with a turn in its hands is not waited for by one that holds the GIL.
+// The first waiter polls. It takes a free lock unless a burst is in progress. After kMaxBurst it requests a direct
+// handoff at the end of the current call. An infrequent caller joins the head of the wait queue and requests the
+// handoff immediately, so it does not wait for the bursts of other threads.
+//
+// Acquire without the GIL, and release with the GIL before any Python code runs. A thread that holds the GIL then never
+// waits for a turn, so the holder of a turn can wait for the GIL without deadlock.
 #pragma once
 
 #include <algorithm>
@@ -23,7 +25,7 @@ namespace telha {
 
 class WriteTurns;
 
-// Of a thread: whose turn it had last, and how many there had been.
+// The lock that a thread last released, and its turn count at that time.
 struct LastTurn {
   const WriteTurns* owner = nullptr;
   uint64_t turn_count = 0;
@@ -32,20 +34,20 @@ inline thread_local LastTurn thread_last_turn;
 
 class WriteTurns {
  public:
-  // For good: nobody waits any more. A thread that ended with a turn in its hands, because the interpreter was at its
-  // end, is then not waited for.
+  // Permanently disables the lock and wakes all waiters. Interpreter shutdown can terminate a thread that holds a turn,
+  // and other threads must not wait for it.
   void shut_down() noexcept {
     std::lock_guard lock(mutex_);
     is_shut_down_.store(true);
     for (Waiter* waiter = first_; waiter != nullptr; waiter = waiter->next) waiter->cv.notify_one();
-    first_ = last_ = nullptr;  // nobody may touch them from here on: they leave, and nobody joins the line any more
+    first_ = last_ = nullptr;  // the waiters are about to be destroyed, and no new ones can join
   }
 
   void acquire() noexcept {
     if (is_shut_down_.load(std::memory_order_relaxed)) return;
-    const bool is_rare = is_infrequent_caller();
+    const bool is_infrequent = is_infrequent_caller();
     if (try_acquire()) return begin(false);
-    // A thread that was woken by the job which this call wrote comes a moment before the call has ended.
+    // Spin briefly: a thread woken by a new job arrives just before the enqueuing call releases its turn.
     for (int i = 0; i < kYields && !has_waiters_.load(std::memory_order_relaxed); ++i) {
       std::this_thread::yield();
       if (try_acquire()) return begin(false);
@@ -53,8 +55,8 @@ class WriteTurns {
     std::unique_lock lock(mutex_);
     if (is_shut_down_.load()) return;
     Waiter self;
-    push_waiter(&self, is_rare);
-    if (wait(&self, is_rare, lock)) begin(is_rare);
+    push_waiter(&self, is_infrequent);
+    if (wait(&self, is_infrequent, lock)) begin(is_infrequent);
   }
 
   void release() noexcept {
@@ -77,7 +79,7 @@ class WriteTurns {
   using Clock = std::chrono::steady_clock;
   static constexpr std::chrono::microseconds kMinPollInterval{100};
   static constexpr std::chrono::microseconds kMaxPollInterval{1000};
-  static constexpr std::chrono::microseconds kBusyCallInterval{10};  // one call in this time, and more are under way
+  static constexpr std::chrono::microseconds kBusyCallInterval{10};  // more frequent calls count as a burst
   static constexpr std::chrono::microseconds kMaxBurst{5000};
   static constexpr int kYields = 40;
   static constexpr uint64_t kInfrequentAfterTurns = 20;
@@ -87,7 +89,7 @@ class WriteTurns {
     Waiter* next = nullptr;
     std::condition_variable cv;
   };
-  // Whether others have had many turns since this thread's last call ended.
+  // True if other threads have taken many turns since this thread's last one.
   bool is_infrequent_caller() const noexcept {
     return thread_last_turn.owner != this ||
            turn_count_.load(std::memory_order_relaxed) - thread_last_turn.turn_count > kInfrequentAfterTurns;
@@ -95,13 +97,14 @@ class WriteTurns {
 
   bool try_acquire() noexcept { return !is_locked_.exchange(true, std::memory_order_acquire); }
 
-  // The turn is this thread's. One that came to the head of the line interrupts a burst: others are not to wait for it.
+  // Starts a turn. A caller that jumped the queue sets `hands_off`, so that its release() wakes the next waiter
+  // directly.
   void begin(bool hands_off) noexcept {
     turn_count_.store(turn_count_.load(std::memory_order_relaxed) + 1, std::memory_order_relaxed);
     hands_off_ = hands_off;
   }
 
-  // The methods below want the mutex.
+  // The methods below require mutex_.
 
   void push_waiter(Waiter* self, bool at_head) noexcept {
     has_waiters_.store(true, std::memory_order_relaxed);
@@ -115,7 +118,7 @@ class WriteTurns {
     if (at_head) is_handoff_requested_.store(true);
   }
 
-  // The first leaves: it has the turn, or is about to be told so. The next begins to look.
+  // Removes the first waiter, which is receiving the turn, and wakes the next one to start polling.
   void pop_waiter() noexcept {
     is_handoff_requested_.store(false);
     first_ = first_->next;
@@ -127,40 +130,40 @@ class WriteTurns {
     }
   }
 
-  // False: there are no turns any more.
-  bool wait(Waiter* self, bool is_rare, std::unique_lock<std::mutex>& lock) noexcept {
-    const auto impatient_at = Clock::now() + (is_rare ? std::chrono::microseconds(0) : kMaxBurst);
-    auto pause = kMinPollInterval;
-    uint64_t before = turn_count_.load(std::memory_order_relaxed);
+  // Returns true once the turn is acquired, or false after shut_down().
+  bool wait(Waiter* self, bool is_infrequent, std::unique_lock<std::mutex>& lock) noexcept {
+    const auto handoff_deadline = Clock::now() + (is_infrequent ? std::chrono::microseconds(0) : kMaxBurst);
+    auto poll_interval = kMinPollInterval;
+    uint64_t previous_count = turn_count_.load(std::memory_order_relaxed);
     while (!self->has_turn) {
       if (is_shut_down_.load()) return false;
       if (first_ != self) {
         self->cv.wait(lock, [&] { return first_ == self || self->has_turn || is_shut_down_.load(); });
-        before = turn_count_.load(std::memory_order_relaxed);
+        previous_count = turn_count_.load(std::memory_order_relaxed);
         continue;
       }
-      if (Clock::now() >= impatient_at) is_handoff_requested_.store(true);
-      self->cv.wait_for(lock, pause, [&] { return self->has_turn; });
+      if (Clock::now() >= handoff_deadline) is_handoff_requested_.store(true);
+      self->cv.wait_for(lock, poll_interval, [&] { return self->has_turn; });
       if (self->has_turn || first_ != self) continue;
-      const uint64_t now = turn_count_.load(std::memory_order_relaxed);
-      const bool is_busy = (now - before) * kBusyCallInterval > pause;
-      if ((is_rare || !is_busy) && try_acquire()) {
+      const uint64_t count = turn_count_.load(std::memory_order_relaxed);
+      const bool is_busy = (count - previous_count) * kBusyCallInterval > poll_interval;
+      if ((is_infrequent || !is_busy) && try_acquire()) {
         pop_waiter();
         return true;
       }
-      before = now;
-      pause = std::min(2 * pause, kMaxPollInterval);
+      previous_count = count;
+      poll_interval = std::min(2 * poll_interval, kMaxPollInterval);
     }
     return true;
   }
 
   std::atomic<bool> is_locked_{false};
-  std::atomic<uint64_t> turn_count_{0};            // how many turns there were; written by who has one
-  bool hands_off_ = false;                         // likewise
-  std::atomic<bool> is_handoff_requested_{false};  // the first in line is to have the turn at the end of a call
+  std::atomic<uint64_t> turn_count_{0};            // written only by the holder
+  bool hands_off_ = false;                         // accessed only by the holder
+  std::atomic<bool> is_handoff_requested_{false};  // release() must pass the turn to the first waiter
   std::atomic<bool> has_waiters_{false};
   std::atomic<bool> is_shut_down_{false};
-  std::mutex mutex_;  // guards the line
+  std::mutex mutex_;  // guards the wait queue
   Waiter* first_ = nullptr;
   Waiter* last_ = nullptr;
 };

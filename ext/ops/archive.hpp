@@ -1,5 +1,4 @@
-// How far the walks have come that look for finished jobs whose age is up; and such a job. Knows keys
-// and times; knows nothing of RocksDB.
+// State of the retention scans, which look for finished jobs that are old enough to archive or purge.
 #pragma once
 
 #include <algorithm>
@@ -14,19 +13,18 @@ namespace telha {
 
 constexpr int64_t kNever = std::numeric_limits<int64_t>::max();
 
-// A time so long after another, or the end of time.
-inline int64_t add_saturating(int64_t at_us, int64_t span_us) noexcept {
-  return at_us > kNever - span_us ? kNever : at_us + span_us;
+// Adds a duration to a timestamp, saturating at kNever.
+inline int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept {
+  return at_us > kNever - duration_us ? kNever : at_us + duration_us;
 }
 
-// A walk over the finished jobs of one family, in pieces. A round is over when it has come to the end, and the next one
-// begins when a job can be due: the first of those that were seen, or that came since. Used by one pass at a time, save
-// for notify_due().
+// An incremental scan of the finished jobs in one column family. A round covers them all and may take several passes.
+// The next round starts at the earliest time at which any job can be due. Only notify_due() is thread-safe.
 class RetentionScan {
  public:
-  std::string resume_key;  // the key from which the round goes on; empty: it is over
+  std::string resume_key;  // where the round continues; empty between rounds
 
-  // Whether there is anything to do now; begins a round if none is under way.
+  // Returns true if a round is in progress, or if one is due, in which case it is started.
   bool begin_if_due(int64_t now_us) noexcept {
     if (!resume_key.empty()) return true;
     if (now_us < std::min(idle_until_us_, notified_due_us_.load())) return false;
@@ -36,24 +34,24 @@ class RetentionScan {
     return true;
   }
 
-  // A job was met that is due later.
+  // Records a scanned job that is not due yet.
   void observe_due(int64_t due_us) noexcept { next_due_us_ = std::min(next_due_us_, due_us); }
 
-  // A job was put into the family by others, who call this when it is there.
+  // Call after committing a job into this column family from outside the scan.
   void notify_due(int64_t due_us) noexcept {
-    int64_t known = notified_due_us_.load();
-    while (due_us < known && !notified_due_us_.compare_exchange_weak(known, due_us)) {
+    int64_t current_us = notified_due_us_.load();
+    while (due_us < current_us && !notified_due_us_.compare_exchange_weak(current_us, due_us)) {
     }
   }
 
-  // The round is over. A job that ended since it began is due `age_us` after that at the earliest; kNever: of those
-  // that come, it is told.
+  // Ends the round. A job that finished during the round is due no earlier than `age_us` after the round started. Pass
+  // kNever if new jobs are reported through notify_due() instead.
   void end(int64_t age_us) noexcept {
     resume_key.clear();
     idle_until_us_ = std::min(next_due_us_, add_saturating(started_us_, age_us));
   }
 
-  // Something failed: what was passed by may still be due.
+  // Restarts the scan after an error, because jobs that were already scanned may still be due.
   void reset() noexcept {
     resume_key.clear();
     idle_until_us_ = 0;
@@ -71,19 +69,19 @@ struct Retention {
   RetentionScan archived;
 };
 
-// A finished job whose age was up when it was met.
+// A finished job that was due when it was scanned.
 struct DueJob {
   std::string key;
-  std::string idempotency_row;  // of the row of its idempotency key, if it is to be purged; empty: it has none
+  std::string idempotency_row;  // row key; empty unless the job has an idempotency key and is to be purged
 };
 
-// When a job that is finished came to its end: at its last event, but for one that says who has archived it since.
+// The time at which a job finished: that of its last event other than "archived".
 inline int64_t finished_at_us(const record::RecordView& job) noexcept {
   record::Event last;
   last.at = job.created_at;
   if (!is_nil(job.last_event)) {
-    record::Reader in(job.last_event);
-    record::read_event(in, &last);
+    record::Reader reader(job.last_event);
+    record::read_event(reader, &last);
     if (equal(last.transition, text("archived"))) last.at = record::last_event_time_except(job, last.transition);
   }
   return static_cast<int64_t>(last.at);

@@ -1,8 +1,8 @@
 """Archives and purges finished jobs, by age (retention) or on request.
 
-A pass reads rows of finished jobs only, from where the last one stopped, and so many at most; so nothing of it costs a
-lease anything. A job is not older than its created_at, by which the rows of one state and priority are ordered, so of
-each it reads the first few. Claims are held for one write.
+A retention pass stays out of the way of leases: it reads a bounded number of finished jobs, resuming where the last
+pass stopped, and holds job locks for one write at a time. Rows of one state and priority are sorted by created_at, and
+a job finishes after it is created, so the scan leaves each priority at the first job that is too recent.
 """
 
 from libc.stdint cimport int64_t, uint64_t
@@ -56,16 +56,16 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
         string idempotency_row
 
     int64_t finished_at_us(const RecordView& job) noexcept
-    int64_t add_saturating(int64_t at_us, int64_t span_us) noexcept
+    int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept
 
 cdef enum:
-    # Jobs, and bytes of their rows, per write.
+    # Limits per write.
     RETENTION_BATCH_JOBS = 256
     RETENTION_BATCH_BYTES = 4_194_304
-    # What one pass does at most in the live jobs, and again in the archive.
+    # Limits per pass, applied separately to the live jobs and the archive.
     MAX_ROWS_READ = 20_000
     MAX_JOBS_CHANGED = 5_000
-    # Jobs that come in one microsecond are given later ones as their created_at, so that each has its own.
+    # Allowance for created_at running ahead of the clock, which happens because each job gets a distinct value.
     CREATED_AHEAD_US = 1_000_000
     PRIORITY_PREFIX_BYTES = STATE_PREFIX_BYTES + 1
 
@@ -87,7 +87,7 @@ cdef struct RetentionPass:
 cdef inline Status apply_retention(
     Store* store, Retention* retention, int64_t now_us, RetentionCounts* counts
 ) noexcept nogil:
-    """Archive and purge finished jobs that are old enough, up to the bounds of a pass."""
+    """Run one bounded pass that archives and purges the finished jobs that are old enough."""
     cdef CallGuard guard
     cdef MutexLock lock
     cdef int64_t archive_us = store.settings.archive_after_us
@@ -110,127 +110,127 @@ cdef inline Status apply_retention(
 cdef inline Status _run_pass(
     Store* store, Retention* retention, ColumnFamily family, int64_t age_us, int64_t now_us, RetentionCounts* counts
 ) noexcept nogil:
-    """A piece of the walk over one family: the bands of finished jobs, scope by scope, or all of the archive."""
+    """Continue the scan of one column family: each scope's Completed and Dead rows in JOBS, or all of ARCHIVE."""
     cdef List[string] scopes
-    cdef char[STATE_PREFIX_BYTES] band
-    cdef RetentionPass piece
+    cdef char[STATE_PREFIX_BYTES] prefix
+    cdef RetentionPass run
     cdef MutexLock lock
     cdef size_t i
     cdef uint64_t archived_before = counts.archived
     cdef Status status
-    piece.family = family
-    piece.scan = &retention.live if family == JOBS else &retention.archived
-    piece.now_us = now_us
-    piece.rows_left = MAX_ROWS_READ
-    piece.jobs_left = MAX_JOBS_CHANGED
-    piece.counts = counts
+    run.family = family
+    run.scan = &retention.live if family == JOBS else &retention.archived
+    run.now_us = now_us
+    run.rows_left = MAX_ROWS_READ
+    run.jobs_left = MAX_JOBS_CHANGED
+    run.counts = counts
     if family == ARCHIVE:
-        status = _scan_prefix(store, &piece, NULL, 0)
+        status = _scan_prefix(store, &run, NULL, 0)
     else:
         lock = MutexLock(store.mutex)
         status = cached_scopes(store, &scopes)
         lock.unlock()
     for i in range(2 * scopes.size()):
-        state_prefix(band, scopes.at(i // 2).data(), COMPLETED if i % 2 == 0 else DEAD)
-        if status.ok() and piece.rows_left > 0 and piece.jobs_left > 0 and _enter_prefix(&piece, band):
-            piece.rows_left -= 1
-            status = _scan_prefix(store, &piece, band, STATE_PREFIX_BYTES)
+        state_prefix(prefix, scopes.at(i // 2).data(), COMPLETED if i % 2 == 0 else DEAD)
+        if status.ok() and run.rows_left > 0 and run.jobs_left > 0 and _enter_prefix(&run, prefix):
+            run.rows_left -= 1
+            status = _scan_prefix(store, &run, prefix, STATE_PREFIX_BYTES)
     if counts.archived > archived_before:
-        retention.archived.notify_due(0)  # when they are due there, its next round will see
+        retention.archived.notify_due(0)  # the next archive round computes the real due times
     if not status.ok():
-        piece.scan.reset()
-    elif piece.rows_left > 0 and piece.jobs_left > 0:
-        piece.scan.end(age_us)
+        run.scan.reset()
+    elif run.rows_left > 0 and run.jobs_left > 0:
+        run.scan.end(age_us)
     return status
 
 
-cdef inline bint _enter_prefix(RetentionPass* piece, const char* band) noexcept nogil:
-    """Whether the round goes on in this band, or begins it; one that it has left behind is passed by."""
-    cdef int compared
-    if piece.scan.resume_key.size() >= STATE_PREFIX_BYTES:
-        compared = memcmp(piece.scan.resume_key.data(), band, STATE_PREFIX_BYTES)
-        if compared > 0:
+cdef inline bint _enter_prefix(RetentionPass* run, const char* prefix) noexcept nogil:
+    """Advance the resume key to at least `prefix`. Returns False if this round is already past that prefix."""
+    cdef int comparison
+    if run.scan.resume_key.size() >= STATE_PREFIX_BYTES:
+        comparison = memcmp(run.scan.resume_key.data(), prefix, STATE_PREFIX_BYTES)
+        if comparison > 0:
             return False
-        if compared == 0:
+        if comparison == 0:
             return True
-    assign_bytes(&piece.scan.resume_key, band, STATE_PREFIX_BYTES)
+    assign_bytes(&run.scan.resume_key, prefix, STATE_PREFIX_BYTES)
     return True
 
 
-cdef inline Status _scan_prefix(Store* store, RetentionPass* piece, const char* band, size_t size) noexcept nogil:
+cdef inline Status _scan_prefix(Store* store, RetentionPass* run, const char* prefix, size_t size) noexcept nogil:
     cdef List[DueJob] due
-    cdef bint is_over = False
+    cdef bint is_exhausted = False
     cdef Status status
-    while status.ok() and not is_over and piece.rows_left > 0 and piece.jobs_left > 0:
+    while status.ok() and not is_exhausted and run.rows_left > 0 and run.jobs_left > 0:
         due.clear()
-        status = _read_due(store, piece, band, size, &due, &is_over)
+        status = _read_due(store, run, prefix, size, &due, &is_exhausted)
         if status.ok() and due.size() > 0:
-            status = _process_batch(store, piece, &due)
+            status = _process_batch(store, run, &due)
     return status
 
 
 cdef inline Status _read_due(
-    Store* store, RetentionPass* piece, const char* band, size_t size, List[DueJob]* due, bint* is_over
+    Store* store, RetentionPass* run, const char* prefix, size_t size, List[DueJob]* due, bint* is_exhausted
 ) noexcept nogil:
-    """Read on until there are enough for one write, or the pass or the band is over."""
+    """Collect due jobs until the batch is full, the pass reaches a limit or the prefix is exhausted."""
     cdef Cursor cursor
     cdef char[KEY_BYTES] last
     cdef RecordView job
-    cdef DueJob* found
+    cdef DueJob* due_job
     cdef bint has_last = False
-    cdef size_t bytes = 0
-    cursor.set_source(piece.family, NULL)
-    cursor.open_at(store, band, size, piece.scan.resume_key.data(), piece.scan.resume_key.size())
+    cdef size_t total_bytes = 0
+    cursor.set_source(run.family, NULL)
+    cursor.open_at(store, prefix, size, run.scan.resume_key.data(), run.scan.resume_key.size())
     while cursor.valid():
-        if piece.rows_left == 0 or piece.jobs_left == 0:
+        if run.rows_left == 0 or run.jobs_left == 0:
             break
-        if due.size() == RETENTION_BATCH_JOBS or bytes > RETENTION_BATCH_BYTES:
+        if due.size() == RETENTION_BATCH_JOBS or total_bytes > RETENTION_BATCH_BYTES:
             break
-        piece.rows_left -= 1
-        if cursor.key().size() != KEY_BYTES:  # for a check to find, as a row that does not decode is
+        run.rows_left -= 1
+        if cursor.key().size() != KEY_BYTES:  # malformed keys and records are left to fsck
             cursor.next()
             continue
         memcpy(last, cursor.key().data(), KEY_BYTES)
         has_last = True
-        if not _can_be_due(store, piece, last):
+        if not _can_be_due(store, run, last):
             if not cursor.skip_prefix(last, PRIORITY_PREFIX_BYTES):
-                is_over[0] = True
+                is_exhausted[0] = True
                 break
             continue
         if decode_at(&cursor, &job).ok():
-            if _is_due(store, piece, &job):
-                piece.jobs_left -= 1
-                bytes += cursor.value().size()
-                found = due.add()
-                assign_bytes(&found.key, last, KEY_BYTES)
-                if _should_purge(store, &job, piece.now_us):
-                    _encode_idempotency_row(last, &job, &found.idempotency_row)
+            if _is_due(store, run, &job):
+                run.jobs_left -= 1
+                total_bytes += cursor.value().size()
+                due_job = due.add()
+                assign_bytes(&due_job.key, last, KEY_BYTES)
+                if _should_purge(store, &job, run.now_us):
+                    _encode_idempotency_row(last, &job, &due_job.idempotency_row)
         cursor.next()
-    is_over[0] = is_over[0] or not cursor.valid()
-    if has_last:  # what was skipped behind it is met again, and skipped again, if the pass ends here
-        assign_bytes(&piece.scan.resume_key, last, KEY_BYTES)
-        append_bytes(&piece.scan.resume_key, b"\0", 1)  # the least key behind it
+    is_exhausted[0] = is_exhausted[0] or not cursor.valid()
+    if has_last:  # if the pass ends here, the next one repeats any skip after `last`
+        assign_bytes(&run.scan.resume_key, last, KEY_BYTES)
+        append_bytes(&run.scan.resume_key, b"\0", 1)  # immediate successor
     return cursor.status()
 
 
-cdef inline int64_t _age_us(Store* store, RetentionPass* piece) noexcept nogil:
-    """The age at which something is done with a job of the family."""
-    if piece.family == JOBS and store.settings.archive_after_us > 0:
+cdef inline int64_t _age_us(Store* store, RetentionPass* run) noexcept nogil:
+    """The age at which a job in the scanned column family is archived or purged."""
+    if run.family == JOBS and store.settings.archive_after_us > 0:
         return store.settings.archive_after_us
     return store.settings.purge_after_us
 
 
-cdef inline bint _can_be_due(Store* store, RetentionPass* piece, const char* key) noexcept nogil:
-    """Whether a job may be old enough, by its created_at; if not, neither are those behind it in its priority."""
+cdef inline bint _can_be_due(Store* store, RetentionPass* run, const char* key) noexcept nogil:
+    """Whether created_at allows the job to be due. If not, no later job of the same priority is due either."""
     cdef int64_t created_at = <int64_t>min(key_created_at_us(key), <uint64_t>NEVER)
-    cdef int64_t due_us = add_saturating(max(created_at - CREATED_AHEAD_US, 0), _age_us(store, piece))
-    if due_us > piece.now_us:
-        piece.scan.observe_due(due_us)
-    return due_us <= piece.now_us
+    cdef int64_t due_us = add_saturating(max(created_at - CREATED_AHEAD_US, 0), _age_us(store, run))
+    if due_us > run.now_us:
+        run.scan.observe_due(due_us)
+    return due_us <= run.now_us
 
 
 cdef inline bint _should_purge(Store* store, const RecordView* job, int64_t now_us) noexcept nogil:
-    """Whether a finished job is to be purged: a dead one is not while others wait for it."""
+    """Whether a finished job is old enough to purge and does not block any dependent."""
     cdef int64_t purge_us = store.settings.purge_after_us
     return (
         purge_us > 0
@@ -239,28 +239,28 @@ cdef inline bint _should_purge(Store* store, const RecordView* job, int64_t now_
     )
 
 
-cdef inline bint _is_due(Store* store, RetentionPass* piece, const RecordView* job) noexcept nogil:
-    """Whether something is to be done with a finished job now; else the walk learns when."""
-    cdef int64_t due_us = add_saturating(finished_at_us(job[0]), _age_us(store, piece))
-    if due_us > piece.now_us:
-        piece.scan.observe_due(due_us)
+cdef inline bint _is_due(Store* store, RetentionPass* run, const RecordView* job) noexcept nogil:
+    """Whether a finished job should be archived or purged now. If not, record when to check again."""
+    cdef int64_t due_us = add_saturating(finished_at_us(job[0]), _age_us(store, run))
+    if due_us > run.now_us:
+        run.scan.observe_due(due_us)
         return False
-    if (piece.family == JOBS and store.settings.archive_after_us > 0) or _should_purge(store, job, piece.now_us):
+    if (run.family == JOBS and store.settings.archive_after_us > 0) or _should_purge(store, job, run.now_us):
         return True
-    piece.scan.observe_due(piece.now_us)  # others wait for it: the next round asks whether they still do
+    run.scan.observe_due(run.now_us)  # it blocks dependents; check again next round
     return False
 
 
-cdef inline Status _process_batch(Store* store, RetentionPass* piece, List[DueJob]* due) noexcept nogil:
-    """Archive or purge jobs that were met, as they are now: under their claims, each row is read again."""
+cdef inline Status _process_batch(Store* store, RetentionPass* run, List[DueJob]* due) noexcept nogil:
+    """Lock the scanned jobs, reread them, and archive or purge those that are still due."""
     cdef List[JobId] ids
-    cdef List[Outcome] unmoved
+    cdef List[Outcome] no_outcomes
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef RetentionCounts done
+    cdef RetentionCounts batch_counts
     cdef MutexLock lock
     cdef size_t i
     cdef Status status
-    done.archived = done.purged = 0
+    batch_counts.archived = batch_counts.purged = 0
     for i in range(due.size()):
         ids.add()[0] = JobId(due.at(i).key.data() + JOB_ID_AT)
         if due.at(i).idempotency_row.size() > 0:
@@ -270,85 +270,84 @@ cdef inline Status _process_batch(Store* store, RetentionPass* piece, List[DueJo
     lock.unlock()
     for i in range(due.size()):
         if status.ok():
-            status = _process_one(store, piece, due.at(i), batch, &done)
-    if done.purged > 0:
+            status = _process_one(store, run, due.at(i), batch, &batch_counts)
+    if batch_counts.purged > 0:
         put_clock(store, batch)
-    status = commit_and_unlock(store, batch, &ids, &unmoved, status)
+    status = commit_and_unlock(store, batch, &ids, &no_outcomes, status)
     if status.ok():
-        piece.counts.archived += done.archived
-        piece.counts.purged += done.purged
+        run.counts.archived += batch_counts.archived
+        run.counts.purged += batch_counts.purged
     return status
 
 
 cdef inline Status _process_one(
-    Store* store, RetentionPass* piece, const DueJob* due, WriteBatch* batch, RetentionCounts* done
+    Store* store, RetentionPass* run, const DueJob* due, WriteBatch* batch, RetentionCounts* batch_counts
 ) noexcept nogil:
     cdef PinnableSlice value
     cdef RecordView job
     cdef Row row
-    cdef Status status = get_value(store, piece.family, Slice(due.key.data(), KEY_BYTES), &value)
+    cdef Status status = get_value(store, run.family, Slice(due.key.data(), KEY_BYTES), &value)
     if not status.ok():
-        return Status() if status.code == CODE_NOT_FOUND else status  # it has moved on
-    if piece.family == ARCHIVE:
+        return Status() if status.code == CODE_NOT_FOUND else status  # moved or deleted since the scan
+    if run.family == ARCHIVE:
         row = archived_row_of(due.key.data(), bytes_of(value))
     else:
         row = row_of(due.key.data(), bytes_of(value))
-    if not decode_row(row.key(), row.value(), &job).ok() or not _is_due(store, piece, &job):
+    if not decode_row(row.key(), row.value(), &job).ok() or not _is_due(store, run, &job):
         return Status()
-    if _should_purge(store, &job, piece.now_us):
+    if _should_purge(store, &job, run.now_us):
         if due.idempotency_row.size() == 0 and not is_nil(job.idempotency_key):
-            return Status()  # it was needed when it was met, so its key is not claimed
-        done.purged += 1
+            return Status()  # not purgeable when scanned, so its idempotency key is not locked
+        batch_counts.purged += 1
         return _delete_job(store, batch, row, &job, &due.idempotency_row)
-    done.archived += 1
+    batch_counts.archived += 1
     _put_archived(store, batch, row)
     return Status()
 
 
-# Finished jobs that the caller names, archived or purged at whatever age. The pass that goes by age is ops/archive.pxd.
+# Archiving and purging on request, regardless of age.
 
 
-# Which job: any of that id, or only as it was seen.
 cdef struct JobRef:
     const char* job_id
-    const Row* expected_row  # or NULL
+    const Row* expected_row  # if not NULL, the job must still match this row
 
 
-# What is asked of all.
 cdef struct ArchiveRequest:
     bint is_purge
-    Bytes detail  # who archives them, for their trails; nil adds no event
+    Bytes detail  # the actor to record in the event trail; nil adds no event
     int64_t now_us
 
 
 cdef inline Status archive_or_purge(
-    Store* store, Retention* retention, const char* scope, const JobRef* jobs, size_t n, const ArchiveRequest* asked,
+    Store* store, Retention* retention, const char* scope, const JobRef* jobs, size_t n, const ArchiveRequest* request,
     List[Outcome]* out
 ) noexcept nogil:
-    """Archive n finished jobs of one scope, of any for NULL, or purge them, in one write; adds one outcome each.
+    """Archive or purge `n` finished jobs of a scope (NULL: any) in one write, with one outcome per job.
 
-    The row as it then stands in the archive, or as it was. CODE_NOT_FOUND for one that is not as it was seen.
+    An outcome holds the archived row, or the last row of a purged job. Its status is CODE_NOT_FOUND if the job no
+    longer matches `expected_row`.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
     cdef List[JobId] ids
-    cdef List[Outcome] unmoved
-    cdef List[string] names
+    cdef List[Outcome] no_outcomes
+    cdef List[string] idempotency_rows
     cdef MutexLock lock
     cdef size_t i
     cdef bint has_duplicates
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
-    store.advance_time(asked.now_us)
-    names.resize(n)
+    store.advance_time(request.now_us)
+    idempotency_rows.resize(n)
     out.resize(n)
     for i in range(n):
         ids.add()[0] = JobId(jobs[i].job_id)
-        if asked.is_purge and status.ok():
-            status = _find_idempotency_row(store, scope, jobs[i].job_id, names.at(i))
-        if names.at(i).size() > 0:
-            ids.add()[0] = lock_id_of(names.at(i)[0])
+        if request.is_purge and status.ok():
+            status = _find_idempotency_row(store, scope, jobs[i].job_id, idempotency_rows.at(i))
+        if idempotency_rows.at(i).size() > 0:
+            ids.add()[0] = lock_id_of(idempotency_rows.at(i)[0])
     if not status.ok():
         return status
     lock = MutexLock(store.mutex)
@@ -358,16 +357,16 @@ cdef inline Status archive_or_purge(
         if has_duplicates and _copy_duplicate_outcome(jobs, i, out):
             continue
         if status.ok():
-            status = _archive_or_purge_one(store, scope, &jobs[i], asked, names.at(i), batch, out.at(i))
-    if asked.is_purge and batch.Count() > 0:
+            status = _archive_or_purge_one(store, scope, &jobs[i], request, idempotency_rows.at(i), batch, out.at(i))
+    if request.is_purge and batch.Count() > 0:
         put_clock(store, batch)
-    status = commit_and_unlock(store, batch, &ids, &unmoved, status)
+    status = commit_and_unlock(store, batch, &ids, &no_outcomes, status)
     retention.archived.notify_due(0)
     return status
 
 
 cdef inline bint _copy_duplicate_outcome(const JobRef* jobs, size_t i, List[Outcome]* out) noexcept nogil:
-    """Whether the same job was named before; it has the same outcome."""
+    """If job `i` appears earlier in the request, copy that outcome and return True."""
     cdef size_t j
     for j in range(i):
         if memcmp(jobs[j].job_id, jobs[i].job_id, JOB_ID_BYTES) == 0:
@@ -378,27 +377,29 @@ cdef inline bint _copy_duplicate_outcome(const JobRef* jobs, size_t i, List[Outc
 
 
 cdef inline Status _find_idempotency_row(
-    Store* store, const char* scope, const char* job_id, string* name
+    Store* store, const char* scope, const char* job_id, string* row_key
 ) noexcept nogil:
-    """The name of the row of a job's idempotency key, which never changes. What is wrong is told later."""
+    """Find the key of a job's idempotency row. The key is immutable, so the job need not be locked.
+
+    Returns only storage errors. `_archive_or_purge_one` reports the others.
+    """
     cdef Row row
     cdef RecordView job
     cdef Status status = find_row(store, scope, job_id, &row)
     if status.ok() and decode_row(row.key(), row.value(), &job).ok():
-        _encode_idempotency_row(row.key(), &job, name)
+        _encode_idempotency_row(row.key(), &job, row_key)
     return status if status.code == CODE_STORAGE else Status()
 
 
 cdef inline Status _archive_or_purge_one(
-    Store* store, const char* scope, const JobRef* named, const ArchiveRequest* asked, const string* name, WriteBatch*
-    batch,
-    Outcome* out
+    Store* store, const char* scope, const JobRef* job_ref, const ArchiveRequest* request, const string* row_key,
+    WriteBatch* batch, Outcome* out
 ) noexcept nogil:
-    """One job whose claim is held. What is wrong with it is its outcome; a fault is that of the disk."""
+    """Archive or purge one locked job. Per-job errors go in `out.status`; only storage errors are returned."""
     cdef RecordView job
     cdef NewEvent event
-    out.status = find_locked(store, scope, named.job_id, NULL, COMPLETED, &out.row)
-    if out.status.ok() and named.expected_row != NULL and not is_unchanged(out.row, named.expected_row[0]):
+    out.status = find_locked(store, scope, job_ref.job_id, NULL, COMPLETED, &out.row)
+    if out.status.ok() and job_ref.expected_row != NULL and not is_unchanged(out.row, job_ref.expected_row[0]):
         out.status = status_of(CODE_NOT_FOUND)
     if out.status.ok():
         out.status = decode_row(out.row.key(), out.row.value(), &job)
@@ -406,16 +407,16 @@ cdef inline Status _archive_or_purge_one(
         out.status = status_rejected(CODE_INVALID_TRANSITION, 0, key_state(out.row.key()))
     if not out.status.ok():
         return out.status if out.status.code == CODE_STORAGE else Status()
-    if asked.is_purge and _has_blocked_dependents(store, &job):
+    if request.is_purge and _has_blocked_dependents(store, &job):
         out.status = status_of(CODE_AWAITED)
         return Status()
-    if asked.is_purge:
-        return _delete_job(store, batch, out.row, &job, name)
+    if request.is_purge:
+        return _delete_job(store, batch, out.row, &job, row_key)
     if not out.row.is_archived():
-        if not is_nil(asked.detail):
-            event.at = asked.now_us
+        if not is_nil(request.detail):
+            event.at = request.now_us
             event.transition = text(b"archived")
-            event.detail = asked.detail
+            event.detail = request.detail
             event.prefix = event.suffix = nil()
             out.row = encode_row(out.row.key(), job, &event)
         _put_archived(store, batch, out.row)
@@ -423,7 +424,7 @@ cdef inline Status _archive_or_purge_one(
     return Status()
 
 
-# Finished jobs on disk: the rows of one that goes into the archive, and of one that is removed. Under their claims.
+# Staging the rows of archived and purged jobs. Requires the job's lock.
 
 
 cdef inline bint _is_finished(const Row& row) noexcept nogil:
@@ -431,22 +432,25 @@ cdef inline bint _is_finished(const Row& row) noexcept nogil:
 
 
 cdef inline bint _has_blocked_dependents(Store* store, const RecordView* job) noexcept nogil:
-    """Whether a finished job has to stay: it is dead and others wait for it, whom only its retry can release."""
-    cdef bint is_waited_for = True
+    """Whether the job is dead and still blocks a dependent. Also true if the lookup fails.
+
+    Such a job must not be purged, because only retrying it can release the dependent.
+    """
+    cdef bint is_blocking = True
     if job.has_dependents < 0 or job.state != DEAD:
         return False
-    return not is_awaited(store, job.job_id.data, &is_waited_for).ok() or is_waited_for
+    return not is_awaited(store, job.job_id.data, &is_blocking).ok() or is_blocking
 
 
-cdef inline void _encode_idempotency_row(const char* key, const RecordView* job, string* name) noexcept nogil:
-    """Write the name of the row of a job's idempotency key; leaves it empty when the job has none."""
+cdef inline void _encode_idempotency_row(const char* key, const RecordView* job, string* row_key) noexcept nogil:
+    """Encode the key of the job's idempotency row, if it has an idempotency key."""
     if not is_nil(job.idempotency_key):
-        assign_bytes(name, key, SCOPE_BYTES)
-        append_bytes(name, job.idempotency_key.data, job.idempotency_key.size)
+        assign_bytes(row_key, key, SCOPE_BYTES)
+        append_bytes(row_key, job.idempotency_key.data, job.idempotency_key.size)
 
 
 cdef inline void _put_archived(Store* store, WriteBatch* batch, const Row& row) noexcept nogil:
-    """Move a live row into the archive, as it is. What belongs to the job stays where it stands."""
+    """Stage the move of a job row into the archive. Its index, payload and result rows stay in place."""
     cdef Slice key = Slice(row.key(), KEY_BYTES)
     batch.Delete(store.database.family(JOBS), key)
     batch.Put(store.database.family(ARCHIVE), key, slice_of_bytes(row.value()))
@@ -454,11 +458,11 @@ cdef inline void _put_archived(Store* store, WriteBatch* batch, const Row& row) 
 
 
 cdef inline Status _delete_job(
-    Store* store, WriteBatch* batch, const Row& row, const RecordView* job, const string* name
+    Store* store, WriteBatch* batch, const Row& row, const RecordView* job, const string* row_key
 ) noexcept nogil:
-    """Remove a job with all that belongs to it. Its idempotency row, if it has a `name`, is claimed too.
+    """Stage the deletion of a job and all its rows. A non-empty `row_key` is its idempotency row and must be locked.
 
-    The batch has to have the clock as well: the row that says when the newest job was made may be among those that go.
+    The caller must also call `put_clock`, because this may delete the id row that records the newest created_at.
     """
     cdef PinnableSlice owner
     cdef Slice job_id = Slice(row.job_id(), JOB_ID_BYTES)
@@ -470,7 +474,7 @@ cdef inline Status _delete_job(
     if not is_nil(job.depends_on):
         delete_links(store, batch, job)
     if job.has_dependents >= 0 and job.state == DEAD:
-        # One that waits for it may be retried at this moment, and would wait for ever.
+        # Without the marker, a dependent that is being retried concurrently would stay blocked forever.
         put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
     if is_nil(job.payload):
         batch.Delete(store.database.family(PAYLOADS), job_id)
@@ -480,23 +484,26 @@ cdef inline Status _delete_job(
         delete_expiry(store, batch, job.expires_at, row.job_id())
     if not is_nil(job.unique_key):
         status = _delete_unique_row(store, batch, row, job)
-    if name.size() == 0 or not status.ok():
+    if row_key.size() == 0 or not status.ok():
         return status
-    status = get_value(store, IDEMPOTENCY, slice_of(name[0]), &owner)
+    status = get_value(store, IDEMPOTENCY, slice_of(row_key[0]), &owner)
     if status.ok() and equal(bytes_of(owner), bytes_of(job_id)):
-        batch.Delete(store.database.family(IDEMPOTENCY), slice_of(name[0]))
+        batch.Delete(store.database.family(IDEMPOTENCY), slice_of(row_key[0]))
     return Status() if status.code == CODE_NOT_FOUND else status
 
 
 cdef inline Status _delete_unique_row(
     Store* store, WriteBatch* batch, const Row& row, const RecordView* job
 ) noexcept nogil:
-    """Remove the row of a job's unique key, unless a later one has it: whoever takes it waits for this job's claim."""
+    """Stage the deletion of the job's unique row, unless a newer job owns it.
+
+    The key needs no lock, because a job that takes it over must first lock this job.
+    """
     cdef PinnableSlice owner
-    cdef string name
+    cdef string row_key
     cdef Status status
-    encode_unique_row(row.key(), job.unique_key, &name)
-    status = get_value(store, UNIQUE, slice_of(name), &owner)
+    encode_unique_row(row.key(), job.unique_key, &row_key)
+    status = get_value(store, UNIQUE, slice_of(row_key), &owner)
     if status.ok() and equal(bytes_of(owner), bytes_of(Slice(row.job_id(), JOB_ID_BYTES))):
-        batch.Delete(store.database.family(UNIQUE), slice_of(name))
+        batch.Delete(store.database.family(UNIQUE), slice_of(row_key))
     return Status() if status.code == CODE_NOT_FOUND else status

@@ -1,6 +1,7 @@
 """Job dependencies: the link rows on disk, and blocking of new and retried jobs.
 
-It stays when the wait is over, so that a graph can be drawn later, and goes with the job that waited.
+A link row remains after the dependency finishes, so that the graph can still be shown. It is deleted with the
+dependent.
 """
 
 from libc.stdint cimport int64_t
@@ -25,12 +26,12 @@ from store.store cimport LINK_PREFIX, CallGuard, Cursor, IdSet, Store, decode_ro
 cdef enum:
     DEPENDENT_AT = 1 + 16
     LINK_BYTES = DEPENDENT_AT + 16
-    # How often a job is looked for that moves from where it was to where it was looked for before.
+    # A lookup without the job's lock can miss a job that changes state concurrently, so it is retried.
     MAX_LOOKUP_ATTEMPTS = 4
 
 
 cdef inline void encode_link(char* out, const char* dependency, const char* dependent) noexcept nogil:
-    """Write the key of a link, which has no value."""
+    """Encode the key of a link row. These rows have empty values."""
     out[0] = LINK_PREFIX
     memcpy(out + 1, dependency, JOB_ID_BYTES)
     memcpy(out + DEPENDENT_AT, dependent, JOB_ID_BYTES)
@@ -39,7 +40,7 @@ cdef inline void encode_link(char* out, const char* dependency, const char* depe
 cdef inline void put_links(
     Store* store, WriteBatch* batch, const string& depends_on, const char* job_id
 ) noexcept nogil:
-    """Add the links of a new job."""
+    """Stage a link row for each dependency of a new job."""
     cdef char[LINK_BYTES] link
     cdef size_t i
     for i in range(depends_on.size() // JOB_ID_BYTES):
@@ -48,7 +49,7 @@ cdef inline void put_links(
 
 
 cdef inline void delete_links(Store* store, WriteBatch* batch, const RecordView* job) noexcept nogil:
-    """Remove the links of a job that is removed."""
+    """Stage the deletion of a purged job's links to its dependencies."""
     cdef char[LINK_BYTES] link
     cdef size_t i
     for i in range(job.depends_on.size // JOB_ID_BYTES):
@@ -57,24 +58,24 @@ cdef inline void delete_links(Store* store, WriteBatch* batch, const RecordView*
 
 
 cdef inline size_t offset_of_id(const char* job_id, const Bytes& ids) noexcept nogil:
-    """Where an id stands among those in a row; their size when it does not."""
-    cdef size_t at = 0
-    while at < ids.size and memcmp(ids.data + at, job_id, JOB_ID_BYTES) != 0:
-        at += JOB_ID_BYTES
-    return at
+    """Return the byte offset of `job_id` in the concatenated `ids`, or `ids.size` if it is absent."""
+    cdef size_t offset = 0
+    while offset < ids.size and memcmp(ids.data + offset, job_id, JOB_ID_BYTES) != 0:
+        offset += JOB_ID_BYTES
+    return offset
 
 
 cdef inline Status read_dependents(
     Store* store, const char* job_id, const char* after, size_t limit, List[string]* out
 ) noexcept nogil:
-    """Add the ids of up to `limit` jobs that depend on one, in order, behind the id `after` or from the first."""
+    """Append up to `limit` ids of a job's dependents, in id order, starting after `after` (NULL: at the first)."""
     cdef Cursor links
     cdef char[LINK_BYTES] start
     encode_link(start, job_id, job_id if after == NULL else after)
     links.set_source(LINKS, NULL)
     links.open_at(store, start, DEPENDENT_AT, start, DEPENDENT_AT if after == NULL else LINK_BYTES)
     while links.valid() and out.size() < limit:
-        if links.key().size() == LINK_BYTES:  # any other is for a check to find
+        if links.key().size() == LINK_BYTES:  # malformed keys are left to fsck
             if after == NULL or memcmp(links.key().data() + DEPENDENT_AT, after, JOB_ID_BYTES) != 0:
                 assign_bytes(out.add(), links.key().data() + DEPENDENT_AT, JOB_ID_BYTES)
         links.next()
@@ -82,9 +83,10 @@ cdef inline Status read_dependents(
 
 
 cdef inline Status find_without_lock(Store* store, const char* job_id, Row* out) noexcept nogil:
-    """The row of a job that others may be moving, found without waiting for them, so that one may hold a claim.
+    """Read a job without waiting for its lock, so the caller may hold other job locks.
 
-    CODE_NOT_FOUND if there is no such job. `out` is null if it has moved on each time: it may be anywhere then.
+    Returns CODE_NOT_FOUND if the job does not exist. If every attempt races with an update, returns OK with a null
+    `out`: the job's state is unknown.
     """
     cdef char[KEY_BYTES] key
     cdef int _
@@ -101,7 +103,7 @@ cdef inline Status find_without_lock(Store* store, const char* job_id, Row* out)
 
 
 cdef inline Status is_awaited(Store* store, const char* job_id, bint* out) noexcept nogil:
-    """Whether a pending job waits for this one."""
+    """Set `out` if any pending job is blocked on this job."""
     cdef List[string] dependents
     cdef Row row
     cdef RecordView job
@@ -119,7 +121,7 @@ cdef inline Status is_awaited(Store* store, const char* job_id, bint* out) noexc
         if status.code == CODE_NOT_FOUND:
             status = Status()
         elif status.ok() and row.is_null():
-            out[0] = True  # it may be one that waits, and has another priority by now
+            out[0] = True  # state unknown: it may be a blocked job that is changing priority
         elif status.ok() and key_state(row.key()) == PENDING:
             if decode_row(row.key(), row.value(), &job).ok():
                 out[0] = offset_of_id(job_id, job.waits_for) < job.waits_for.size
@@ -128,7 +130,7 @@ cdef inline Status is_awaited(Store* store, const char* job_id, bint* out) noexc
 
 
 cdef inline Status _read_next_page(Store* store, const char* job_id, List[string]* dependents) noexcept nogil:
-    """Read the next page of dependents in place of this one."""
+    """Replace `dependents` with the next page."""
     cdef string last
     if dependents.size() > 0:
         last = dependents.at(dependents.size() - 1)[0]
@@ -139,7 +141,7 @@ cdef inline Status _read_next_page(Store* store, const char* job_id, List[string
 cdef inline Status list_dependents(
     Store* store, const char* scope, const char* job_id, const char* after, size_t limit, List[Outcome]* out
 ) noexcept nogil:
-    """Add the rows of up to `limit` jobs that depend on one, in the order of their ids, behind the id `after`."""
+    """Append the rows of up to `limit` dependents of a job, in id order, starting after `after`."""
     cdef CallGuard guard
     cdef List[string] dependents
     cdef Row row
@@ -155,47 +157,48 @@ cdef inline Status list_dependents(
             if status.ok():
                 out.add().row = row
             elif status.code == CODE_NOT_FOUND:
-                status = Status()  # it was removed meanwhile
+                status = Status()  # purged concurrently
     return status
 
 
-# Jobs that wait for others: new ones and retried ones, by how those others stand.
+# Blocking new and retried jobs.
 #
-# Whoever stores a job holds the claims of those that it depends on, so each of them is told to tell it of its end, or
-# has ended. Whoever retries one holds no claim but its own: an end that is not yet seen here is told afterwards,
-# because ops/release_dependents.pxd waits for that claim.
+# An enqueue locks the new job's dependencies, so each one has either finished or is flagged `has_dependents` before it
+# can finish. A retry does not lock them. If one finishes concurrently, ops/release_dependents.pxd waits for the retried
+# job's lock and releases the job afterwards.
 
 
-# What a new job depends on.
+# The resolved dependencies of a new job.
 cdef struct Dependencies:
-    string depends_on  # ids in a row, here and below
-    string waits_for
-    List[Row] awaited  # the rows of the latter, as the call leaves them so far
+    string depends_on  # concatenated ids
+    string waits_for  # the subset that blocks the job
+    List[Row] blockers  # the rows of `waits_for`, including staged changes
 
 
 cdef inline bint blocks_dependents(int state, int64_t policy) noexcept nogil:
-    """Whether a job in that state keeps those waiting that depend on it."""
+    """Whether a dependency in `state` blocks a dependent that has this policy."""
     return state != COMPLETED and not (state == DEAD and policy == POLICY_PROCEED)
 
 
-cdef inline Bytes id_list_of(const string& row) noexcept nogil:
-    """Ids in a row as a record has them: none are nil."""
+cdef inline Bytes id_list_of(const string& buffer) noexcept nogil:
+    """View concatenated ids as a record field, in which an empty list is nil."""
     cdef Bytes ids = nil()
-    if row.size() > 0:
-        ids.data, ids.size = row.data(), row.size()
+    if buffer.size() > 0:
+        ids.data, ids.size = buffer.data(), buffer.size()
     return ids
 
 
 cdef inline Status find_dependencies(
-    Store* store, const char* scope, const NewJobView* job, List[Outcome]* earlier, PendingChanges* pending,
+    Store* store, const char* scope, const NewJobView* job, List[Outcome]* outcomes, PendingChanges* pending,
     Dependencies* out
 ) noexcept nogil:
-    """What a new job depends on, and what of that it has to wait for. The claims of those jobs are held.
+    """Resolve a new job's dependencies and find those that block it. Requires their locks.
 
-    CODE_NOT_FOUND when there is no such job in its scope; the last of `earlier`, its own outcome, then has that id.
+    The last item of `outcomes` belongs to the new job. If a dependency does not exist in the scope, returns
+    CODE_NOT_FOUND and gives that item a placeholder row with the missing id.
     """
-    cdef IdSet known
-    cdef char[KEY_BYTES] nowhere
+    cdef IdSet seen_ids
+    cdef char[KEY_BYTES] placeholder_key
     cdef const char* job_id
     cdef Row row
     cdef RecordView dependency
@@ -205,17 +208,17 @@ cdef inline Status find_dependencies(
         job_id = job.depends_on.data + i * JOB_ID_BYTES
         if not is_batch_reference(job_id):
             status = find_locked(store, scope, job_id, NULL, PENDING, &row)
-        elif batch_index_of(job_id) + 1 < earlier.size():
-            row = earlier.at(batch_index_of(job_id)).row
+        elif batch_index_of(job_id) + 1 < outcomes.size():
+            row = outcomes.at(batch_index_of(job_id)).row
         else:
             status = status_of(CODE_NOT_FOUND)
         if status.code == CODE_NOT_FOUND:
-            encode_key(nowhere, scope, PENDING, 0, 0, job_id)
-            earlier.at(earlier.size() - 1).row = row_of(nowhere, nil())
+            encode_key(placeholder_key, scope, PENDING, 0, 0, job_id)
+            outcomes.at(outcomes.size() - 1).row = row_of(placeholder_key, nil())
         if not status.ok():
             return status
         row = pending.latest(row)
-        if not known.add(row.job_id()):
+        if not seen_ids.add(row.job_id()):
             continue
         append_bytes(&out.depends_on, row.job_id(), JOB_ID_BYTES)
         if blocks_dependents(key_state(row.key()), job.dependency_policy):
@@ -223,94 +226,105 @@ cdef inline Status find_dependencies(
             if not status.ok():
                 return status
             append_bytes(&out.waits_for, row.job_id(), JOB_ID_BYTES)
-            out.awaited.add()[0] = row
+            out.blockers.add()[0] = row
     return status
 
 
-cdef inline void fill_constraints(const NewJobView* job, const Dependencies* ties, RecordView* record) noexcept nogil:
-    """Fill in what the record of a new job says of others."""
+cdef inline void fill_constraints(
+    const NewJobView* job, const Dependencies* dependencies, RecordView* record
+) noexcept nogil:
+    """Set the unique key and dependency fields of a new job's record."""
     if not is_nil(job.unique_key):
         record.unique_key = job.unique_key
         record.unique_until = job.unique_until
-    if ties.depends_on.size() > 0:
-        record.depends_on = id_list_of(ties.depends_on)
+    if dependencies.depends_on.size() > 0:
+        record.depends_on = id_list_of(dependencies.depends_on)
         record.dependency_policy = job.dependency_policy
-        set_waits_for(record, id_list_of(ties.waits_for), job.not_before)
+        set_waits_for(record, id_list_of(dependencies.waits_for), job.not_before)
 
 
 cdef inline void link_dependencies(
-    Store* store, Dependencies* ties, int64_t now_us, WriteBatch* batch, PendingChanges* pending, Outcome* outcome
+    Store* store, Dependencies* dependencies, int64_t now_us, WriteBatch* batch, PendingChanges* pending,
+    Outcome* outcome
 ) noexcept nogil:
-    """Have a new job told by those that it waits for. If one of them is dead, it is told at once."""
-    cdef Outcome changed
-    cdef Row dead
+    """Stage a new job's link rows and set `has_dependents` on the jobs that block it.
+
+    Under POLICY_CANCEL, a dependency that is already dead cancels the new job immediately.
+    """
+    cdef Outcome side_effect
+    cdef Row dead_row
     cdef RecordView job
     cdef size_t i
-    put_links(store, batch, ties.depends_on, outcome.row.job_id())
-    for i in range(ties.awaited.size()):
-        if dead.is_null() and key_state(ties.awaited.at(i).key()) == DEAD:
-            dead = ties.awaited.at(i)[0]
-        decode_row(ties.awaited.at(i).key(), ties.awaited.at(i).value(), &job)
+    put_links(store, batch, dependencies.depends_on, outcome.row.job_id())
+    for i in range(dependencies.blockers.size()):
+        if dead_row.is_null() and key_state(dependencies.blockers.at(i).key()) == DEAD:
+            dead_row = dependencies.blockers.at(i)[0]
+        decode_row(dependencies.blockers.at(i).key(), dependencies.blockers.at(i).value(), &job)
         if job.has_dependents < 0:
             set_has_dependents(&job)
-            put_without_event(store, ties.awaited.at(i)[0], &job, batch, &changed)
-            pending.side_effects.add()[0] = changed
-    if dead.is_null():
+            put_without_event(store, dependencies.blockers.at(i)[0], &job, batch, &side_effect)
+            pending.side_effects.add()[0] = side_effect
+    if dead_row.is_null():
         return
     decode_row(outcome.row.key(), outcome.row.value(), &job)
     if (
         job.dependency_policy == POLICY_CANCEL
-        and resolve_dependency(store, outcome.row, &job, dead, now_us, batch, &changed).ok()
+        and resolve_dependency(store, outcome.row, &job, dead_row, now_us, batch, &side_effect).ok()
     ):
-        outcome.row, outcome.due_us = changed.row, changed.due_us
-        pending.side_effects.add()[0] = changed
+        outcome.row, outcome.due_us = side_effect.row, side_effect.due_us
+        pending.side_effects.add()[0] = side_effect
 
 
 cdef inline void put_without_event(
-    Store* store, const Row& row, const RecordView* job, WriteBatch* batch, Outcome* changed
+    Store* store, const Row& row, const RecordView* job, WriteBatch* batch, Outcome* side_effect
 ) noexcept nogil:
-    """Write a job of which others have something noted. Nothing has happened to it, so nobody is told of a change."""
-    changed.row = encode_row(row.key(), job[0], NULL)
+    """Stage a bookkeeping update that appears in neither the event trail nor the change feed."""
+    side_effect.row = encode_row(row.key(), job[0], NULL)
     if row.is_archived():
-        changed.row = archived_row_of(changed.row.key(), changed.row.value())
-    changed.due_us = job.lease_deadline if job.state == LEASED else job.not_before
-    changed.is_written = True
+        side_effect.row = archived_row_of(side_effect.row.key(), side_effect.row.value())
+    side_effect.due_us = job.lease_deadline if job.state == LEASED else job.not_before
+    side_effect.is_written = True
     batch.PutLogData(Slice(b"amended", 7))
     batch.Put(
         store.database.family(ARCHIVE if row.is_archived() else JOBS),
-        Slice(changed.row.key(), KEY_BYTES),
-        slice_of_bytes(changed.row.value()),
+        Slice(side_effect.row.key(), KEY_BYTES),
+        slice_of_bytes(side_effect.row.value()),
     )
 
 
 cdef inline Status resolve_dependency(
-    Store* store, const Row& row, const RecordView* job, const Row& ended, int64_t now_us, WriteBatch* batch, Outcome*
-    moved
+    Store* store, const Row& row, const RecordView* job, const Row& finished_row, int64_t now_us, WriteBatch* batch,
+    Outcome* outcome
 ) noexcept nogil:
-    """Tell a job of one that has ended. CODE_INVALID_TRANSITION if it does not wait for that, or goes on to wait."""
-    cdef char[ID_TEXT_BYTES] ended_id
+    """Update a dependent after its dependency `finished_row` has finished.
+
+    Returns CODE_INVALID_TRANSITION if the job is not blocked on that dependency, or stays blocked on it.
+    """
+    cdef char[ID_TEXT_BYTES] finished_id
     cdef Command command
-    cdef string left
-    cdef size_t at = offset_of_id(ended.job_id(), job.waits_for)
-    if at < job.waits_for.size:
-        assign_bytes(&left, job.waits_for.data, at)
-        append_bytes(&left, job.waits_for.data + at + JOB_ID_BYTES, job.waits_for.size - at - JOB_ID_BYTES)
-    format_job_id(ended_id, ended.job_id())
+    cdef string remaining_ids
+    cdef size_t offset = offset_of_id(finished_row.job_id(), job.waits_for)
+    if offset < job.waits_for.size:
+        assign_bytes(&remaining_ids, job.waits_for.data, offset)
+        append_bytes(
+            &remaining_ids, job.waits_for.data + offset + JOB_ID_BYTES, job.waits_for.size - offset - JOB_ID_BYTES
+        )
+    format_job_id(finished_id, finished_row.job_id())
     command.operation = SETTLE
-    command.detail.data, command.detail.size = ended_id, ID_TEXT_BYTES
-    command.waits_for = id_list_of(left)
-    command.is_dead = key_state(ended.key()) == DEAD
-    return apply_decoded(store, row, job, &command, now_us, batch, moved)
+    command.detail.data, command.detail.size = finished_id, ID_TEXT_BYTES
+    command.waits_for = id_list_of(remaining_ids)
+    command.is_dead = key_state(finished_row.key()) == DEAD
+    return apply_decoded(store, row, job, &command, now_us, batch, outcome)
 
 
 cdef inline Status retry_job(
     Store* store, const Row& row, const Command* command, int64_t now_us, WriteBatch* batch, PendingChanges* pending,
-    Outcome* moved
+    Outcome* outcome
 ) noexcept nogil:
-    """Make a dead job pending again. What it waited for holds it again, unless that has ended well meanwhile."""
-    cdef Command retried = command[0]
+    """Make a dead job pending again. It stays blocked on the dependencies that still exist and are unsatisfied."""
+    cdef Command retry_command = command[0]
     cdef RecordView job
-    cdef Row other
+    cdef Row dependency_row
     cdef string waits_for
     cdef const char* job_id
     cdef size_t i
@@ -319,10 +333,13 @@ cdef inline Status retry_job(
         return status
     for i in range(job.waits_for.size // JOB_ID_BYTES):
         job_id = job.waits_for.data + i * JOB_ID_BYTES
-        status = find_without_lock(store, job_id, &other)
-        if status.ok() and (other.is_null() or blocks_dependents(key_state(other.key()), job.dependency_policy)):
+        status = find_without_lock(store, job_id, &dependency_row)
+        if (
+            status.ok()
+            and (dependency_row.is_null() or blocks_dependents(key_state(dependency_row.key()), job.dependency_policy))
+        ):
             append_bytes(&waits_for, job_id, JOB_ID_BYTES)
         elif not status.ok() and status.code != CODE_NOT_FOUND:
             return status
-    retried.waits_for = id_list_of(waits_for)
-    return retry_with_unique_key(store, row, &retried, now_us, batch, pending, moved)
+    retry_command.waits_for = id_list_of(waits_for)
+    return retry_with_unique_key(store, row, &retry_command, now_us, batch, pending, outcome)

@@ -26,42 +26,44 @@ from store.store cimport CallGuard, Store, bytes_of, decode_row, reset_thread_ba
 cdef inline Status enqueue(
     Store* store, const char* scope, const NewJobView* jobs, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
 ) noexcept nogil:
-    """Store n jobs without unique keys in one write and add one outcome each, in order.
+    """Enqueue `n` jobs that have no unique keys or dependencies in one write, with one outcome per job, in order.
 
-    A job whose idempotency key is taken has the job that took it as its outcome, or a fault: that job is of another
-    kind or payload, or its row does not decode. With `atomic` that fault is the call's, and nothing is stored. The keys
-    are claimed from the look-up until the write, so that callers with the same key take turns.
+    If an idempotency key is in use, the outcome is the existing job, or an error if that job is undecodable or has a
+    different kind or payload. With `atomic`, such an error fails the call and nothing is written. Idempotency keys are
+    locked from lookup to commit, which serializes callers that use the same key.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef List[string] names
-    cdef List[JobId] claimed
+    cdef List[string] row_keys
+    cdef List[JobId] lock_ids
     cdef MutexLock lock
     cdef size_t i
     cdef size_t distinct = 0
-    cdef uint64_t moves = store.cache_version.load()
+    cdef uint64_t start_version = store.cache_version.load()
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     store.advance_time(now_us)
     out.reserve(n)
-    collect_idempotency_rows(scope, jobs, n, &names)
-    if names.size() > 0:
-        for i in range(names.size()):
-            claimed.add()[0] = lock_id_of(names.at(i)[0])
+    collect_idempotency_rows(scope, jobs, n, &row_keys)
+    if row_keys.size() > 0:
+        for i in range(row_keys.size()):
+            lock_ids.add()[0] = lock_id_of(row_keys.at(i)[0])
         lock = MutexLock(store.mutex)
-        distinct = store.locks.acquire_all(lock, claimed.items())
+        distinct = store.locks.acquire_all(lock, lock_ids.items())
         lock.unlock()
-    status = stage_new_jobs(store, scope, jobs, n, atomic, now_us, &names, distinct < names.size(), NULL, batch, out)
+    status = stage_new_jobs(
+        store, scope, jobs, n, atomic, now_us, &row_keys, distinct < row_keys.size(), NULL, batch, out
+    )
     if status.ok() and batch.Count() > 0:
         status = store.commit(batch)
     lock = MutexLock(store.mutex)
-    for i in range(claimed.size()):
-        store.locks.release(claimed.at(i)[0])
+    for i in range(lock_ids.size()):
+        store.locks.release(lock_ids.at(i)[0])
     if status.ok():
         for i in range(n):
             if out.at(i).is_written:
-                notify_enqueued(store, out.at(i), moves)
+                notify_enqueued(store, out.at(i), start_version)
     return status
 
 
@@ -72,36 +74,37 @@ cdef inline Status stage_new_jobs(
     size_t n,
     bint atomic,
     int64_t now_us,
-    List[string]* names,
+    List[string]* row_keys,
     bint has_duplicates,
     PendingChanges* pending,
     WriteBatch* batch,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Fill the batch with the jobs that are new, and the outcomes with all of them. The names are claimed.
+    """Stage the jobs that are not duplicates, and append an outcome for every job.
 
-    `pending` is given by a call that holds the claims of the jobs that have them as well, as jobs with unique keys need
-    it; else it is NULL.
+    `row_keys` are the jobs' idempotency rows and must be locked. `pending` is non-NULL only if the caller has also
+    locked the jobs that own the keys. Jobs with unique keys or dependencies require it.
     """
     cdef size_t i
-    cdef size_t keyed = 0
-    cdef string* name
+    cdef size_t key_index = 0
+    cdef string* row_key
     cdef Outcome* outcome
     cdef Status status
     for i in range(n):
         outcome = out.add()
-        name = NULL
+        row_key = NULL
         if not is_nil(jobs[i].idempotency_key):
-            name = names.at(keyed)
-            keyed += 1
-            if has_duplicates and _find_duplicate_in_batch(jobs, i, out, names, name[0], pending, outcome):
+            row_key = row_keys.at(key_index)
+            key_index += 1
+            if has_duplicates and _find_duplicate_in_batch(jobs, i, out, row_keys, row_key[0], pending, outcome):
                 if atomic and not outcome.status.ok():
                     return outcome.status
                 continue
-            status = _check_idempotency_key(store, scope, &jobs[i], now_us, name, pending, &outcome.row)
+            status = _check_idempotency_key(store, scope, &jobs[i], now_us, row_key, pending, &outcome.row)
             if status.code == CODE_IDEMPOTENCY_CONFLICT and pending == NULL:
-                # It may have taken another payload after its record was read and before its payload was.
-                status = _check_idempotency_key(store, scope, &jobs[i], now_us, name, pending, &outcome.row)
+                # The existing job is not locked, so it may have been coalesced between the reads of its record and its
+                # payload. Check again.
+                status = _check_idempotency_key(store, scope, &jobs[i], now_us, row_key, pending, &outcome.row)
             if status.ok():
                 continue
             if status.code != CODE_NOT_FOUND:
@@ -110,9 +113,9 @@ cdef inline Status stage_new_jobs(
                     continue
                 return status
         if not has_constraints(&jobs[i]):
-            _stage_job(store, scope, &jobs[i], NULL, now_us, name, batch, outcome)
+            _stage_job(store, scope, &jobs[i], NULL, now_us, row_key, batch, outcome)
             continue
-        outcome.status = _stage_constrained(store, scope, &jobs[i], now_us, name, batch, pending, out)
+        outcome.status = _stage_constrained(store, scope, &jobs[i], now_us, row_key, batch, pending, out)
         if not outcome.status.ok() and (atomic or not _is_per_job_error(outcome.status.code)):
             return outcome.status
     return Status()
@@ -123,92 +126,94 @@ cdef inline Status _stage_constrained(
     const char* scope,
     const NewJobView* job,
     int64_t now_us,
-    const string* name,
+    const string* row_key,
     WriteBatch* batch,
     PendingChanges* pending,
     List[Outcome]* out,
 ) noexcept nogil:
-    """A job that has to do with others: stored, unless another one holds its unique key; its outcome is the last."""
+    """Stage a job that has a unique key or dependencies, resolving any key conflict. Its outcome is last in `out`."""
     cdef Outcome* outcome = out.at(out.size() - 1)
-    cdef UniqueRequest wanting
-    cdef RecordView holder
-    cdef Dependencies ties
-    cdef Row held
+    cdef UniqueRequest request
+    cdef RecordView owner
+    cdef Dependencies dependencies
+    cdef Row owner_row
     cdef string key
-    cdef bint gives_way = False
+    cdef bint replaces_owner = False
     cdef Status status
     if not is_nil(job.unique_key):
         encode_unique_row(scope, job.unique_key, &key)
-        status = find_key_owner(store, scope, key, job.unique_key, now_us, pending, &held, &holder)
+        status = find_key_owner(store, scope, key, job.unique_key, now_us, pending, &owner_row, &owner)
         if status.ok():
-            wanting.key, wanting.on_conflict = job.unique_key, job.on_conflict
-            wanting.kind, wanting.payload, wanting.headers = job.kind, job.payload, job.headers
-            outcome.row = held
-            status = resolve_conflict(store, &wanting, &holder, now_us, batch, pending, outcome, &gives_way)
-            if not gives_way:
+            request.key, request.on_conflict = job.unique_key, job.on_conflict
+            request.kind, request.payload, request.headers = job.kind, job.payload, job.headers
+            outcome.row = owner_row
+            status = resolve_conflict(store, &request, &owner, now_us, batch, pending, outcome, &replaces_owner)
+            if not replaces_owner:
                 return status
         elif status.code != CODE_NOT_FOUND:
             return status
-    status = find_dependencies(store, scope, job, out, pending, &ties)
+    status = find_dependencies(store, scope, job, out, pending, &dependencies)
     if not status.ok():
         return status
-    _stage_job(store, scope, job, &ties, now_us, name, batch, outcome)
-    link_dependencies(store, &ties, now_us, batch, pending, outcome)
-    if gives_way:
-        status = replace_key_owner(store, pending.latest(held), outcome.row.job_id(), now_us, batch, pending)
+    _stage_job(store, scope, job, &dependencies, now_us, row_key, batch, outcome)
+    link_dependencies(store, &dependencies, now_us, batch, pending, outcome)
+    if replaces_owner:
+        status = replace_key_owner(store, pending.latest(owner_row), outcome.row.job_id(), now_us, batch, pending)
     if not is_nil(job.unique_key):
         put_unique_key(store, key, outcome.row, batch, pending)
     return status
 
 
 cdef inline bint _find_duplicate_in_batch(
-    const NewJobView* jobs, size_t i, List[Outcome]* out, List[string]* names, const string& name, PendingChanges*
-    pending,
-    Outcome* outcome
+    const NewJobView* jobs, size_t i, List[Outcome]* out, List[string]* row_keys, const string& row_key,
+    PendingChanges* pending, Outcome* outcome
 ) noexcept nogil:
-    """Whether a job before job i in this call was stored under its idempotency key: that one, or the conflict."""
+    """Whether this call has already staged a job with the idempotency key of job `i`.
+
+    If so, `outcome` gets that job's row, and a conflict status if the kind or payload differs.
+    """
     cdef size_t j
-    cdef size_t keyed = 0
+    cdef size_t key_index = 0
     for j in range(i):
         if not is_nil(jobs[j].idempotency_key):
-            if names.at(keyed)[0] == name and out.at(j).is_new:
+            if row_keys.at(key_index)[0] == row_key and out.at(j).is_new:
                 outcome.row = out.at(j).row if pending == NULL else pending.latest(out.at(j).row)
                 if not equal(jobs[j].kind, jobs[i].kind) or (
                     not equal(jobs[j].payload, jobs[i].payload) and not _was_coalesced(outcome.row)
                 ):
                     outcome.status = status_of(CODE_IDEMPOTENCY_CONFLICT)
                 return True
-            keyed += 1
+            key_index += 1
     return False
 
 
 cdef inline Status _check_idempotency_key(
-    Store* store, const char* scope, const NewJobView* job, int64_t now_us, const string* name, PendingChanges* pending,
-    Row* out
+    Store* store, const char* scope, const NewJobView* job, int64_t now_us, const string* row_key,
+    PendingChanges* pending, Row* out
 ) noexcept nogil:
-    """The row of the job that has a new one's idempotency key; CODE_NOT_FOUND when that is free.
+    """Find the job that owns a new job's idempotency key and compare the two. CODE_NOT_FOUND means the key is free.
 
-    The row decodes: this is asked while nothing is written.
+    The row is decoded here so that corruption is reported before anything is written.
     """
-    cdef RecordView found
-    cdef Status status = _find_by_idempotency_key(store, scope, name, pending, out)
+    cdef RecordView existing
+    cdef Status status = _find_by_idempotency_key(store, scope, row_key, pending, out)
     if status.ok():
-        status = decode_row(out.key(), out.value(), &found)
+        status = decode_row(out.key(), out.value(), &existing)
     if status.ok():
-        status = _check_duplicate(store, &found, job.kind, job.payload, now_us)
+        status = _check_duplicate(store, &existing, job.kind, job.payload, now_us)
     return status
 
 
 cdef inline Status _find_by_idempotency_key(
-    Store* store, const char* scope, const string* name, PendingChanges* pending, Row* out
+    Store* store, const char* scope, const string* row_key, PendingChanges* pending, Row* out
 ) noexcept nogil:
-    """The row of the job that has an idempotency key, as this call leaves it; CODE_NOT_FOUND when none has."""
+    """Read the job that owns an idempotency key, including staged changes. Returns CODE_NOT_FOUND if none does."""
     cdef PinnableSlice job_id
-    cdef Status status = get_value(store, IDEMPOTENCY, slice_of(name[0]), &job_id)
+    cdef Status status = get_value(store, IDEMPOTENCY, slice_of(row_key[0]), &job_id)
     if not status.ok():
         return status
     if job_id.size() != JOB_ID_BYTES:
-        return status_corrupt(b"the idempotency row has a wrong length")
+        return status_corrupt(b"the idempotency row has an invalid length (expected 16 bytes)")
     if pending != NULL:
         status = find_locked(store, scope, job_id.data(), NULL, PENDING, out)
         if status.ok():
@@ -216,7 +221,7 @@ cdef inline Status _find_by_idempotency_key(
     else:
         status = find_row(store, scope, job_id.data(), out)
     if status.code == CODE_NOT_FOUND:
-        return status_corrupt(b"the idempotency row names no job")
+        return status_corrupt(b"the idempotency row refers to a job that does not exist")
     return status
 
 
@@ -224,17 +229,17 @@ cdef inline void _stage_job(
     Store* store,
     const char* scope,
     const NewJobView* job,
-    const Dependencies* ties,
+    const Dependencies* dependencies,
     int64_t now_us,
-    const string* name,
+    const string* row_key,
     WriteBatch* batch,
     Outcome* outcome,
 ) noexcept nogil:
     cdef RecordView record
-    cdef NewEvent enqueued
+    cdef NewEvent event
     cdef char[KEY_BYTES] key
     cdef char[JOB_ID_BYTES] job_id
-    cdef Bytes aside = nil()
+    cdef Bytes external_payload = nil()
     record.created_at = store.next_created_at(now_us)
     make_job_id(job_id, record.created_at, store.random())
     encode_key(key, scope, PENDING, job.priority, record.created_at, job_id)
@@ -243,7 +248,7 @@ cdef inline void _stage_job(
     record.kind = job.kind
     record.payload_bytes = job.payload.size
     if job.payload.size > MAX_INLINE_BYTES:
-        aside = job.payload
+        external_payload = job.payload
     else:
         record.payload = job.payload
     record.priority = job.priority
@@ -252,33 +257,28 @@ cdef inline void _stage_job(
     record.max_attempts = job.max_attempts
     record.headers = job.headers
     record.expires_at = job.expires_at
-    if ties != NULL:
-        fill_constraints(job, ties, &record)
-    enqueued.at = now_us
-    enqueued.transition = text(b"enqueued")
-    outcome.row = encode_row(key, record, &enqueued)
+    if dependencies != NULL:
+        fill_constraints(job, dependencies, &record)
+    event.at = now_us
+    event.transition = text(b"enqueued")
+    outcome.row = encode_row(key, record, &event)
     outcome.due_us = record.not_before
     outcome.is_written = outcome.is_new = True
-    put_new_job(store, batch, outcome.row, aside, name, job.expires_at)
-
-
-# An idempotency key that comes again: whether it still stands for the job that has it, and for the same work.
-#
-# Looks at one job that was found; what is done about it is ops/enqueue.pxd's affair.
+    put_new_job(store, batch, outcome.row, external_payload, row_key, job.expires_at)
 
 
 cdef inline Status _check_duplicate(
     Store* store, const RecordView* job, Bytes kind, Bytes payload, int64_t now_us
 ) noexcept nogil:
-    """Whether a job has the kind and the payload that its key came with again.
+    """Check that a repeated enqueue has the same kind and payload as the existing `job`.
 
-    CODE_IDEMPOTENCY_CONFLICT if not; CODE_NOT_FOUND when it is so old that its key is free again.
+    Returns CODE_IDEMPOTENCY_CONFLICT if it differs, or CODE_NOT_FOUND if the idempotency key has expired.
     """
     cdef PinnableSlice stored
     cdef Status status
-    cdef int64_t kept_us = store.settings.idempotency_us
+    cdef int64_t ttl_us = store.settings.idempotency_us
     cdef bint is_same = equal(job.kind, kind)
-    if kept_us > 0 and add_duration_us(<int64_t>job.created_at, kept_us) <= now_us:
+    if ttl_us > 0 and add_duration_us(<int64_t>job.created_at, ttl_us) <= now_us:
         return status_of(CODE_NOT_FOUND)
     if is_same and not _payload_may_have_changed(job):
         if not is_nil(job.payload):
@@ -294,22 +294,22 @@ cdef inline Status _check_duplicate(
 
 
 cdef inline bint _payload_may_have_changed(const RecordView* job) noexcept nogil:
-    """Whether a job may have another payload by now than it came with, so that it cannot be compared."""
+    """Whether coalescing may have replaced the original payload, which makes a comparison meaningless."""
     return job.events_dropped > 0 or has_event(job[0], b"coalesced")
 
 
 cdef inline bint _was_coalesced(const Row& row) noexcept nogil:
-    """The same of the row of a job that this call has stored."""
+    """Like `_payload_may_have_changed`, for a row staged by this call."""
     cdef RecordView job
     return decode_row(row.key(), row.value(), &job).ok() and _payload_may_have_changed(&job)
 
 
 cdef inline bint _is_per_job_error(StatusCode code) noexcept nogil:
-    """Whether a fault says something of one new job alone, so that the others of its call may be stored."""
+    """Whether an error affects only one job, so that the rest of a non-atomic call can proceed."""
     return (
         code == CODE_CORRUPT
         or code == CODE_UNSUPPORTED_VERSION
         or code == CODE_IDEMPOTENCY_CONFLICT
         or code == CODE_UNIQUE_CONFLICT
-        or code == CODE_NOT_FOUND  # what it depends on
+        or code == CODE_NOT_FOUND  # missing dependency
     )

@@ -1,4 +1,4 @@
-// What a call that leases has taken so far.
+// The working state of one lease call.
 #pragma once
 
 #include "cache/outcome.hpp"
@@ -7,13 +7,13 @@
 namespace telha {
 
 struct LeaseBatch {
-  List<ReadyJob> picked;        // claimed, and in no window
-  size_t processed = 0;         // the picked jobs that were looked at
-  List<Outcome> skipped;        // picked and not leased: gated still, or one too many
-  List<size_t> stale;           // which of the picked jobs stand under another key by now
-  int64_t remaining_bytes = 0;  // for payloads
+  List<ReadyJob> picked;        // locked, and removed from all ready windows
+  size_t processed = 0;         // number of picked jobs examined so far
+  List<Outcome> skipped;        // picked but not leased: still delayed, relocated or over the byte limit
+  List<size_t> stale;           // indexes of picked jobs that are no longer under their cached key
+  int64_t remaining_bytes = 0;  // payload bytes that may still be leased
   bool is_full = false;
-  bool would_block = false;  // the next job is claimed by another verb, and must not be waited for
+  bool would_block = false;  // the next lease needs a wait that is not allowed while a job lock is held
 };
 
 }  // namespace telha

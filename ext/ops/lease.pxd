@@ -1,7 +1,7 @@
 """Leases the next ready jobs. store/lease_order.pxd defines their order.
 
-A picked job is claimed until its write is done and stands in no window meanwhile, so no other thread picks it, and
-threads that lease different jobs share RocksDB's log writes.
+A picked job is locked and removed from the ready windows until its write finishes. No other thread can pick it, and
+threads that lease different jobs share WAL writes.
 """
 
 from libc.stdint cimport INT64_MAX, int64_t
@@ -40,168 +40,171 @@ cdef enum:
 cdef inline Status lease(
     Store* store,
     const char* scope,
-    LeaseRequest wanted,
+    LeaseRequest request,
     size_t n,
     int64_t max_bytes,
     const Command* command,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Lease up to n jobs of one scope, or of all (NULL), in one write; adds one outcome per job leased.
+    """Lease up to `n` jobs from a scope (NULL: all) in one write, and append one outcome per leased job.
 
-    The payloads of all but the first come to `max_bytes` at most.
+    The payloads total at most `max_bytes`, except that the first job is leased whatever its size.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef LeaseBatch taken
+    cdef LeaseBatch leases
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
-    wanted.now_us = store.advance_time(wanted.now_us)
-    taken.remaining_bytes = max_bytes
-    status = _stage_leases(store, scope, wanted, n, True, command, batch, &taken, out)
+    request.now_us = store.advance_time(request.now_us)
+    leases.remaining_bytes = max_bytes
+    status = _stage_leases(store, scope, request, n, True, command, batch, &leases, out)
     if status.ok() and batch.Count() > 0:
         status = store.commit(batch)
-    if taken.stale.size() > 0:
-        _relocate_stale(store, &taken, out)
+    if leases.stale.size() > 0:
+        _relocate_stale(store, &leases, out)
     lock = MutexLock(store.mutex)
-    _unlock_and_notify(store, status.ok(), &taken, out)
+    _unlock_and_notify(store, status.ok(), &leases, out)
     lock.unlock()
     return status
 
 
 cdef inline Status complete_and_lease(
-    Store* store, const JobUpdate* move, LeaseRequest wanted, const Command* command, Outcome* completed, List[Outcome]*
-    out
+    Store* store, const JobUpdate* update, LeaseRequest request, const Command* command, Outcome* completed,
+    List[Outcome]* out
 ) noexcept nogil:
-    """Finish a job and lease the next of its scope, if there is one, in one write.
+    """Complete a job and lease the next one in its scope, if any, normally in one write.
 
-    A job that stands next and is claimed by another verb is leased by a write of its own, and so is any when others
-    wait for the first: one of them may be next once it is told. The first job is finished
-    by then, so a fault of that write is not told: it is as if nothing were ready, and the next call meets the cause.
+    The lease takes a second write if another operation has locked the next job, or if the completed job has dependents,
+    one of which may be next once released. The completion is committed by then, so an error in the second write is
+    reported as "no job ready". The next call will hit the same error.
     """
-    cdef Row held
-    cdef bint is_blocked = False
+    cdef Row leased_row
+    cdef bint would_block = False
     cdef Status status = _complete_and_lease_in_one_write(
-        store, move, wanted, command, &held, &is_blocked, completed, out
+        store, update, request, command, &leased_row, &would_block, completed, out
     )
-    release_dependents(store, wanted.now_us)
-    if is_blocked and status.ok() and not lease(store, held.key(), wanted, 1, INT64_MAX, command, out).ok():
+    release_dependents(store, request.now_us)
+    if would_block and status.ok() and not lease(store, leased_row.key(), request, 1, INT64_MAX, command, out).ok():
         out.clear()
     return status
 
 
 cdef inline Status _complete_and_lease_in_one_write(
     Store* store,
-    const JobUpdate* move,
-    LeaseRequest wanted,
+    const JobUpdate* update,
+    LeaseRequest request,
     const Command* command,
-    Row* held,
-    bint* is_blocked,
+    Row* leased_row,
+    bint* would_block,
     Outcome* completed,
     List[Outcome]* out,
 ) noexcept nogil:
-    """The one write. The finished job's claim is held meanwhile, so no other claim may be waited for."""
+    """Attempt the combined write. It holds the completed job's lock, so it must not wait for any other job lock."""
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef LeaseBatch taken
+    cdef LeaseBatch leases
     cdef List[JobId] ids
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
-    wanted.now_us = store.advance_time(wanted.now_us)
-    taken.remaining_bytes = INT64_MAX
-    ids.add()[0] = JobId(move.job_id)
+    request.now_us = store.advance_time(request.now_us)
+    leases.remaining_bytes = INT64_MAX
+    ids.add()[0] = JobId(update.job_id)
     lock = MutexLock(store.mutex)
     store.locks.acquire_all(lock, ids.items())
-    held[0] = find_leased(store, move)
+    leased_row[0] = find_leased(store, update)
     lock.unlock()
-    if held.is_null():
-        completed.status = find_locked(store, move.scope, move.job_id, move.known_key, LEASED, held)
+    if leased_row.is_null():
+        completed.status = find_locked(store, update.scope, update.job_id, update.known_key, LEASED, leased_row)
     if completed.status.ok():
-        completed.status = apply_command(store, held[0], &move.command, wanted.now_us, batch, completed)
+        completed.status = apply_command(store, leased_row[0], &update.command, request.now_us, batch, completed)
     if completed.status.ok():
-        taken.would_block = not thread_finished_jobs().is_empty()  # what waits for this job may be the next
-        if not taken.would_block:
-            status = _stage_leases(store, held.key(), wanted, 1, False, command, batch, &taken, out)
+        leases.would_block = not thread_finished_jobs().is_empty()  # a dependent may be next once released
+        if not leases.would_block:
+            status = _stage_leases(store, leased_row.key(), request, 1, False, command, batch, &leases, out)
         if status.ok():
             status = store.commit(batch)
-    if taken.stale.size() > 0:
-        _relocate_stale(store, &taken, out)
+    if leases.stale.size() > 0:
+        _relocate_stale(store, &leases, out)
     lock.lock()
     store.locks.release(ids.at(0)[0])
     if completed.status.ok() and status.ok():
         notify_updated(store, completed)
-    _unlock_and_notify(store, status.ok(), &taken, out)
+    _unlock_and_notify(store, status.ok(), &leases, out)
     lock.unlock()
-    is_blocked[0] = taken.would_block
+    would_block[0] = leases.would_block
     return status
 
 
 cdef inline Status _stage_leases(
     Store* store,
     const char* scope,
-    LeaseRequest wanted,
+    LeaseRequest request,
     size_t n,
     bint may_wait,
     const Command* command,
     WriteBatch* batch,
-    LeaseBatch* taken,
+    LeaseBatch* leases,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Pick jobs and lease them into the batch until there are n, or no more, or no more room."""
+    """Pick jobs and stage their leases until there are `n`, none is ready, or the byte limit is reached."""
     cdef MutexLock lock = MutexLock(store.mutex)
     cdef Status status
     out.reserve(min(n, <size_t>MAX_RESERVED))
-    taken.picked.reserve(min(n, <size_t>MAX_RESERVED))
-    while status.ok() and out.size() < n and not taken.is_full:
-        status = _pick(store, &lock, scope, wanted, n - out.size(), may_wait, taken)
-        if taken.picked.size() == taken.processed:
+    leases.picked.reserve(min(n, <size_t>MAX_RESERVED))
+    while status.ok() and out.size() < n and not leases.is_full:
+        status = _pick(store, &lock, scope, request, n - out.size(), may_wait, leases)
+        if leases.picked.size() == leases.processed:
             break
         lock.unlock()
-        while taken.processed < taken.picked.size():
+        while leases.processed < leases.picked.size():
             if status.ok():
                 status = _stage_lease(
-                    store, taken.picked.at(taken.processed), wanted.now_us, command, batch, taken, out
+                    store, leases.picked.at(leases.processed), request.now_us, command, batch, leases, out
                 )
-            taken.processed += 1
+            leases.processed += 1
         lock.lock()
     return status
 
 
 cdef inline void _unlock_and_notify(
-    Store* store, bint is_written, LeaseBatch* taken, List[Outcome]* out
+    Store* store, bint is_written, LeaseBatch* leases, List[Outcome]* out
 ) noexcept nogil:
-    """Give the claims back and tell what became of the jobs. Requires the mutex."""
+    """Unlock the picked jobs and report their current rows to the caches. Requires the store mutex."""
     cdef size_t i
-    for i in range(taken.picked.size()):
-        store.locks.release(JobId(taken.picked.at(i).key + JOB_ID_AT))
-    for i in range(taken.skipped.size()):
-        notify_updated(store, taken.skipped.at(i))
+    for i in range(leases.picked.size()):
+        store.locks.release(JobId(leases.picked.at(i).key + JOB_ID_AT))
+    for i in range(leases.skipped.size()):
+        notify_updated(store, leases.skipped.at(i))
     if is_written:
         for i in range(out.size()):
             notify_updated(store, out.at(i))
-    elif taken.picked.size() > 0:
-        _return_to_windows(store, &taken.picked)
+    elif leases.picked.size() > 0:
+        _return_to_windows(store, &leases.picked)
 
 
 cdef inline Status _pick(
-    Store* store, MutexLock* lock, const char* scope, LeaseRequest wanted, size_t n, bint may_wait, LeaseBatch* taken
+    Store* store, MutexLock* lock, const char* scope, LeaseRequest request, size_t n, bint may_wait, LeaseBatch* leases
 ) noexcept nogil:
-    """Claim up to n more jobs that are next and add them. Lets go of the mutex while it waits or scans on."""
+    """Lock up to `n` more jobs in lease order and append them to `leases.picked`.
+
+    Requires the store mutex, and releases it between scans and while waiting for a job lock.
+    """
     cdef ReadyWindow* window
     cdef const ReadyJob* ready
     cdef ReadyJob* picked
     cdef JobLock job_lock
     cdef Status status
     while n > 0:
-        window = store.windows.find(scope, wanted.kinds[0])
-        ready = window.first(wanted.now_us)
+        window = store.windows.find(scope, request.kinds[0])
+        ready = window.first(request.now_us)
         if ready == NULL:
             if window.is_complete():
                 break
-            status = fill_window(store, window, wanted.now_us)
+            status = fill_window(store, window, request.now_us)
             if not status.ok():
                 return status
             lock.unlock()
@@ -209,17 +212,17 @@ cdef inline Status _pick(
             continue
         job_lock = store.locks.state(JobId(ready.key + JOB_ID_AT))
         if job_lock == LOCK_OTHER:
-            # What that verb leaves decides whether the job is next.
+            # Whether this job is still next depends on the result of the operation that locked it.
             if not may_wait:
-                taken.would_block = True
+                leases.would_block = True
                 break
             store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
             continue
-        picked = taken.picked.add()
+        picked = leases.picked.add()
         picked[0] = ready[0]
         store.windows.remove(picked.key)
-        if job_lock == LOCK_LEASE and not _is_picked_under_other_key(taken, picked.key):
-            taken.picked.remove_last()  # a scan met it while another lease, or this one, was taking it
+        if job_lock == LOCK_LEASE and not _is_picked_under_other_key(leases, picked.key):
+            leases.picked.remove_last()  # a scan re-added a job that is already being leased
             continue
         if job_lock != LOCK_LEASE:
             store.locks.acquire(JobId(picked.key + JOB_ID_AT), LOCK_LEASE)
@@ -233,22 +236,22 @@ cdef inline Status _stage_lease(
     int64_t now_us,
     const Command* command,
     WriteBatch* batch,
-    LeaseBatch* taken,
+    LeaseBatch* leases,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Lease a picked job, if its row is as the window had it. One that is still gated, or too large, is left.
+    """Stage the lease of a picked job, unless its key is stale, it is still delayed or it exceeds the byte limit.
 
-    One that has expired since it came into the window is dropped: only the reaper has anything to do with it.
+    A job that has expired since it entered the window is dropped and left to the reaper.
     """
     cdef Row row = picked.row
-    cdef Outcome moved
-    cdef UninitializedView blank
-    cdef RecordView* job = &blank.view
+    cdef Outcome outcome
+    cdef UninitializedView buffer
+    cdef RecordView* job = &buffer.view
     cdef Status status
     if row.is_null():
         status = get_job(store, picked.key, &row)
     if status.code == CODE_NOT_FOUND:
-        taken.stale.add()[0] = taken.processed  # it has left the Pending state, or its place in line
+        leases.stale.add()[0] = leases.processed  # its state or priority has changed
         return Status()
     if not status.ok():
         return status
@@ -257,31 +260,34 @@ cdef inline Status _stage_lease(
         return Status()
     if is_expired(job, now_us):
         return Status()
-    taken.is_full = taken.is_full or (out.size() > 0 and <int64_t>job.payload_bytes > taken.remaining_bytes)
-    if taken.is_full or is_delayed(job, now_us):
-        moved.row = row
-        moved.due_us = job.not_before
-        taken.skipped.add()[0] = moved
+    leases.is_full = leases.is_full or (out.size() > 0 and <int64_t>job.payload_bytes > leases.remaining_bytes)
+    if leases.is_full or is_delayed(job, now_us):
+        outcome.row = row
+        outcome.due_us = job.not_before
+        leases.skipped.add()[0] = outcome
     elif apply_decoded(store, row, job, command, now_us, batch, out.add()).ok():
-        taken.remaining_bytes -= <int64_t>job.payload_bytes
+        leases.remaining_bytes -= <int64_t>job.payload_bytes
     else:
         out.remove_last()
     return Status()
 
 
 cdef inline void _return_to_windows(Store* store, List[ReadyJob]* picked) noexcept nogil:
-    """After a failed call: the windows no longer know the picked jobs, so they are told of those still there."""
-    cdef Outcome left
+    """After a failed call, put the picked jobs that are still pending back into the ready windows."""
+    cdef Outcome outcome
     cdef RecordView job
     cdef size_t i
     for i in range(picked.size()):
-        if get_job(store, picked.at(i).key, &left.row).ok() and decode_row(left.row.key(), left.row.value(), &job).ok():
-            left.due_us = job.not_before
-            notify_updated(store, &left)
+        if (
+            get_job(store, picked.at(i).key, &outcome.row).ok()
+            and decode_row(outcome.row.key(), outcome.row.value(), &job).ok()
+        ):
+            outcome.due_us = job.not_before
+            notify_updated(store, &outcome)
 
 
-cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest wanted, int64_t* due_us) noexcept nogil:
-    """Lower `due_us` to the time at which it is worth looking again, if nothing new is announced before."""
+cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest request, int64_t* due_us) noexcept nogil:
+    """Lower `due_us` to the earliest time at which an existing job may be ready."""
     cdef CallGuard guard
     cdef MutexLock lock
     cdef ReadyWindow* window
@@ -289,47 +295,50 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest w
     if not status.ok():
         return status
     lock = MutexLock(store.mutex)
-    window = store.windows.find(scope, wanted.kinds[0])
+    window = store.windows.find(scope, request.kinds[0])
     while status.ok():
-        if window.first(wanted.now_us) != NULL:  # others may have seen gates open since this caller looked
-            due_us[0] = wanted.now_us
+        if window.first(request.now_us) != NULL:  # a job may have become ready since the caller's last attempt
+            due_us[0] = request.now_us
             return status
         if window.is_complete():
             break
-        status = fill_window(store, window, wanted.now_us)
+        status = fill_window(store, window, request.now_us)
         lock.unlock()
         lock.lock()
-        window = store.windows.find(scope, wanted.kinds[0])
+        window = store.windows.find(scope, request.kinds[0])
     due_us[0] = min(due_us[0], window.next_due_us())
     lock.unlock()
     return status
 
 
-# Jobs that a lease picked and that are not where a window knew them.
+# Stale window entries.
 
 
-cdef inline void _relocate_stale(Store* store, LeaseBatch* taken, List[Outcome]* out) noexcept nogil:
-    """Look for the jobs that are not where a window knew them, to tell of those that wait elsewhere in line.
+cdef inline void _relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:
+    """Look up stale picks by id, and add those still pending to `leases.skipped` so that they reenter the windows.
 
-    A gate is kept under the key that the job had. When it has another priority by then, the window meets the job at
-    its new place too, maybe in another call, which leaves it to this one because this one has the claim.
+    A delayed entry keeps its old key when the job changes priority, so a window can hold the job under both keys.
+    Another lease call discards the new entry while this call holds the job's lock, so this call must restore it.
     """
     cdef const ReadyJob* picked
-    cdef Outcome found
+    cdef Outcome outcome
     cdef RecordView job
     cdef size_t i
-    for i in range(taken.stale.size()):
-        picked = taken.picked.at(taken.stale.at(i)[0])
+    for i in range(leases.stale.size()):
+        picked = leases.picked.at(leases.stale.at(i)[0])
         if _is_leased(out, picked.key + JOB_ID_AT):
             continue
-        if find_locked(store, NULL, picked.key + JOB_ID_AT, NULL, PENDING, &found.row).ok():
-            if key_state(found.row.key()) == PENDING and decode_row(found.row.key(), found.row.value(), &job).ok():
-                found.due_us = job.not_before
-                taken.skipped.add()[0] = found
+        if find_locked(store, NULL, picked.key + JOB_ID_AT, NULL, PENDING, &outcome.row).ok():
+            if (
+                key_state(outcome.row.key()) == PENDING
+                and decode_row(outcome.row.key(), outcome.row.value(), &job).ok()
+            ):
+                outcome.due_us = job.not_before
+                leases.skipped.add()[0] = outcome
 
 
 cdef inline bint _is_leased(List[Outcome]* out, const char* job_id) noexcept nogil:
-    """Whether the call has leased that job."""
+    """Whether this call has leased the job."""
     cdef size_t i
     for i in range(out.size()):
         if memcmp(out.at(i).row.job_id(), job_id, JOB_ID_BYTES) == 0:
@@ -337,16 +346,17 @@ cdef inline bint _is_leased(List[Outcome]* out, const char* job_id) noexcept nog
     return False
 
 
-cdef inline bint _is_picked_under_other_key(LeaseBatch* taken, const char* key) noexcept nogil:
-    """Whether the call has picked the job of its last pick before, under another key, and not yet under this one.
+cdef inline bint _is_picked_under_other_key(LeaseBatch* leases, const char* key) noexcept nogil:
+    """Whether this call picked its latest job before, but only under a different key.
 
-    A window that begins anew meanwhile meets the jobs that the call leases and has not written: none is leased twice.
+    A window that restarts during the call rescans jobs whose leases are staged but not committed. Those reappear under
+    the same key and must not be leased twice.
     """
     cdef size_t i
-    cdef bint is_elsewhere = False
-    for i in range(taken.picked.size() - 1):
-        if memcmp(taken.picked.at(i).key + JOB_ID_AT, key + JOB_ID_AT, JOB_ID_BYTES) == 0:
-            if memcmp(taken.picked.at(i).key, key, KEY_BYTES) == 0:
+    cdef bint has_other_key = False
+    for i in range(leases.picked.size() - 1):
+        if memcmp(leases.picked.at(i).key + JOB_ID_AT, key + JOB_ID_AT, JOB_ID_BYTES) == 0:
+            if memcmp(leases.picked.at(i).key, key, KEY_BYTES) == 0:
                 return False
-            is_elsewhere = True
-    return is_elsewhere
+            has_other_key = True
+    return has_other_key

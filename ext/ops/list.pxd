@@ -1,4 +1,4 @@
-"""Reading for operators: pages of jobs. Takes no claims and holds nobody up."""
+"""Lists jobs page by page. Takes no job locks and does not block writers."""
 
 from libc.stdint cimport uint64_t
 from libc.string cimport memcpy
@@ -19,13 +19,13 @@ cdef struct PageRequest:
     const char* scope  # NULL: all
     int state  # or ANY_STATE
     const KindFilter* kinds
-    const char* after  # the key before the page, NULL: from the start
+    const char* after  # exclusive start key; NULL for the first page
     size_t limit
-    bint is_archived  # of the archive, not of the live jobs
+    bint is_archived  # list the archive instead of the live jobs
 
 
 cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome]* out) noexcept nogil:
-    """Add one outcome per job of the page, in key order; rows that do not decode are counted and left out."""
+    """Append one outcome per job in the page, in key order. Undecodable rows are counted and skipped."""
     cdef CallGuard guard
     cdef Cursor cursor
     cdef char[KEY_BYTES + 1] start
@@ -39,7 +39,7 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
         cursor.open(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0)
     else:
         memcpy(start, page.after, KEY_BYTES)
-        start[KEY_BYTES] = 0  # the least key that is behind `after`
+        start[KEY_BYTES] = 0  # immediate successor of `after`
         cursor.open_at(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0, start, KEY_BYTES + 1)
     while out.size() < page.limit and cursor.valid():
         if not has_job_key(store, cursor.key()):
@@ -60,7 +60,7 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
 
 
 cdef inline bint _skip_to_state(Cursor* cursor, int state) noexcept nogil:
-    """From a row of another state, go to the next place where rows of this one can stand."""
+    """Seek to `state` in the current scope, or to the next scope if the cursor is already past that state."""
     cdef char[STATE_PREFIX_BYTES] prefix
     memcpy(prefix, cursor.key().data(), STATE_PREFIX_BYTES)
     if key_state(prefix) < state:
@@ -71,7 +71,7 @@ cdef inline bint _skip_to_state(Cursor* cursor, int state) noexcept nogil:
 
 
 cdef inline Status estimate_archived(Store* store, uint64_t* jobs) noexcept nogil:
-    """About how many jobs are in the archive, as RocksDB knows without reading them."""
+    """Read RocksDB's estimate of the number of archived jobs, without a scan."""
     cdef CallGuard guard
     cdef Slice property = Slice(b"rocksdb.estimate-num-keys", 25)
     cdef Status status = guard.enter(store)

@@ -1,4 +1,4 @@
-"""A job as its caller wants it stored, and the names by which it may meet others."""
+"""A job to be enqueued, and helpers that collect the keys and ids that its enqueue must lock."""
 
 from libc.stdint cimport UINT32_MAX, UINT64_MAX, int64_t, uint8_t
 from libcpp.string cimport string
@@ -12,26 +12,26 @@ from record.record cimport Bytes, is_nil
 cdef struct NewJobView:
     Bytes kind
     Bytes payload
-    Bytes idempotency_key  # nil for none, and below
+    Bytes idempotency_key  # nil if unset, as is headers
     Bytes headers
     uint8_t priority
-    int64_t not_before  # -1 for none, here and below
+    int64_t not_before  # -1 if unset, as are max_attempts and expires_at
     int64_t max_attempts
     int64_t expires_at
-    Bytes unique_key  # nil for none; then the next two mean nothing
+    Bytes unique_key  # if nil, unique_until and on_conflict are ignored
     int64_t unique_until
     uint8_t on_conflict
-    Bytes depends_on  # ids in a row, or what stands for earlier jobs of the call; nil for none
+    Bytes depends_on  # concatenated ids or batch references; nil if unset
     uint8_t dependency_policy
 
 
 cdef inline bint has_constraints(const NewJobView* job) noexcept nogil:
-    """Whether a job has to do with others: by a unique key, or because it waits for them."""
+    """Whether a job has a unique key or dependencies."""
     return not is_nil(job.unique_key) or not is_nil(job.depends_on)
 
 
 cdef inline bint any_has_constraints(const NewJobView* jobs, size_t n) noexcept nogil:
-    """Whether one of the jobs is, so that `enqueue` is not the call that stores them."""
+    """Whether the jobs need `enqueue_constrained` instead of `enqueue`."""
     cdef size_t i
     for i in range(n):
         if has_constraints(&jobs[i]):
@@ -40,16 +40,16 @@ cdef inline bint any_has_constraints(const NewJobView* jobs, size_t n) noexcept 
 
 
 cdef inline bint is_batch_reference(const char* job_id) noexcept nogil:
-    """Whether what stands for an id means an earlier job of the same call, by `batch_index_of`."""
+    """Whether an id refers to an earlier job in the same call: twelve 0xFF bytes, then a 32-bit index."""
     return get_be64(job_id) == UINT64_MAX and get_be64(job_id + 8) >> 32 == UINT32_MAX
 
 
-cdef inline size_t batch_index_of(const char* earlier) noexcept nogil:
-    return <size_t>(get_be64(earlier + 8) & UINT32_MAX)
+cdef inline size_t batch_index_of(const char* reference) noexcept nogil:
+    return <size_t>(get_be64(reference + 8) & UINT32_MAX)
 
 
 cdef inline void collect_dependencies(const NewJobView* jobs, size_t n, List[JobId]* ids) noexcept nogil:
-    """Add the ids of the jobs that the new ones depend on."""
+    """Append the ids of the jobs' dependencies, except batch references."""
     cdef const char* job_id
     cdef size_t i
     cdef size_t j
@@ -61,21 +61,21 @@ cdef inline void collect_dependencies(const NewJobView* jobs, size_t n, List[Job
 
 
 cdef inline void collect_unique_rows(
-    const char* scope, const NewJobView* jobs, size_t n, List[string]* names
+    const char* scope, const NewJobView* jobs, size_t n, List[string]* row_keys
 ) noexcept nogil:
-    """Add the keys of the rows that stand for the jobs' unique keys."""
+    """Append the row keys of the jobs' unique keys."""
     cdef size_t i
     for i in range(n):
         if not is_nil(jobs[i].unique_key):
-            encode_unique_row(scope, jobs[i].unique_key, names.add())
+            encode_unique_row(scope, jobs[i].unique_key, row_keys.add())
 
 
 cdef inline void collect_idempotency_rows(
-    const char* scope, const NewJobView* jobs, size_t n, List[string]* names
+    const char* scope, const NewJobView* jobs, size_t n, List[string]* row_keys
 ) noexcept nogil:
-    """Add the keys of the rows that stand for the jobs' idempotency keys, in order."""
+    """Append the row keys of the jobs' idempotency keys, in job order."""
     cdef size_t i
     for i in range(n):
         if not is_nil(jobs[i].idempotency_key):
-            assign_bytes(names.add(), scope, SCOPE_BYTES)
-            append_bytes(names.at(names.size() - 1), jobs[i].idempotency_key.data, jobs[i].idempotency_key.size)
+            assign_bytes(row_keys.add(), scope, SCOPE_BYTES)
+            append_bytes(row_keys.at(row_keys.size() - 1), jobs[i].idempotency_key.data, jobs[i].idempotency_key.size)

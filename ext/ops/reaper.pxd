@@ -20,9 +20,9 @@ from store.notify cimport commit_and_unlock
 from store.store cimport CallGuard, Cursor, Store, decode_row, reset_thread_batch
 
 cdef enum:
-    # Jobs per write. Claims are held for one write at a time, so that no worker waits for a whole pass.
+    # Jobs per write. Job locks are held for one write at a time, so that no worker waits for a whole pass.
     REAP_BATCH_JOBS = 256
-    # Dead jobs told of one by one; further ones are only counted, so that a pass has a bound in memory.
+    # Dead jobs reported individually. The rest are only counted, which bounds the memory of a pass.
     MAX_DEAD_REPORTED = 1000
 
 
@@ -34,9 +34,9 @@ cdef struct ReapCounts:
 
 
 cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[Row]* dead_rows) noexcept nogil:
-    """Take back every lease whose deadline, grace included, has passed, and bury the pending jobs that have expired.
+    """Reclaim every lease that is past its deadline plus grace, then mark expired pending jobs as dead.
 
-    Adds the rows of up to MAX_DEAD_REPORTED jobs that died to `dead_rows`.
+    Appends to `dead_rows` up to MAX_DEAD_REPORTED jobs that died from losing their lease.
     """
     cdef CallGuard guard
     cdef List[string] expired
@@ -49,7 +49,7 @@ cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[R
     if not status.ok():
         return status
     if now_us == INT64_MAX:
-        due_us = now_us  # at the end of time grace has ended too: deadlines and grace add up to no more
+        due_us = now_us  # deadline + grace saturates at INT64_MAX, so every lease is due
     store.advance_time(now_us)
     pass_lock = MutexLock(store.reaper_mutex)
     while status.ok():
@@ -64,31 +64,31 @@ cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[R
             status = _reap_batch(store, &expired, now_us, counts, dead_rows)
         expired.clear()
     if status.ok():
-        counts.corrupt += store.corrupt_leases  # under the lock that the loop was left with
+        counts.corrupt += store.corrupt_leases  # the loop exited with the store mutex held
         lock.unlock()
         status = _expire_jobs(store, now_us, &counts.expired)
     else:
         lock = MutexLock(store.mutex)
-        store.are_leases_loaded = False  # what was popped and not reaped has to be found again
+        store.are_leases_loaded = False  # reload, to recover leases that were popped but not reaped
         lock.unlock()
     pass_lock.unlock()
     return status
 
 
 cdef inline void _pop_expired(Store* store, int64_t due_us, List[string]* expired) noexcept nogil:
-    """Move the keys of jobs whose time has come from the table to `expired`, for one write."""
+    """Move up to one batch of due keys from the deadline heap to `expired`."""
     cdef const char* key = store.lease_deadlines.top(due_us)
     while key != NULL and expired.size() < REAP_BATCH_JOBS:
         assign_bytes(expired.add(), key, KEY_BYTES)
         store.lease_deadlines.pop()
         key = store.lease_deadlines.top(due_us)
-    sort_unique(expired)  # a job that was leased twice stands there twice
+    sort_unique(expired)  # a job that was leased twice has two entries
 
 
 cdef inline Status _load_leases(Store* store) noexcept nogil:
-    """Fill the table of leases from disk: at the first pass, and when its horizon is reached.
+    """Load the deadline heap from disk: on the first pass, after an error, and on reaching the heap's horizon.
 
-    Leases taken meanwhile are told of by those who take them, so none is missed between the two.
+    `are_leases_loaded` is set before the scan, so that concurrent leases add themselves and none is missed.
     """
     cdef List[string] scopes
     cdef MutexLock lock
@@ -127,9 +127,9 @@ cdef inline Status _load_scope_leases(Store* store, const char* scope) noexcept 
 cdef inline Status _reap_batch(
     Store* store, List[string]* expired, int64_t now_us, ReapCounts* counts, List[Row]* dead_rows
 ) noexcept nogil:
-    """Reap jobs that the table says are expired, as they are now: under their claims, each row is read."""
+    """Lock the candidate jobs, reread them, and reap those whose leases are still expired."""
     cdef List[JobId] ids
-    cdef List[Outcome] seen
+    cdef List[Outcome] outcomes
     cdef WriteBatch* batch = reset_thread_batch()
     cdef MutexLock lock
     cdef size_t i
@@ -141,8 +141,8 @@ cdef inline Status _reap_batch(
     lock.unlock()
     for i in range(expired.size()):
         if status.ok():
-            status = _reap_one(store, expired.at(i), now_us, batch, counts, &seen, dead_rows)
-    return commit_and_unlock(store, batch, &ids, &seen, status)
+            status = _reap_one(store, expired.at(i), now_us, batch, counts, &outcomes, dead_rows)
+    return commit_and_unlock(store, batch, &ids, &outcomes, status)
 
 
 cdef inline Status _reap_one(
@@ -151,60 +151,60 @@ cdef inline Status _reap_one(
     int64_t now_us,
     WriteBatch* batch,
     ReapCounts* counts,
-    List[Outcome]* seen,
+    List[Outcome]* outcomes,
     List[Row]* dead_rows,
 ) noexcept nogil:
-    """Reap one job; adds its row to `seen`, moved or, when its deadline has moved instead, as it is."""
+    """Reap one job and append it to `outcomes`. If its lease was extended, append it unchanged to reschedule it."""
     cdef Row row
-    cdef Outcome moved
+    cdef Outcome outcome
     cdef Command command
     cdef RecordView job
     cdef Status status = get_job(store, key.data(), &row)
     if status.code == CODE_NOT_FOUND:
-        return Status()  # it has left the Leased state
+        return Status()  # no longer leased
     if not status.ok():
         return status
     command.operation = REAP
     status = decode_row(row.key(), row.value(), &job)
     if status.ok():
-        status = apply_decoded(store, row, &job, &command, now_us, batch, &moved)
+        status = apply_decoded(store, row, &job, &command, now_us, batch, &outcome)
     if status.code == CODE_INVALID_TRANSITION:
-        moved.row = row
-        moved.due_us = job.lease_deadline
-        seen.add()[0] = moved
+        outcome.row = row
+        outcome.due_us = job.lease_deadline
+        outcomes.add()[0] = outcome
         return Status()
     if not status.ok():
-        counts.corrupt += 1  # it decoded when it was leased, and is left as it is
+        counts.corrupt += 1  # corrupted since it was leased; leave it untouched
         return Status()
-    seen.add()[0] = moved
-    if key_state(moved.row.key()) != DEAD:
+    outcomes.add()[0] = outcome
+    if key_state(outcome.row.key()) != DEAD:
         counts.reclaimed += 1
         return Status()
     counts.dead += 1
     if dead_rows.size() < MAX_DEAD_REPORTED:
-        dead_rows.add()[0] = moved.row
+        dead_rows.add()[0] = outcome.row
     return Status()
 
 
-# The second half of the reaper's pass: buries pending jobs whose time is over, by the rows of the expiries family.
+# Job expiry.
 #
-# It walks them from their head up to now, so that it costs one seek when nothing has expired. The row of a job that is
-# leased stays: the job may come back to Pending.
+# Scans the `expiries` column family from its start to the current time, which costs one seek if nothing has expired.
+# The expiry row of a leased job is kept, because the job may return to Pending.
 
 
 cdef enum:
-    # Rows per write, as many as the reaper takes leases.
+    # Rows per write; matches REAP_BATCH_JOBS.
     EXPIRE_BATCH_ROWS = 256
 
 
 cdef inline Status _expire_jobs(Store* store, int64_t now_us, uint64_t* expired) noexcept nogil:
-    """Bury every pending job that has expired, and remove the rows that have done their work; counts the jobs."""
+    """Mark all expired pending jobs as dead, count them in `expired`, and delete obsolete expiry rows."""
     cdef List[string] rows
-    cdef string last
+    cdef string resume_key
     cdef Status status
     while True:
         rows.clear()
-        status = _read_expiries(store, now_us, &last, &rows)
+        status = _read_expiries(store, now_us, &resume_key, &rows)
         if not status.ok() or rows.size() == 0:
             return status
         status = _expire_batch(store, &rows, now_us, expired)
@@ -212,26 +212,26 @@ cdef inline Status _expire_jobs(Store* store, int64_t now_us, uint64_t* expired)
             return status
 
 
-cdef inline Status _read_expiries(Store* store, int64_t now_us, string* last, List[string]* rows) noexcept nogil:
-    """Read the next rows behind `last` whose time has come, for one write; `last` is then the last of them."""
+cdef inline Status _read_expiries(Store* store, int64_t now_us, string* resume_key, List[string]* rows) noexcept nogil:
+    """Read one batch of due expiry keys, starting at `resume_key`, and advance `resume_key` past them."""
     cdef Cursor cursor
     cursor.set_source(EXPIRIES, NULL)
-    cursor.open_at(store, NULL, 0, last.data(), last.size())
+    cursor.open_at(store, NULL, 0, resume_key.data(), resume_key.size())
     while cursor.valid() and rows.size() < EXPIRE_BATCH_ROWS:
-        if cursor.key().size() == EXPIRY_BYTES:  # any other is for a check to find
+        if cursor.key().size() == EXPIRY_BYTES:  # malformed keys are left to fsck
             if get_be64(cursor.key().data()) > <uint64_t>now_us:
                 break
             assign_bytes(rows.add(), cursor.key().data(), EXPIRY_BYTES)
         cursor.next()
     if rows.size() > 0:
-        assign_bytes(last, rows.at(rows.size() - 1).data(), EXPIRY_BYTES)
-        append_bytes(last, b"\0", 1)  # the least key behind it
+        assign_bytes(resume_key, rows.at(rows.size() - 1).data(), EXPIRY_BYTES)
+        append_bytes(resume_key, b"\0", 1)  # immediate successor
     return cursor.status()
 
 
 cdef inline Status _expire_batch(Store* store, List[string]* rows, int64_t now_us, uint64_t* expired) noexcept nogil:
     cdef List[JobId] ids
-    cdef List[Outcome] seen
+    cdef List[Outcome] outcomes
     cdef WriteBatch* batch = reset_thread_batch()
     cdef MutexLock lock
     cdef size_t i
@@ -243,35 +243,35 @@ cdef inline Status _expire_batch(Store* store, List[string]* rows, int64_t now_u
     lock.unlock()
     for i in range(rows.size()):
         if status.ok():
-            status = _expire_one(store, rows.at(i).data(), now_us, batch, &seen)
-    status = commit_and_unlock(store, batch, &ids, &seen, status)
+            status = _expire_one(store, rows.at(i).data(), now_us, batch, &outcomes)
+    status = commit_and_unlock(store, batch, &ids, &outcomes, status)
     if status.ok():
-        expired[0] += seen.size()
+        expired[0] += outcomes.size()
     return status
 
 
 cdef inline Status _expire_one(
-    Store* store, const char* expiry, int64_t now_us, WriteBatch* batch, List[Outcome]* seen
+    Store* store, const char* expiry, int64_t now_us, WriteBatch* batch, List[Outcome]* outcomes
 ) noexcept nogil:
-    """The job of one row: buried if it is pending. The row goes with it, or because nobody needs it any more."""
+    """Process one due expiry row: expire its job if pending, and delete the row unless the job is leased."""
     cdef Row row
     cdef RecordView job
     cdef Command command
     cdef Status status = find_locked(store, NULL, expiry + TIME_BYTES, NULL, PENDING, &row)
-    cdef bint is_its = False
+    cdef bint is_current = False
     if status.ok():
         status = decode_row(row.key(), row.value(), &job)
     if status.code == CODE_CORRUPT or status.code == CODE_UNSUPPORTED_VERSION:
-        return Status()  # it is left as it is, and so is its row
+        return Status()  # leave both the job and its expiry row untouched
     if status.ok():
-        is_its = job.expires_at == <int64_t>get_be64(expiry)
-        if is_its and job.state == LEASED:
+        is_current = job.expires_at == <int64_t>get_be64(expiry)
+        if is_current and job.state == LEASED:
             return status
-        if is_its and job.state == PENDING:
+        if is_current and job.state == PENDING:
             command.operation = EXPIRE
-            status = apply_decoded(store, row, &job, &command, now_us, batch, seen.add())
+            status = apply_decoded(store, row, &job, &command, now_us, batch, outcomes.add())
             if not status.ok():
-                seen.remove_last()
+                outcomes.remove_last()
                 return Status()
     elif status.code != CODE_NOT_FOUND:
         return status

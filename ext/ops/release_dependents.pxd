@@ -1,8 +1,10 @@
-"""What waits for a job is told of its end: once that is written, and before the verb that has ended it returns.
+"""Releases the dependents of finished jobs, after the finishing write and before its operation returns.
 
-The end is on disk before its dependents are looked at, and each is changed under its claim. So whoever retries one of
-them meanwhile either reads that end or is met here. A row says that an end is to be told, see store/write_batch.hpp:
-after a crash, or when the disk takes no writes, the next open or the reaper tells it.
+The finished job is committed before its dependents are read, and each dependent is updated under its lock. A concurrent
+retry of a dependent therefore either sees the finished job or is processed here.
+
+A release marker (store/write_batch.hpp) records the outstanding work on disk. After a crash or a failed write, the next
+open or reaper pass resumes it.
 """
 
 from libc.stdint cimport int64_t
@@ -24,46 +26,48 @@ from store.store cimport (
 )
 
 cdef enum:
-    # Dependents and ends per write. Claims are held for one write at a time, and turns too.
+    # Dependents per write; a finished job without any counts as one. Job locks and the write turn are released between
+    # writes.
     RELEASE_BATCH_JOBS = 256
 
 
-# An end that is being told.
+# Progress in releasing the dependents of one finished job.
 cdef struct PendingRelease:
     string job_id
-    string nonce  # which it has on disk, another one for each end
-    List[string] dependents  # who are told in this write
-    string last_dependent  # the last dependent that knows
+    string nonce  # value of the release marker; differs each time the job finishes
+    List[string] dependents  # to process in the current write
+    string last_dependent  # the last one processed
     bint has_more
 
 
 cdef inline void release_dependents(Store* store, int64_t now_us) noexcept nogil:
-    """Tell of the jobs that this thread's verb has ended, and of those that die of it. The verb has its turn still.
+    """Release the dependents of the jobs that this thread has just finished, cascading to jobs that die as a result.
 
-    It is done otherwise and holds no claims. A fault is not told: what is left is noted on disk.
+    The caller must hold its write turn and no job locks. Errors are ignored, because the release markers remain on
+    disk.
     """
     if not thread_finished_jobs().is_empty():
         _release_all(store, now_us, True)
 
 
 cdef inline void resume_pending_releases(Store* store, int64_t now_us) noexcept nogil:
-    """Tell of every end that is noted on disk, without a turn."""
+    """Process every release marker on disk. Runs without a write turn."""
     _read_markers(store, thread_finished_jobs())
     _release_all(store, now_us, False)
 
 
 cdef inline void _release_all(Store* store, int64_t now_us, bint has_turn) noexcept nogil:
-    cdef IdSet* ends = thread_finished_jobs()
-    cdef PendingRelease begun  # the first end, when its dependents are more than one write tells
-    while not ends.is_empty():
-        if not _release_batch(store, ends, &begun, now_us).ok():
-            ends.clear()
-        elif has_turn and not ends.is_empty():
-            store.release_turn()  # the fan-out may be large, and others have not to wait for all of it
+    cdef IdSet* finished_ids = thread_finished_jobs()
+    cdef PendingRelease partial  # a release that needs more than one write
+    while not finished_ids.is_empty():
+        if not _release_batch(store, finished_ids, &partial, now_us).ok():
+            finished_ids.clear()
+        elif has_turn and not finished_ids.is_empty():
+            store.release_turn()  # let other writers run during a large fan-out
             store.reacquire_turn()
 
 
-cdef inline void _read_markers(Store* store, IdSet* ends) noexcept nogil:
+cdef inline void _read_markers(Store* store, IdSet* finished_ids) noexcept nogil:
     cdef CallGuard guard
     cdef Cursor rows
     cdef char prefix = RELEASE_MARKER_PREFIX
@@ -71,168 +75,175 @@ cdef inline void _read_markers(Store* store, IdSet* ends) noexcept nogil:
         rows.set_source(LINKS, NULL)
         rows.open(store, &prefix, 1)
         while rows.valid():
-            if rows.key().size() == RELEASE_MARKER_BYTES:  # any other is for a check to find
-                ends.add(rows.key().data() + 1)
+            if rows.key().size() == RELEASE_MARKER_BYTES:  # malformed keys are left to fsck
+                finished_ids.add(rows.key().data() + 1)
             rows.next()
 
 
-cdef inline Status _release_batch(Store* store, IdSet* ends, PendingRelease* begun, int64_t now_us) noexcept nogil:
-    """Tell of the first ends, as many as fit in one write: each of a thousand that one job waits for costs no fsync.
+cdef inline Status _release_batch(
+    Store* store, IdSet* finished_ids, PendingRelease* partial, int64_t now_us
+) noexcept nogil:
+    """Process as many finished jobs as fit in one write, so that a large fan-in does not cost one fsync per job.
 
-    They are told in the order of their ids, those too that come to it by this, so it stops before one of these.
+    Jobs are processed in id order, including those that die in the cascade. Any job that sorts after one of those is
+    put back for the next batch.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef List[PendingRelease] tellings
-    cdef List[JobId] claimed
-    cdef List[Outcome] none
+    cdef List[PendingRelease] releases
+    cdef List[JobId] lock_ids
+    cdef List[Outcome] no_updates
     cdef PendingChanges pending
     cdef MutexLock lock
     cdef size_t i
     cdef size_t j
     cdef Status status = guard.enter(store)
     if status.ok():
-        status = _read_batch(store, ends, begun, &tellings)
+        status = _read_batch(store, finished_ids, partial, &releases)
     if not status.ok():
         return status
-    pending.updated = &none
-    for i in range(tellings.size()):
-        claimed.add()[0] = JobId(tellings.at(i).job_id.data())
-        for j in range(tellings.at(i).dependents.size()):
-            claimed.add()[0] = JobId(tellings.at(i).dependents.at(j).data())
+    pending.updated = &no_updates
+    for i in range(releases.size()):
+        lock_ids.add()[0] = JobId(releases.at(i).job_id.data())
+        for j in range(releases.at(i).dependents.size()):
+            lock_ids.add()[0] = JobId(releases.at(i).dependents.at(j).data())
     lock = MutexLock(store.mutex)
-    store.locks.acquire_all(lock, claimed.items())
+    store.locks.acquire_all(lock, lock_ids.items())
     lock.unlock()
-    for i in range(tellings.size()):
-        if ends.has_id_at_or_before(tellings.at(i).job_id.data()):
-            ends.add(tellings.at(i).job_id.data())
+    for i in range(releases.size()):
+        if finished_ids.has_id_at_or_before(releases.at(i).job_id.data()):
+            finished_ids.add(releases.at(i).job_id.data())
         elif status.ok():
-            status = _release_dependents_of(store, tellings.at(i), now_us, batch, &pending)
-            if tellings.at(i).has_more:
-                begun[0] = tellings.at(i)[0]
-                ends.add(begun.job_id.data())
-    return commit_and_unlock(store, batch, &claimed, &pending.side_effects, status)
+            status = _release_dependents_of(store, releases.at(i), now_us, batch, &pending)
+            if releases.at(i).has_more:
+                partial[0] = releases.at(i)[0]
+                finished_ids.add(partial.job_id.data())
+    return commit_and_unlock(store, batch, &lock_ids, &pending.side_effects, status)
 
 
 cdef inline Status _read_batch(
-    Store* store, IdSet* ends, PendingRelease* begun, List[PendingRelease]* out
+    Store* store, IdSet* finished_ids, PendingRelease* partial, List[PendingRelease]* out
 ) noexcept nogil:
-    """Take the first ends out of the set, with those who depend on each.
+    """Pop one batch of finished jobs from the set, and read the dependents of each.
 
-    The mark is read before them: while it is the same, who came later does not wait for this end.
+    The nonce is read before the dependents. While it is unchanged, any dependent added later has already seen the job
+    finished and needs no release.
     """
     cdef char[JOB_ID_BYTES] job_id
-    cdef size_t room = RELEASE_BATCH_JOBS
-    cdef PendingRelease* telling
+    cdef size_t capacity = RELEASE_BATCH_JOBS
+    cdef PendingRelease* release
     cdef Status status
-    while status.ok() and room > 0 and not ends.is_empty():
-        ends.pop_first(job_id)
-        telling = out.add()
-        assign_bytes(&telling.job_id, job_id, JOB_ID_BYTES)
-        status = _read_nonce(store, job_id, &telling.nonce)
+    while status.ok() and capacity > 0 and not finished_ids.is_empty():
+        finished_ids.pop_first(job_id)
+        release = out.add()
+        assign_bytes(&release.job_id, job_id, JOB_ID_BYTES)
+        status = _read_nonce(store, job_id, &release.nonce)
         if status.code == CODE_NOT_FOUND:
-            out.remove_last()  # others have told of it
+            out.remove_last()  # another thread completed the release
             status = Status()
             continue
-        if telling.job_id == begun.job_id and telling.nonce == begun.nonce:
-            telling.last_dependent = begun.last_dependent
+        if release.job_id == partial.job_id and release.nonce == partial.nonce:
+            release.last_dependent = partial.last_dependent
         if status.ok():
             status = read_dependents(
                 store, job_id,
-                telling.last_dependent.data() if telling.last_dependent.size() > 0 else <const char*>NULL, room,
-                &telling.dependents
+                release.last_dependent.data() if release.last_dependent.size() > 0 else <const char*>NULL, capacity,
+                &release.dependents
             )
-        telling.has_more = telling.dependents.size() == room
-        room -= max(telling.dependents.size(), <size_t>1)
+        release.has_more = release.dependents.size() == capacity
+        capacity -= max(release.dependents.size(), <size_t>1)
     return status
 
 
 cdef inline Status _read_nonce(Store* store, const char* job_id, string* out) noexcept nogil:
-    cdef char[RELEASE_MARKER_BYTES] end_row
-    cdef PinnableSlice mark
+    cdef char[RELEASE_MARKER_BYTES] marker_key
+    cdef PinnableSlice stored_nonce
     cdef Status status
-    encode_release_marker(end_row, job_id)
-    status = get_value(store, LINKS, Slice(end_row, RELEASE_MARKER_BYTES), &mark)
+    encode_release_marker(marker_key, job_id)
+    status = get_value(store, LINKS, Slice(marker_key, RELEASE_MARKER_BYTES), &stored_nonce)
     if status.ok():
-        assign_bytes(out, mark.data(), mark.size())
+        assign_bytes(out, stored_nonce.data(), stored_nonce.size())
     return status
 
 
 cdef inline Status _release_dependents_of(
-    Store* store, PendingRelease* telling, int64_t now_us, WriteBatch* batch, PendingChanges* pending
+    Store* store, PendingRelease* release, int64_t now_us, WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Tell dependents of one end. The job that has ended stays where it is meanwhile."""
-    cdef char[RELEASE_MARKER_BYTES] end_row
-    cdef string mark
-    cdef Row ended
+    """Process one page of a finished job's dependents, and delete its marker after the last page.
+
+    Requires the locks of the finished job and of those dependents.
+    """
+    cdef char[RELEASE_MARKER_BYTES] marker_key
+    cdef string stored_nonce
+    cdef Row finished_row
     cdef size_t i
-    cdef Status status = _read_nonce(store, telling.job_id.data(), &mark)
+    cdef Status status = _read_nonce(store, release.job_id.data(), &stored_nonce)
     if status.code == CODE_NOT_FOUND:
-        telling.has_more = False  # others have told of it
+        release.has_more = False  # another thread completed the release
         return Status()
-    if status.ok() and mark != telling.nonce:
-        telling.has_more = True  # it was retried and has ended anew: all are to be told again
+    if status.ok() and stored_nonce != release.nonce:
+        release.has_more = True  # retried and finished again: restart from the first dependent
         return status
     if status.ok():
-        status = find_locked(store, NULL, telling.job_id.data(), NULL, COMPLETED, &ended)
+        status = find_locked(store, NULL, release.job_id.data(), NULL, COMPLETED, &finished_row)
     if status.code == CODE_STORAGE:
         return status
     if not status.ok() and status.code != CODE_NOT_FOUND:
-        telling.has_more = False  # what is damaged is left as it is, and stops nobody else
+        release.has_more = False  # skip the corrupt job so that it does not block other releases
         return Status()
-    if status.ok():  # else it was removed, while one that waited for it was retried
-        ended = pending.latest(ended)
-        if telling.dependents.size() > 0:
-            _restore_has_dependents(store, ended, batch, pending)
-        if key_state(ended.key()) == PENDING or key_state(ended.key()) == LEASED:
-            telling.has_more = False  # it was retried
-            telling.dependents.clear()
+    if status.ok():  # otherwise the job was purged, possibly while a dependent was being retried
+        finished_row = pending.latest(finished_row)
+        if release.dependents.size() > 0:
+            _restore_has_dependents(store, finished_row, batch, pending)
+        if key_state(finished_row.key()) == PENDING or key_state(finished_row.key()) == LEASED:
+            release.has_more = False  # the job was retried
+            release.dependents.clear()
     status = Status()
-    for i in range(telling.dependents.size()):
+    for i in range(release.dependents.size()):
         if status.ok():
             status = _release_one(
-                store, telling.job_id.data(), ended, telling.dependents.at(i).data(), now_us, batch, pending
+                store, release.job_id.data(), finished_row, release.dependents.at(i).data(), now_us, batch, pending
             )
-            telling.last_dependent = telling.dependents.at(i)[0]
-    if not telling.has_more:
-        encode_release_marker(end_row, telling.job_id.data())
-        batch.Delete(store.database.family(LINKS), Slice(end_row, RELEASE_MARKER_BYTES))
+            release.last_dependent = release.dependents.at(i)[0]
+    if not release.has_more:
+        encode_release_marker(marker_key, release.job_id.data())
+        batch.Delete(store.database.family(LINKS), Slice(marker_key, RELEASE_MARKER_BYTES))
     return status
 
 
 cdef inline void _restore_has_dependents(
     Store* store, const Row& row, WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Note in a job that others wait for it, if that is lost: a check has it tell for that."""
+    """Set `has_dependents` if it is missing. fsck requests this repair by writing a release marker."""
     cdef RecordView job
     if decode_row(row.key(), row.value(), &job).ok() and job.has_dependents < 0 and set_has_dependents(&job) == APPLIED:
         put_without_event(store, row, &job, batch, pending.side_effects.add())
 
 
 cdef inline Status _release_one(
-    Store* store, const char* ended_id, const Row& ended, const char* job_id, int64_t now_us, WriteBatch* batch,
-    PendingChanges* pending
+    Store* store, const char* finished_id, const Row& finished_row, const char* job_id, int64_t now_us,
+    WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Tell one job, if it waits for that which has ended. A null row is one that was removed."""
+    """Update one dependent if it is blocked on `finished_id`. A null `finished_row` means that job was purged."""
     cdef Row row
     cdef RecordView job
-    cdef string left
-    cdef size_t at
+    cdef string remaining_ids
+    cdef size_t offset
     cdef Status status = find_locked(store, NULL, job_id, NULL, PENDING, &row)
     if not status.ok():
         return status if status.code == CODE_STORAGE else Status()
     row = pending.latest(row)
     if key_state(row.key()) != PENDING or not decode_row(row.key(), row.value(), &job).ok():
         return Status()
-    at = offset_of_id(ended_id, job.waits_for)
-    if at == job.waits_for.size:
+    offset = offset_of_id(finished_id, job.waits_for)
+    if offset == job.waits_for.size:
         return Status()
-    if not ended.is_null():
-        if not resolve_dependency(store, row, &job, ended, now_us, batch, pending.side_effects.add()).ok():
+    if not finished_row.is_null():
+        if not resolve_dependency(store, row, &job, finished_row, now_us, batch, pending.side_effects.add()).ok():
             pending.side_effects.remove_last()
         return Status()
-    assign_bytes(&left, job.waits_for.data, at)
-    append_bytes(&left, job.waits_for.data + at + JOB_ID_BYTES, job.waits_for.size - at - JOB_ID_BYTES)
-    set_waits_for(&job, id_list_of(left), job.held_not_before)
+    assign_bytes(&remaining_ids, job.waits_for.data, offset)
+    append_bytes(&remaining_ids, job.waits_for.data + offset + JOB_ID_BYTES, job.waits_for.size - offset - JOB_ID_BYTES)
+    set_waits_for(&job, id_list_of(remaining_ids), job.held_not_before)
     put_without_event(store, row, &job, batch, pending.side_effects.add())
     return Status()

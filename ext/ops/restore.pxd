@@ -1,9 +1,10 @@
-"""The fence of a restored store: no lease that was given out before, here or by the original, is accepted any more.
+"""Takes checkpoints, and fences a restored store so that it rejects every lease issued before or by the original.
 
-A store from a snapshot cannot know which leases the original has given out since. So its own begin at a floor that no
-other has reached: generations grow by one with each lease of a job, and the floor is the time in microseconds, at which
-no job can be leased so often. Two stores of one snapshot differ in it too. Where the clock is behind what is known, it
-is what is known and a random number.
+A restored store cannot know which leases the original issued after the snapshot. It therefore starts its lease
+generations at a floor that the original cannot have reached: the current time in microseconds. A generation grows by
+one per lease, and no job is leased once per microsecond. Two restores of one snapshot also get different floors.
+
+If the clock is behind the highest known time or generation, the floor is that value plus a random offset.
 """
 
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
@@ -27,7 +28,7 @@ cdef extern from "store/checkpoint.hpp" namespace "telha" nogil:
 
 cdef enum:
     FENCE_BATCH_JOBS = 256
-    # Where the clock does not help: how far the floor lies above every generation in the store, at least, and at most.
+    # The minimum distance of the floor above all stored generations, and the width of the random offset.
     FENCE_GAP = 1 << 20
     RANDOM_BITS = 32
 
@@ -39,36 +40,36 @@ cdef struct RestoreCounts:
 
 
 cdef inline Status checkpoint_store(Store* store, const char* path, uint64_t* sequence) noexcept nogil:
-    """Copy the store as it is now to a path at which nothing is; `sequence` is what write_checkpoint_mark asks for."""
+    """Copy the store to `path`, which must not exist. Pass the resulting `sequence` to `write_checkpoint_mark`."""
     cdef CallGuard guard
     cdef Status status = guard.enter(store)
     return make_checkpoint(store, path, sequence) if status.ok() else status
 
 
 cdef inline Status fence_leases(Store* store, int64_t now_us, int64_t seen_us, RestoreCounts* counts) noexcept nogil:
-    """Raise the floor and end all leases. Nobody else may be using the store.
+    """Raise the generation floor and revoke all leases. Requires exclusive use of the store.
 
-    `now_us` is what the clock says, `seen_us` the latest time that the snapshot knows of. The floor is written first,
-    so that no lease is ever below it.
+    `now_us` is the clock reading and `seen_us` is the latest time recorded in the snapshot. The floor is committed
+    first, so that no new lease can be below it.
     """
     cdef CallGuard guard
     cdef List[string] scopes
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef uint64_t known = 0
-    cdef uint64_t most = <uint64_t>INT64_MAX - FENCE_GAP - (<uint64_t>1 << RANDOM_BITS) - 1
+    cdef uint64_t min_floor = 0
+    cdef uint64_t limit = <uint64_t>INT64_MAX - FENCE_GAP - (<uint64_t>1 << RANDOM_BITS) - 1
     cdef size_t i
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     store.advance_time(seen_us)
-    status = _max_generation(store, &known, counts)
+    status = _max_generation(store, &min_floor, counts)
     if not status.ok():
         return status
-    known = min(max(min(max(known, store.generation_floor), most) + FENCE_GAP, store.last_seen_us()), most)
-    if <uint64_t>now_us > known:
+    min_floor = min(max(min(max(min_floor, store.generation_floor), limit) + FENCE_GAP, store.last_seen_us()), limit)
+    if <uint64_t>now_us > min_floor:
         store.generation_floor = <uint64_t>now_us
     else:
-        store.generation_floor = known + 1 + (store.random() >> (64 - RANDOM_BITS))
+        store.generation_floor = min_floor + 1 + (store.random() >> (64 - RANDOM_BITS))
     now_us = max(store.advance_time(now_us), <int64_t>store.last_seen_us())
     put_floor(store, batch)
     status = store.commit(batch)
@@ -82,14 +83,14 @@ cdef inline Status fence_leases(Store* store, int64_t now_us, int64_t seen_us, R
     return status
 
 
-cdef inline Status _max_generation(Store* store, uint64_t* greatest, RestoreCounts* counts) noexcept nogil:
-    """Read every job, archived ones too; rows that do not decode are counted and left as they are."""
-    cdef Status status = _max_generation_in(store, JOBS, greatest, counts)
-    return _max_generation_in(store, ARCHIVE, greatest, counts) if status.ok() else status
+cdef inline Status _max_generation(Store* store, uint64_t* highest, RestoreCounts* counts) noexcept nogil:
+    """Find the highest lease generation among live and archived jobs. Undecodable rows are counted and skipped."""
+    cdef Status status = _max_generation_in(store, JOBS, highest, counts)
+    return _max_generation_in(store, ARCHIVE, highest, counts) if status.ok() else status
 
 
 cdef inline Status _max_generation_in(
-    Store* store, ColumnFamily family, uint64_t* greatest, RestoreCounts* counts
+    Store* store, ColumnFamily family, uint64_t* highest, RestoreCounts* counts
 ) noexcept nogil:
     cdef Cursor rows
     cdef RecordView job
@@ -100,7 +101,7 @@ cdef inline Status _max_generation_in(
             counts.corrupt += 1
         else:
             counts.jobs += 1
-            greatest[0] = max(greatest[0], job.lease_generation)
+            highest[0] = max(highest[0], job.lease_generation)
         rows.next()
     return rows.status()
 
@@ -108,21 +109,21 @@ cdef inline Status _max_generation_in(
 cdef inline Status _revoke_leases(
     Store* store, const char* scope, int64_t now_us, RestoreCounts* counts
 ) noexcept nogil:
-    """Put the leased jobs of one scope back in line, as if their workers had released them."""
+    """Return the leased jobs of one scope to Pending, as if their workers had released them."""
     cdef Cursor rows
     cdef char[STATE_PREFIX_BYTES] prefix
     cdef WriteBatch* batch = reset_thread_batch()
     cdef Command command
     cdef RecordView job
-    cdef Outcome moved
+    cdef Outcome outcome
     cdef Status status
     command.operation = RESTORE
     state_prefix(prefix, scope, LEASED)
-    rows.open(store, prefix, STATE_PREFIX_BYTES)  # sees the store as it is now, whatever is written below
+    rows.open(store, prefix, STATE_PREFIX_BYTES)  # the iterator does not see the commits below
     while status.ok() and rows.valid():
         if rows.key().size() == KEY_BYTES and decode_at(&rows, &job).ok():
             status = apply_decoded(
-                store, row_of(rows.key().data(), bytes_of(rows.value())), &job, &command, now_us, batch, &moved
+                store, row_of(rows.key().data(), bytes_of(rows.value())), &job, &command, now_us, batch, &outcome
             )
             counts.leases_ended += status.ok()
         rows.next()

@@ -1,4 +1,4 @@
-"""The names of scopes: one row per scope that jobs were enqueued to by name. See docs/internals/format.md."""
+"""Lists scopes and stores their names, in one metadata row per named scope. See docs/internals/format.md."""
 
 from libc.string cimport memcpy
 from libcpp.string cimport string
@@ -18,26 +18,26 @@ cdef enum:
 
 
 cdef inline Status put_scope_name(Store* store, const char* scope, Bytes name) noexcept nogil:
-    """Store the name of a scope, unless it is there already."""
+    """Store the name of a scope, unless the same name is already stored."""
     cdef CallGuard guard
     cdef PinnableSlice stored
     cdef WriteBatch batch
-    cdef Bytes known
+    cdef Bytes stored_name
     cdef Status status
     store.reopen_if_failed()
     status = guard.enter(store)
     if status.ok():
         status = _get_name(store, scope, &stored)
-        known.data = stored.data()
-        known.size = stored.size()
-        if status.code == CODE_NOT_FOUND or (status.ok() and not equal(known, name)):
+        stored_name.data = stored.data()
+        stored_name.size = stored.size()
+        if status.code == CODE_NOT_FOUND or (status.ok() and not equal(stored_name, name)):
             _put_name(store, scope, name, &batch)
             status = store.commit(&batch)
     return status
 
 
 cdef inline Status find_scopes(Store* store, List[MetaRow]* out) noexcept nogil:
-    """Add the scopes that have jobs, archived ones too, in key order, each with its name as it is stored or empty."""
+    """Append the scopes that have live or archived jobs, in key order, each with its stored name (empty if none)."""
     cdef CallGuard guard
     cdef List[string] scopes
     cdef PinnableSlice name
@@ -64,7 +64,7 @@ cdef inline Status find_scopes(Store* store, List[MetaRow]* out) noexcept nogil:
 cdef inline Status list_meta_rows(
     Store* store, Bytes prefix, Bytes after, size_t limit, List[MetaRow]* out
 ) noexcept nogil:
-    """Add up to `limit` rows that begin so, of names or of pauses, behind the key `after`: key and value as stored."""
+    """Append up to `limit` raw metadata rows (scope names or pauses) with `prefix`, starting after the key `after`."""
     cdef CallGuard guard
     cdef Cursor rows
     cdef Status status = guard.enter(store)
@@ -80,15 +80,15 @@ cdef inline Status list_meta_rows(
     return rows.status()
 
 
-cdef inline Status delete_scope_name(Store* store, Bytes key, Bytes seen) noexcept nogil:
-    """Remove a row that holds no name, if it is as it was seen. The next job enqueued by that name writes it anew."""
+cdef inline Status delete_scope_name(Store* store, Bytes key, Bytes expected) noexcept nogil:
+    """Delete an invalid scope name row if its value is still `expected`. The next enqueue by name rewrites it."""
     cdef CallGuard guard
     cdef PinnableSlice stored
     cdef WriteBatch batch
     cdef Status status = guard.enter(store)
     if status.ok():
         status = get_value(store, META, slice_of_bytes(key), &stored)
-    if status.ok() and equal(bytes_of(stored), seen):
+    if status.ok() and equal(bytes_of(stored), expected):
         batch.Delete(store.database.family(META), slice_of_bytes(key))
         status = store.commit(&batch)
     return Status() if status.code == CODE_NOT_FOUND else status

@@ -1,7 +1,7 @@
 """Queue statistics: job counts, and the time at which the oldest ready job became ready.
 
-Takes no claims. The first to ask of a store that was not closed cleanly counts; others who ask wait for that, those who
-write go on.
+Takes no job locks. After an unclean shutdown, the first count query scans the store. Other count queries wait for that
+scan, but writers do not.
 """
 
 from libc.stdint cimport INT64_MAX, UINT8_MAX, int64_t
@@ -30,35 +30,35 @@ from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 cdef inline Status count_jobs(
     Store* store, const char* scope, const KindFilter* kinds, StateCounts* out
 ) noexcept nogil:
-    """The numbers of jobs of one scope, or of all (NULL), by state."""
+    """Count the jobs of a scope (NULL: all) by state."""
     cdef CallGuard guard
-    cdef CountTable counted
-    cdef KindFilter every
+    cdef CountTable table
+    cdef KindFilter all_kinds
     cdef Status status = guard.enter(store)
     if status.ok():
         status = _load_counts(store)
     if status.ok() and not store.observers.counts.sum(scope, kinds[0], out):
-        status = _count_by_scan(store, scope, kinds, kinds.count > 0, &counted)
-        out[0] = counted.sum(NULL, every)
+        status = _count_by_scan(store, scope, kinds, kinds.count > 0, &table)
+        out[0] = table.sum(NULL, all_kinds)
     return status
 
 
 cdef inline Status count_kinds(Store* store, const char* scope, List[KindCount]* out) noexcept nogil:
-    """The same for each kind that has jobs, in the order of their texts; rows that do not decode have an empty one."""
+    """Count jobs by kind and state, sorted by kind. Undecodable rows are counted under the empty kind."""
     cdef CallGuard guard
-    cdef CountTable counted
+    cdef CountTable table
     cdef Status status = guard.enter(store)
     if status.ok():
         status = _load_counts(store)
     if status.ok() and not store.observers.counts.list(scope, out):
-        status = _count_by_scan(store, scope, NULL, True, &counted)
-        counted.list(NULL, out)
+        status = _count_by_scan(store, scope, NULL, True, &table)
+        table.list(NULL, out)
     return status
 
 
 cdef inline Status _load_counts(Store* store) noexcept nogil:
-    """See that the numbers are known, unless there are too many. Requires a visit."""
-    cdef CountTable counted
+    """Load the count cache if needed, unless there are too many (scope, kind) pairs. Requires a CallGuard."""
+    cdef CountTable table
     cdef const Snapshot* snapshot
     cdef Status status
     if store.observers.counts.check_availability() != COUNTS_NEED_SCAN:
@@ -67,15 +67,15 @@ cdef inline Status _load_counts(Store* store) noexcept nogil:
     snapshot = store.database.db().GetSnapshot()
     store.observers.counts.begin_count()
     store.observers.barrier.unblock()
-    counted = store.observers.counts.new_table()
-    status = _count_all(store, snapshot, &counted)
+    table = store.observers.counts.new_table()
+    status = _count_all(store, snapshot, &table)
     store.database.db().ReleaseSnapshot(snapshot)
-    store.observers.counts.end_count(&counted if status.ok() else NULL)
+    store.observers.counts.end_count(&table if status.ok() else NULL)
     return status
 
 
 cdef inline Status _count_all(Store* store, const Snapshot* snapshot, CountTable* out) noexcept nogil:
-    """Count the rows of a moment by scope and kind, until there is no room."""
+    """Count the jobs in a snapshot by scope and kind. Stops early if `out` fills up."""
     cdef Cursor rows
     cdef RecordView job
     rows.set_source(JOBS, snapshot)
@@ -93,7 +93,7 @@ cdef inline Status _count_all(Store* store, const Snapshot* snapshot, CountTable
 cdef inline Status _count_by_scan(
     Store* store, const char* scope, const KindFilter* kinds, bint by_kind, CountTable* out
 ) noexcept nogil:
-    """Count the rows that there are now, as if all were of one scope, and of no kind unless `by_kind`."""
+    """Count jobs without the cache. All go under one placeholder scope, and under the empty kind unless `by_kind`."""
     cdef Cursor rows
     cdef RecordView job
     cdef char[SCOPE_BYTES] any_scope
@@ -111,87 +111,89 @@ cdef inline Status _count_by_scan(
     return rows.status()
 
 
-# Since when the job has been ready that has been for longest.
+# The oldest ready job.
 #
-# Answered from what is remembered of the question (cache/oldest_ready.hpp), so a job costs something once and not at
-# every call: when it is the first of its band, or when what stands in front of it is read past. Rows are read outside
-# the store's mutex.
+# Queries are cached (see cache/oldest_ready.hpp, which defines "band" and "front"), so a job is scanned once and not on
+# every call. Job rows are read with the store mutex released.
 
 
 cdef enum:
-    BAND_BYTES = STATE_PREFIX_BYTES + 1  # what the keys of one scope, state and priority begin with
-    # Remembered of each question, for each job that a window may hold.
+    BAND_BYTES = STATE_PREFIX_BYTES + 1  # key prefix of a priority band: scope, state, priority
+    # Delayed jobs cached per query, as a multiple of the ready window size.
     DELAYED_PER_READY = 4
 
 
-# A job that has a place in time, though its gate is not open yet.
+# A candidate that was popped while still delayed. It is reinserted at the end of the query.
 cdef struct DelayedJob:
     char[KEY_BYTES] key
     int64_t ready_us
 
 
-cdef inline Status oldest_ready(Store* store, const char* scope, LeaseRequest wanted, int64_t* since_us) noexcept nogil:
-    """Write the least time since which a job of the scope, of any for NULL, has been ready, if one is."""
+cdef inline Status oldest_ready(
+    Store* store, const char* scope, LeaseRequest request, int64_t* since_us
+) noexcept nogil:
+    """Set `since_us` to the earliest ready time among the ready jobs of a scope (NULL: all), if there are any."""
     cdef CallGuard guard
-    cdef List[DelayedJob] early
-    cdef MutexLock asking
+    cdef List[DelayedJob] delayed
+    cdef MutexLock query_lock
     cdef MutexLock lock
-    cdef OldestReady* age
+    cdef OldestReady* query
     cdef int64_t until_us
     cdef size_t i
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
-    # Jobs that are made in one go are given times that follow each other, and so some are ahead of the clock.
+    # Jobs created together get consecutive timestamps, so a ready job's created_at may be ahead of the clock.
     until_us = <int64_t>store.last_seen_us()
-    wanted.now_us = store.advance_time(wanted.now_us)
-    until_us = max(until_us, wanted.now_us)
-    asking = MutexLock(store.windows.oldest_ready.query_mutex)
+    request.now_us = store.advance_time(request.now_us)
+    until_us = max(until_us, request.now_us)
+    query_lock = MutexLock(store.windows.oldest_ready.query_mutex)
     lock = MutexLock(store.mutex)
     status = load_pauses(store)
-    age = store.windows.oldest_ready.find(scope, wanted.kinds[0], DELAYED_PER_READY * store.settings.window_jobs)
+    query = store.windows.oldest_ready.find(scope, request.kinds[0], DELAYED_PER_READY * store.settings.window_jobs)
     if status.ok():
-        status = _find_oldest(store, scope, &wanted, until_us, &lock, age, &early, since_us)
-    for i in range(early.size()):
-        age.reinsert(early.at(i).key, early.at(i).ready_us)
+        status = _find_oldest(store, scope, &request, until_us, &lock, query, &delayed, since_us)
+    for i in range(delayed.size()):
+        query.reinsert(delayed.at(i).key, delayed.at(i).ready_us)
     if not status.ok():
-        age.reset()
+        query.reset()
     lock.unlock()
-    asking.unlock()
+    query_lock.unlock()
     return status
 
 
 cdef inline Status _find_oldest(
     Store* store,
     const char* scope,
-    const LeaseRequest* wanted,
+    const LeaseRequest* request,
     int64_t until_us,
     MutexLock* lock,
-    OldestReady* age,
-    List[DelayedJob]* early,
+    OldestReady* query,
+    List[DelayedJob]* delayed,
     int64_t* since_us,
 ) noexcept nogil:
-    """Look at the jobs that may be the oldest, one after the other."""
+    """Check candidates against their stored rows, earliest first, until one is confirmed ready."""
     cdef DelayedJob job
-    cdef int64_t at_us
-    cdef int64_t known_us
-    cdef bint is_open = False
-    cdef bint is_fresh = False
+    cdef int64_t candidate_us
+    cdef int64_t required_until_us
+    cdef bint is_due = False
+    cdef bint is_rebuilt = False
     cdef Row row
     cdef Status status
     while status.ok():
-        # Of jobs ahead of the clock there may be more than are remembered, however often they are read: so once.
-        known_us = wanted.now_us if is_fresh else until_us
-        if not age.is_tracking() or age.has_evicted_before(min(age.earliest_us(), known_us + 1)):
-            early.clear()
-            age.reset()
-            status = _register_bands(store, scope, lock, age)
-            is_fresh = True
+        # More jobs may be ahead of the clock than the cache can hold. Rebuild for those only once, or this would loop
+        # forever.
+        required_until_us = request.now_us if is_rebuilt else until_us
+        if not query.is_tracking() or query.has_evicted_before(min(query.earliest_us(), required_until_us + 1)):
+            delayed.clear()
+            query.reset()
+            status = _register_bands(store, scope, lock, query)
+            is_rebuilt = True
             continue
-        at_us = age.earliest_us()
-        if at_us > until_us:
+        candidate_us = query.earliest_us()
+        if candidate_us > until_us:
             break
-        age.pop_earliest(job.key)
+        query.pop_earliest(job.key)
         lock.unlock()
         row = Row()
         status = get_job(store, job.key, &row)
@@ -200,34 +202,34 @@ cdef inline Status _find_oldest(
             status = Status()
         job.ready_us = INT64_MAX
         if not row.is_null():
-            job.ready_us = _ready_at(store, job.key, row.value(), wanted, &is_open)
-        if job.ready_us == at_us and is_open:
-            since_us[0] = at_us
-            age.reinsert(job.key, at_us)
+            job.ready_us = _ready_at(store, job.key, row.value(), request, &is_due)
+        if job.ready_us == candidate_us and is_due:
+            since_us[0] = candidate_us
+            query.reinsert(job.key, candidate_us)
             break
-        if job.ready_us == at_us:
-            early.add()[0] = job
-        elif age.is_front(job.key) and job.ready_us != INT64_MAX:
-            age.add(job.key, job.ready_us)
-        if status.ok() and age.is_front(job.key):
-            status = _scan_band(store, job.key, wanted, lock, age)
-        # One that is not the front has moved since, and of that its question was told.
+        if job.ready_us == candidate_us:
+            delayed.add()[0] = job
+        elif query.is_front(job.key) and job.ready_us != INT64_MAX:
+            query.add(job.key, job.ready_us)
+        if status.ok() and query.is_front(job.key):
+            status = _scan_band(store, job.key, request, lock, query)
+        # A stale candidate that is not a front can be dropped: the write that changed it has already updated the cache.
     return status
 
 
 cdef inline int64_t _ready_at(
-    Store* store, const char* key, Bytes value, const LeaseRequest* wanted, bint* is_open
+    Store* store, const char* key, Bytes value, const LeaseRequest* request, bint* is_due
 ) noexcept nogil:
-    """From when on a job is ready, INT64_MAX if that does not matter; `is_open` says whether its gate is open."""
+    """Return a job's ready time, or INT64_MAX if it is not leasable. Sets `is_due` if `not_before` has passed."""
     cdef RecordView job
-    if not decode_row(key, value, &job).ok() or not is_leasable(store, key, wanted.kinds, &job, wanted.now_us):
+    if not decode_row(key, value, &job).ok() or not is_leasable(store, key, request.kinds, &job, request.now_us):
         return INT64_MAX
-    is_open[0] = not is_delayed(&job, wanted.now_us)
+    is_due[0] = not is_delayed(&job, request.now_us)
     return max(<int64_t>job.created_at, job.not_before)
 
 
-cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* lock, OldestReady* age) noexcept nogil:
-    """Have every band stand at its first row. Lets go of the mutex to read them."""
+cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* lock, OldestReady* query) noexcept nogil:
+    """Set the front of every priority band to its first row. Releases the store mutex while reading."""
     cdef List[string] scopes
     cdef Cursor rows
     cdef char[BAND_BYTES] band
@@ -237,7 +239,7 @@ cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* l
         assign_bytes(scopes.add(), scope, SCOPE_BYTES)
     else:
         status = cached_scopes(store, &scopes)
-    age.begin()
+    query.begin()
     for i in range(scopes.size()):
         if not status.ok():
             break
@@ -249,7 +251,7 @@ cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* l
                 rows.next()
                 continue
             lock.lock()
-            age.register_band(rows.key().data())
+            query.register_band(rows.key().data())
             lock.unlock()
             if key_priority(rows.key().data()) == UINT8_MAX:
                 break
@@ -262,38 +264,38 @@ cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* l
 
 
 cdef inline Status _scan_band(
-    Store* store, const char* front, const LeaseRequest* wanted, MutexLock* lock, OldestReady* age
+    Store* store, const char* front, const LeaseRequest* request, MutexLock* lock, OldestReady* query
 ) noexcept nogil:
-    """Read a band behind its front, as far as one of its jobs may be the oldest. Lets go of the mutex to do so."""
+    """Advance a band's front to the next job that no later job can precede. Releases the store mutex while reading."""
     cdef Cursor rows
     cdef char[KEY_BYTES + 1] start
     cdef char[KEY_BYTES] last
     cdef const char* key
     cdef int64_t ready_us
-    cdef bint is_open = False
+    cdef bint is_due = False
     memcpy(start, front, KEY_BYTES)
     memcpy(last, front, KEY_BYTES)
     start[KEY_BYTES] = 0
-    age.begin_scan(front)
+    query.begin_scan(front)
     lock.unlock()
     rows.open_at(store, start, BAND_BYTES, start, KEY_BYTES + 1)
     lock.lock()
-    while rows.valid() and age.is_tracking():
+    while rows.valid() and query.is_tracking():
         if has_job_key(store, rows.key()):
             key = rows.key().data()
-            if <int64_t>key_created_at_us(key) > age.earliest_us():
-                age.end_scan_before(key)
+            if <int64_t>key_created_at_us(key) > query.earliest_us():
+                query.end_scan_before(key)
                 return Status()
-            ready_us = _ready_at(store, key, bytes_of(rows.value()), wanted, &is_open)
+            ready_us = _ready_at(store, key, bytes_of(rows.value()), request, &is_due)
             if ready_us == <int64_t>key_created_at_us(key):
-                age.end_scan_before(key)
+                query.end_scan_before(key)
                 return Status()
             if ready_us != INT64_MAX:
-                age.add(key, ready_us)
+                query.add(key, ready_us)
             memcpy(last, key, KEY_BYTES)
         lock.unlock()
         rows.next()
         lock.lock()
-    if age.is_tracking() and rows.status().ok():
-        age.end_scan_after(last)
+    if query.is_tracking() and rows.status().ok():
+        query.end_scan_after(last)
     return rows.status()

@@ -1,8 +1,8 @@
 """Transactions, the enqueues and bulk updates built on them, and reads of application data.
 
-What an enqueue may have to wait for are the jobs that have its idempotency keys, those that hold its unique keys, and
-those that its jobs depend on; a retry, the one that holds the unique key of its job by now. So the keys are claimed
-first, then all jobs at once, those included: whoever holds the claim of a job waits for no other.
+An enqueue must lock its dependencies and the owners of its idempotency and unique keys. A retry must lock the current
+owner of its unique key. To avoid deadlock, a transaction locks all keys first and then all jobs at once, so it never
+waits for a lock while it holds a job's lock.
 """
 
 from libc.stdint cimport int64_t, uint64_t
@@ -25,14 +25,14 @@ from store.notify cimport notify_enqueued, notify_updated
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row, reset_thread_batch, slice_of, slice_of_bytes
 
 
-# New jobs of one scope: `count` of those of the transaction, from `first` on.
+# The new jobs of one scope: Transaction.jobs[first:first + count].
 cdef struct JobGroup:
     const char* scope
     size_t first
     size_t count
 
 
-# A row of the program's own. A value of nil deletes it.
+# A write of application data. A nil value deletes the key.
 cdef struct DataWrite:
     Bytes key
     Bytes value
@@ -46,116 +46,116 @@ cdef struct Transaction:
     size_t groups_count
     const DataWrite* puts
     size_t puts_count
-    bint atomic  # else what one job meets is its own outcome
+    bint atomic  # if false, a per-job error affects only that job's outcome
 
 
 cdef inline Status transact(
-    Store* store, const Transaction* work, int64_t now_us, List[Outcome]* moved, List[List[Outcome]]* stored
+    Store* store, const Transaction* txn, int64_t now_us, List[Outcome]* updated, List[List[Outcome]]* enqueued
 ) noexcept nogil:
-    """Do all of it in one write; adds one outcome per move to `moved`, and a list of them per group to `stored`.
+    """Commit a transaction in one write. `updated` gets an outcome per update, and `enqueued` a list per job group.
 
-    With `atomic` nothing is written when a move is refused: the first that `moved` has with a fault is the reason. If
-    it is a new job, that is the last of the last list of `stored` that has any.
+    With `atomic`, any rejection prevents the write. The cause is the first failed outcome in `updated` or, if a new job
+    failed, the last outcome of the last non-empty list in `enqueued`.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef List[List[string]] names
-    cdef List[string] uniques
+    cdef List[List[string]] row_keys
+    cdef List[string] unique_rows
     cdef PendingChanges pending
-    cdef List[JobId] keys
+    cdef List[JobId] key_locks
     cdef List[JobId] ids
     cdef MutexLock lock
     cdef size_t i
     cdef size_t j
-    cdef uint64_t moves = store.cache_version.load()
-    cdef bint keys_repeat = False
-    cdef bint jobs_repeat
-    cdef bint is_good = False
+    cdef uint64_t start_version = store.cache_version.load()
+    cdef bint has_duplicate_keys = False
+    cdef bint has_duplicate_jobs
+    cdef bint is_accepted = False
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     store.advance_time(now_us)
-    for i in range(work.groups_count):
+    for i in range(txn.groups_count):
         collect_idempotency_rows(
-            work.groups[i].scope, work.jobs + work.groups[i].first, work.groups[i].count, names.add()
+            txn.groups[i].scope, txn.jobs + txn.groups[i].first, txn.groups[i].count, row_keys.add()
         )
-        for j in range(names.at(i).size()):
-            keys.add()[0] = lock_id_of(names.at(i).at(j)[0])
-        collect_unique_rows(work.groups[i].scope, work.jobs + work.groups[i].first, work.groups[i].count, &uniques)
-        collect_dependencies(work.jobs + work.groups[i].first, work.groups[i].count, &ids)
-    _collect_retried_unique_rows(store, work, &uniques)
-    for i in range(uniques.size()):
-        keys.add()[0] = lock_id_of(uniques.at(i)[0])
-    if keys.size() > 0:
+        for j in range(row_keys.at(i).size()):
+            key_locks.add()[0] = lock_id_of(row_keys.at(i).at(j)[0])
+        collect_unique_rows(txn.groups[i].scope, txn.jobs + txn.groups[i].first, txn.groups[i].count, &unique_rows)
+        collect_dependencies(txn.jobs + txn.groups[i].first, txn.groups[i].count, &ids)
+    _collect_retried_unique_rows(store, txn, &unique_rows)
+    for i in range(unique_rows.size()):
+        key_locks.add()[0] = lock_id_of(unique_rows.at(i)[0])
+    if key_locks.size() > 0:
         lock = MutexLock(store.mutex)
-        keys_repeat = store.locks.acquire_all(lock, keys.items()) < keys.size()
+        has_duplicate_keys = store.locks.acquire_all(lock, key_locks.items()) < key_locks.size()
         lock.unlock()
-    for i in range(work.updates_count):
-        ids.add()[0] = JobId(work.updates[i].job_id)
-    for i in range(names.size()):
+    for i in range(txn.updates_count):
+        ids.add()[0] = JobId(txn.updates[i].job_id)
+    for i in range(row_keys.size()):
         if status.ok():
-            status = _collect_key_owners(store, IDEMPOTENCY, names.at(i), &ids)
+            status = _collect_key_owners(store, IDEMPOTENCY, row_keys.at(i), &ids)
     if status.ok():
-        status = _collect_key_owners(store, UNIQUE, &uniques, &ids)
-    moved.resize(work.updates_count)
+        status = _collect_key_owners(store, UNIQUE, &unique_rows, &ids)
+    updated.resize(txn.updates_count)
     lock = MutexLock(store.mutex)
-    jobs_repeat = store.locks.acquire_all(lock, ids.items()) < ids.size()
-    for i in range(work.updates_count):
-        moved.at(i).row = find_leased(store, &work.updates[i])
+    has_duplicate_jobs = store.locks.acquire_all(lock, ids.items()) < ids.size()
+    for i in range(txn.updates_count):
+        updated.at(i).row = find_leased(store, &txn.updates[i])
     lock.unlock()
     if status.ok():
-        pending.updated, pending.has_duplicates = moved, keys_repeat
-        is_good = stage_updates(
-            store, work.updates, work.updates_count, jobs_repeat, work.atomic, now_us, batch, &pending, moved
-        ) or not work.atomic
-    if is_good:
-        status = _stage_groups(store, work, &names, keys_repeat, &pending, now_us, batch, stored)
-        _stage_data(store, work, batch)
-    if status.ok() and is_good and batch.Count() > 0:
+        pending.updated, pending.has_duplicates = updated, has_duplicate_keys
+        is_accepted = stage_updates(
+            store, txn.updates, txn.updates_count, has_duplicate_jobs, txn.atomic, now_us, batch, &pending, updated
+        ) or not txn.atomic
+    if is_accepted:
+        status = _stage_groups(store, txn, &row_keys, has_duplicate_keys, &pending, now_us, batch, enqueued)
+        _stage_data(store, txn, batch)
+    if status.ok() and is_accepted and batch.Count() > 0:
         if pending.side_effects.size() > 0:
             _lock_side_effects(store, &pending, &ids)
         status = store.commit(batch)
-    is_good = is_good and status.ok()
+    is_accepted = is_accepted and status.ok()
     lock.lock()
-    if is_good:
-        _notify_all(store, moves, moved, stored, &pending.side_effects)
+    if is_accepted:
+        _notify_all(store, start_version, updated, enqueued, &pending.side_effects)
     for i in range(ids.size()):
         store.locks.release(ids.at(i)[0])
-    for i in range(keys.size()):
-        store.locks.release(keys.at(i)[0])
+    for i in range(key_locks.size()):
+        store.locks.release(key_locks.at(i)[0])
     lock.unlock()
     return status
 
 
 cdef inline void _collect_retried_unique_rows(
-    Store* store, const Transaction* work, List[string]* uniques
+    Store* store, const Transaction* txn, List[string]* unique_rows
 ) noexcept nogil:
-    """Add the keys of the rows that stand for the unique keys of jobs to be retried, which no job ever changes."""
-    cdef const JobUpdate* move
+    """Append the unique row keys of the jobs to be retried. Unique keys are immutable, so this needs no job locks."""
+    cdef const JobUpdate* update
     cdef Row row
     cdef RecordView job
     cdef size_t i
-    for i in range(work.updates_count):
-        move = work.updates + i
-        if move.command.operation != RETRY:
+    for i in range(txn.updates_count):
+        update = txn.updates + i
+        if update.command.operation != RETRY:
             continue
-        if move.known_key == NULL or not get_job(store, move.known_key, &row).ok():
-            if not find_row(store, move.scope, move.job_id, &row).ok():
-                continue  # as the move itself will find
+        if update.known_key == NULL or not get_job(store, update.known_key, &row).ok():
+            if not find_row(store, update.scope, update.job_id, &row).ok():
+                continue  # the update itself will report the error
         if decode_row(row.key(), row.value(), &job).ok() and not is_nil(job.unique_key):
-            encode_unique_row(row.key(), job.unique_key, uniques.add())
+            encode_unique_row(row.key(), job.unique_key, unique_rows.add())
 
 
 cdef inline Status _collect_key_owners(
-    Store* store, ColumnFamily family, List[string]* names, List[JobId]* ids
+    Store* store, ColumnFamily family, List[string]* row_keys, List[JobId]* ids
 ) noexcept nogil:
-    """Add the ids of the jobs that have the keys by now."""
+    """Append the ids of the jobs that currently own these keys."""
     cdef PinnableSlice job_id
     cdef size_t i
     cdef Status status
-    for i in range(names.size()):
+    for i in range(row_keys.size()):
         job_id.Reset()
-        status = get_value(store, family, slice_of(names.at(i)[0]), &job_id)
+        status = get_value(store, family, slice_of(row_keys.at(i)[0]), &job_id)
         if status.ok() and job_id.size() == JOB_ID_BYTES:
             ids.add()[0] = JobId(job_id.data())
         elif not status.ok() and status.code != CODE_NOT_FOUND:
@@ -164,7 +164,7 @@ cdef inline Status _collect_key_owners(
 
 
 cdef inline void _lock_side_effects(Store* store, PendingChanges* pending, List[JobId]* ids) noexcept nogil:
-    """Claim the new jobs that were changed since: nobody is to meet them before all is told of them."""
+    """Lock the jobs that this call both created and changed, so that no thread uses them before `_notify_all`."""
     cdef MutexLock lock = MutexLock(store.mutex)
     cdef JobId job_id
     cdef size_t i
@@ -178,103 +178,104 @@ cdef inline void _lock_side_effects(Store* store, PendingChanges* pending, List[
 
 cdef inline Status _stage_groups(
     Store* store,
-    const Transaction* work,
-    List[List[string]]* names,
+    const Transaction* txn,
+    List[List[string]]* row_keys,
     bint has_duplicates,
     PendingChanges* pending,
     int64_t now_us,
     WriteBatch* batch,
-    List[List[Outcome]]* stored,
+    List[List[Outcome]]* enqueued,
 ) noexcept nogil:
     cdef const JobGroup* group
     cdef size_t i
     cdef Status status
-    stored.resize(work.groups_count)
-    for i in range(work.groups_count):
-        group = work.groups + i
+    enqueued.resize(txn.groups_count)
+    for i in range(txn.groups_count):
+        group = txn.groups + i
         status = stage_new_jobs(
             store,
             group.scope,
-            work.jobs + group.first,
+            txn.jobs + group.first,
             group.count,
-            work.atomic,
+            txn.atomic,
             now_us,
-            names.at(i),
+            row_keys.at(i),
             has_duplicates,
             pending,
             batch,
-            stored.at(i),
+            enqueued.at(i),
         )
         if not status.ok():
             break
     return status
 
 
-cdef inline void _stage_data(Store* store, const Transaction* work, WriteBatch* batch) noexcept nogil:
+cdef inline void _stage_data(Store* store, const Transaction* txn, WriteBatch* batch) noexcept nogil:
     cdef size_t i
-    for i in range(work.puts_count):
-        if is_nil(work.puts[i].value):
-            batch.Delete(store.database.family(DATA), slice_of_bytes(work.puts[i].key))
+    for i in range(txn.puts_count):
+        if is_nil(txn.puts[i].value):
+            batch.Delete(store.database.family(DATA), slice_of_bytes(txn.puts[i].key))
         else:
             batch.Put(
-                store.database.family(DATA), slice_of_bytes(work.puts[i].key), slice_of_bytes(work.puts[i].value)
+                store.database.family(DATA), slice_of_bytes(txn.puts[i].key), slice_of_bytes(txn.puts[i].value)
             )
 
 
 cdef inline void _notify_all(
-    Store* store, uint64_t moves, List[Outcome]* moved, List[List[Outcome]]* stored, List[Outcome]* changed
+    Store* store, uint64_t start_version, List[Outcome]* updated, List[List[Outcome]]* enqueued,
+    List[Outcome]* side_effects
 ) noexcept nogil:
-    """Tell of every job: what the moves have made of it, the new ones, and what those have made of others."""
+    """Report the updates, then the new jobs, then their side effects. Requires the store mutex."""
     cdef size_t i
     cdef size_t j
-    for i in range(moved.size()):
-        if moved.at(i).status.ok():
-            notify_updated(store, moved.at(i))
-    for i in range(stored.size()):
-        for j in range(stored.at(i).size()):
-            if not stored.at(i).at(j).is_written:
+    for i in range(updated.size()):
+        if updated.at(i).status.ok():
+            notify_updated(store, updated.at(i))
+    for i in range(enqueued.size()):
+        for j in range(enqueued.at(i).size()):
+            if not enqueued.at(i).at(j).is_written:
                 continue
-            if key_state(stored.at(i).at(j).row.key()) == PENDING:
-                notify_enqueued(store, stored.at(i).at(j), moves)
-            elif store.scopes.is_complete():  # it is dead already, and one of those that have changed
-                store.scopes.add(stored.at(i).at(j).row.key())
-    for i in range(changed.size()):
-        notify_updated(store, changed.at(i))
+            if key_state(enqueued.at(i).at(j).row.key()) == PENDING:
+                notify_enqueued(store, enqueued.at(i).at(j), start_version)
+            elif store.scopes.is_complete():  # dead on creation; reported below as a side effect
+                store.scopes.add(enqueued.at(i).at(j).row.key())
+    for i in range(side_effects.size()):
+        notify_updated(store, side_effects.at(i))
 
 
 cdef inline Status enqueue_constrained(
     Store* store, const char* scope, const NewJobView* jobs, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
 ) noexcept nogil:
-    """As `enqueue`, for jobs of which some have to do with others: a transaction that does nothing else."""
-    cdef Transaction work
+    """Like `enqueue`, for jobs that may have unique keys or dependencies. Runs as a transaction."""
+    cdef Transaction txn
     cdef JobGroup group
-    cdef List[Outcome] moved
-    cdef List[List[Outcome]] stored
+    cdef List[Outcome] updated
+    cdef List[List[Outcome]] enqueued
     cdef Status status
     group.scope, group.first, group.count = scope, 0, n
-    work.updates_count = work.puts_count = 0
-    work.jobs, work.groups, work.groups_count = jobs, &group, 1
-    work.atomic = atomic
-    status = transact(store, &work, now_us, &moved, &stored)
-    if stored.size() > 0:
-        out[0] = stored.at(0)[0]
+    txn.updates_count = txn.puts_count = 0
+    txn.jobs, txn.groups, txn.groups_count = jobs, &group, 1
+    txn.atomic = atomic
+    status = transact(store, &txn, now_us, &updated, &enqueued)
+    if enqueued.size() > 0:
+        out[0] = enqueued.at(0)[0]
     return status
 
 
 cdef inline Status retry_jobs(
-    Store* store, const JobUpdate* moves, size_t n, int64_t now_us, List[Outcome]* moved
+    Store* store, const JobUpdate* updates, size_t n, int64_t now_us, List[Outcome]* updated
 ) noexcept nogil:
-    """As `update_jobs`, for dead jobs that are to go back, with their unique keys."""
-    cdef Transaction work
-    cdef List[List[Outcome]] stored
-    work.updates, work.updates_count = moves, n
-    work.groups_count = work.puts_count = 0
-    work.atomic = False
-    return transact(store, &work, now_us, moved, &stored)
+    """Like `update_jobs`, for retries. Runs as a transaction, because dead jobs must reacquire their unique keys."""
+    cdef Transaction txn
+    cdef List[List[Outcome]] enqueued
+    txn.updates, txn.updates_count = updates, n
+    txn.groups_count = txn.puts_count = 0
+    txn.atomic = False
+    return transact(store, &txn, now_us, updated, &enqueued)
 
 
 cdef inline Status get_data(Store* store, CallGuard* guard, Bytes key, PinnableSlice* out) noexcept nogil:
-    """The value of a row of the program's own. `out` may pin a block of the store, so it goes before the visit."""
+    """Read one value of application data. `out` may pin a cache block, so destroy it before `guard`."""
     cdef Status status = guard.enter(store)
     return get_value(store, DATA, slice_of_bytes(key), out) if status.ok() else status
 
@@ -282,13 +283,13 @@ cdef inline Status get_data(Store* store, CallGuard* guard, Bytes key, PinnableS
 cdef inline Status scan_data(
     Store* store, Bytes prefix, Bytes after, size_t limit, size_t max_bytes, List[string]* out
 ) noexcept nogil:
-    """Add up to `limit` keys and their values, in turn, that begin with a prefix and stand behind a key.
+    """Append up to `limit` rows with `prefix`, starting after the key `after`, as alternating keys and values.
 
-    Stops before they come to more than `max_bytes`, but not before it has one.
+    Stops before exceeding `max_bytes`, but always includes the first row.
     """
     cdef CallGuard guard
     cdef Cursor rows
-    cdef size_t bytes = 0
+    cdef size_t total_bytes = 0
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
@@ -296,8 +297,8 @@ cdef inline Status scan_data(
     rows.open_at(store, prefix.data, prefix.size, after.data, after.size)
     while out.size() < 2 * limit and rows.valid():
         if not equal(bytes_of(rows.key()), after):
-            bytes += rows.key().size() + rows.value().size()
-            if out.size() > 0 and bytes > max_bytes:
+            total_bytes += rows.key().size() + rows.value().size()
+            if out.size() > 0 and total_bytes > max_bytes:
                 break
             assign_bytes(out.add(), rows.key().data(), rows.key().size())
             assign_bytes(out.add(), rows.value().data(), rows.value().size())
@@ -305,34 +306,31 @@ cdef inline Status scan_data(
     return rows.status()
 
 
-# One command on many jobs, each as somebody saw it: what an operator chose from a list of them.
-
-
 cdef inline Status update_if_unchanged(
-    Store* store, List[Row]* seen, const Command* command, int64_t now_us, List[Outcome]* out
+    Store* store, List[Row]* expected_rows, const Command* command, int64_t now_us, List[Outcome]* out
 ) noexcept nogil:
-    """Do the same to many jobs in one write; adds an outcome for each that was moved, in order.
+    """Apply one command to previously listed jobs in one write, and append an outcome per updated job, in order.
 
-    A job that has moved since it was seen, or that the command is refused for, is left as it is.
+    Skips jobs that no longer match their row in `expected_rows`, and jobs for which the command is rejected.
     """
-    cdef List[JobUpdate] moves
-    cdef List[Outcome] moved
+    cdef List[JobUpdate] updates
+    cdef List[Outcome] updated
     cdef size_t i
     cdef Status status
-    moves.resize(seen.size())
-    for i in range(seen.size()):
-        moves.at(i).scope = NULL
-        moves.at(i).job_id = seen.at(i).job_id()
-        moves.at(i).known_key = seen.at(i).key()
-        moves.at(i).expected_row = seen.at(i)
-        moves.at(i).command = command[0]
+    updates.resize(expected_rows.size())
+    for i in range(expected_rows.size()):
+        updates.at(i).scope = NULL
+        updates.at(i).job_id = expected_rows.at(i).job_id()
+        updates.at(i).known_key = expected_rows.at(i).key()
+        updates.at(i).expected_row = expected_rows.at(i)
+        updates.at(i).command = command[0]
     if command.operation == RETRY:
-        status = retry_jobs(store, moves.data(), moves.size(), now_us, &moved)
+        status = retry_jobs(store, updates.data(), updates.size(), now_us, &updated)
     else:
-        status = update_jobs(store, moves.data(), moves.size(), False, now_us, &moved)
-    for i in range(moved.size()):
-        if status.ok() and moved.at(i).status.ok():
-            out.add()[0] = moved.at(i)[0]
-        elif status.ok() and moved.at(i).status.code == CODE_STORAGE:
-            status = moved.at(i).status
+        status = update_jobs(store, updates.data(), updates.size(), False, now_us, &updated)
+    for i in range(updated.size()):
+        if status.ok() and updated.at(i).status.ok():
+            out.add()[0] = updated.at(i)[0]
+        elif status.ok() and updated.at(i).status.code == CODE_STORAGE:
+            status = updated.at(i).status
     return status

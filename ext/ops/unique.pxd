@@ -1,7 +1,7 @@
-"""Unique keys: who holds one, and what becomes of that job when another comes with the same key.
+"""Unique keys: ownership, and resolving a conflict between a new job and the key's owner.
 
-Nothing is written when a key becomes free: whether it is held is judged when somebody wants it, by the job that its row
-names. The caller holds the claim of the key and of that job.
+Nothing is written when a key becomes free. Ownership is evaluated on demand, from the job that the key's row points to.
+The caller must hold the locks of both the key and that job.
 """
 
 from libc.stdint cimport int64_t, uint8_t
@@ -20,12 +20,12 @@ from store.apply cimport MAX_INLINE_BYTES, apply_command, apply_decoded
 from store.lookup cimport find_locked, get_value
 from store.store cimport Store, decode_row, slice_of, slice_of_bytes
 
-# Until when a job holds its key; any greater number is a moment. As in telha_queue/job.py.
+# How long a job owns its key. Any greater value is a timestamp. Must match telha_queue/job.py.
 cdef enum:
     UNTIL_LEASED = 1
     UNTIL_DONE = 2
 
-# What becomes of a job whose key another one holds. As there.
+# What to do when another job owns the key. Must match telha_queue/job.py.
 cdef enum OnConflict:
     CONFLICT_RETURN = 0
     CONFLICT_RAISE = 1
@@ -33,11 +33,11 @@ cdef enum OnConflict:
     CONFLICT_COALESCE = 3
 
 cdef enum:
-    REPLACED_AT = 12  # behind "replaced by "
+    REPLACED_AT = 12  # len("replaced by ")
     REPLACED_BYTES = REPLACED_AT + ID_TEXT_BYTES
 
 
-# What a new job brings to its key.
+# The fields of a new job that conflict resolution needs.
 cdef struct UniqueRequest:
     Bytes key
     uint8_t on_conflict
@@ -47,13 +47,13 @@ cdef struct UniqueRequest:
 
 
 cdef inline void encode_unique_row(const char* scope, Bytes key, string* out) noexcept nogil:
-    """Write the key of the row that stands for a unique key."""
+    """Encode a row key of the `unique` column family."""
     assign_bytes(out, scope, SCOPE_BYTES)
     append_bytes(out, key.data, key.size)
 
 
 cdef inline bint owns_unique_key(const RecordView* job, int64_t now_us) noexcept nogil:
-    """Whether a job with a unique key holds it."""
+    """Whether a job's unique key is still in force."""
     if job.unique_until == UNTIL_LEASED:
         return job.state == PENDING
     if job.unique_until == UNTIL_DONE:
@@ -62,21 +62,21 @@ cdef inline bint owns_unique_key(const RecordView* job, int64_t now_us) noexcept
 
 
 cdef inline Status find_key_owner(
-    Store* store, const char* scope, const string& name, Bytes key, int64_t now_us, PendingChanges* pending, Row* row,
-    RecordView* out
+    Store* store, const char* scope, const string& row_key, Bytes key, int64_t now_us, PendingChanges* pending,
+    Row* row, RecordView* out
 ) noexcept nogil:
-    """The job that holds a unique key, as this call leaves it so far; CODE_NOT_FOUND when the key is free."""
+    """Read the job that owns a unique key, including staged changes. Returns CODE_NOT_FOUND if the key is free."""
     cdef PinnableSlice job_id
-    cdef UniqueKeyOwner* fresh = pending.find_unique_owner(name)
+    cdef UniqueKeyOwner* staged_owner = pending.find_unique_owner(row_key)
     cdef Status status
-    if fresh != NULL:
-        row[0] = fresh.row
+    if staged_owner != NULL:
+        row[0] = staged_owner.row
     else:
-        status = get_value(store, UNIQUE, slice_of(name), &job_id)
+        status = get_value(store, UNIQUE, slice_of(row_key), &job_id)
         if not status.ok():
             return status
         if job_id.size() != JOB_ID_BYTES:
-            return status_corrupt(b"the unique row has a wrong length")
+            return status_corrupt(b"the unique row has an invalid length (expected 16 bytes)")
         status = find_locked(store, scope, job_id.data(), NULL, PENDING, row)
         if not status.ok():
             return status
@@ -89,67 +89,68 @@ cdef inline Status find_key_owner(
 
 cdef inline Status resolve_conflict(
     Store* store,
-    const UniqueRequest* wanting,
-    const RecordView* holder,
+    const UniqueRequest* request,
+    const RecordView* owner,
     int64_t now_us,
     WriteBatch* batch,
     PendingChanges* pending,
     Outcome* outcome,
-    bint* gives_way,
+    bint* replaces_owner,
 ) noexcept nogil:
-    """What becomes of a new job whose outcome has the row of the job that holds its key.
+    """Apply a new job's conflict policy. On entry, `outcome.row` is the owner's row.
 
-    That row is its outcome, or a fault is; or else the holder `gives_way` to it, by `replace_key_owner`.
+    The result is the owner (possibly coalesced) or an error. For CONFLICT_REPLACE this only sets `replaces_owner`, and
+    the caller must stage the new job and call `replace_key_owner`.
     """
-    if wanting.on_conflict == CONFLICT_RETURN:
+    if request.on_conflict == CONFLICT_RETURN:
         return Status()
-    if wanting.on_conflict == CONFLICT_REPLACE:
-        gives_way[0] = True
+    if request.on_conflict == CONFLICT_REPLACE:
+        replaces_owner[0] = True
         return Status()
-    if wanting.on_conflict == CONFLICT_COALESCE and holder.state == PENDING and equal(holder.kind, wanting.kind):
-        return _coalesce(store, wanting, holder, now_us, batch, pending, outcome)
-    return status_rejected(CODE_UNIQUE_CONFLICT, 0, holder.state)
+    if request.on_conflict == CONFLICT_COALESCE and owner.state == PENDING and equal(owner.kind, request.kind):
+        return _coalesce(store, request, owner, now_us, batch, pending, outcome)
+    return status_rejected(CODE_UNIQUE_CONFLICT, 0, owner.state)
 
 
 cdef inline Status _coalesce(
     Store* store,
-    const UniqueRequest* wanting,
-    const RecordView* holder,
+    const UniqueRequest* request,
+    const RecordView* owner,
     int64_t now_us,
     WriteBatch* batch,
     PendingChanges* pending,
     Outcome* outcome,
 ) noexcept nogil:
-    """The holder stays where it is, and takes payload and headers. A payload in a row of its own stays in one."""
-    cdef Outcome moved
+    """Replace the owner's payload and headers, keeping its queue position. An external payload stays external."""
+    cdef Outcome updated
     cdef Command command
-    cdef CoalescedFields brought
+    cdef CoalescedFields fields
     cdef Status status
-    cdef bint is_aside = is_nil(holder.payload) or wanting.payload.size > MAX_INLINE_BYTES
-    brought.payload = nil() if is_aside else wanting.payload
-    brought.payload_bytes = wanting.payload.size
-    brought.headers = wanting.headers
+    cdef bint is_external = is_nil(owner.payload) or request.payload.size > MAX_INLINE_BYTES
+    fields.payload = nil() if is_external else request.payload
+    fields.payload_bytes = request.payload.size
+    fields.headers = request.headers
     command.operation = COALESCE
-    command.coalesced = &brought
-    status = apply_decoded(store, outcome.row, holder, &command, now_us, batch, &moved)
+    command.coalesced = &fields
+    status = apply_decoded(store, outcome.row, owner, &command, now_us, batch, &updated)
     if not status.ok():
         return status
-    if is_aside:
+    if is_external:
         batch.Put(
-            store.database.family(PAYLOADS), Slice(moved.row.job_id(), JOB_ID_BYTES), slice_of_bytes(wanting.payload)
+            store.database.family(PAYLOADS), Slice(updated.row.job_id(), JOB_ID_BYTES), slice_of_bytes(request.payload)
         )
-    outcome.row = moved.row
-    pending.side_effects.add()[0] = moved
+    outcome.row = updated.row
+    pending.side_effects.add()[0] = updated
     return status
 
 
 cdef inline Status replace_key_owner(
     Store* store, const Row& row, const char* new_id, int64_t now_us, WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Cancel the job that has held a key, for the sake of a new one. One that has ended stays as it is."""
+    """Cancel a key's previous owner in favor of the job `new_id`. A finished owner is left unchanged."""
     cdef char[REPLACED_BYTES] detail
     cdef Command command
-    cdef Outcome moved
+    cdef Outcome updated
     cdef Status status
     if key_state(row.key()) != PENDING and key_state(row.key()) != LEASED:
         return status
@@ -158,48 +159,48 @@ cdef inline Status replace_key_owner(
     command.detail.size = REPLACED_BYTES
     memcpy(detail, b"replaced by ", REPLACED_AT)
     format_job_id(detail + REPLACED_AT, new_id)
-    status = apply_command(store, row, &command, now_us, batch, &moved)
+    status = apply_command(store, row, &command, now_us, batch, &updated)
     if status.ok():
-        pending.side_effects.add()[0] = moved
+        pending.side_effects.add()[0] = updated
     return status
 
 
 cdef inline Status retry_with_unique_key(
     Store* store, const Row& row, const Command* command, int64_t now_us, WriteBatch* batch, PendingChanges* pending,
-    Outcome* moved
+    Outcome* updated
 ) noexcept nogil:
-    """Put a dead job back, and with it its unique key, if it has one.
+    """Retry a dead job and reacquire its unique key, if it has one.
 
-    CODE_UNIQUE_CONFLICT, and the row of the job that holds the key, when that is another one.
+    If another job owns the key, returns CODE_UNIQUE_CONFLICT with that job's row in `updated`.
     """
     cdef RecordView job
-    cdef RecordView holder
-    cdef Row held
-    cdef string name
+    cdef RecordView owner
+    cdef Row owner_row
+    cdef string row_key
     cdef bint is_free
     cdef Status status = decode_row(row.key(), row.value(), &job)
     if not status.ok():
         return status
     if is_nil(job.unique_key) or job.state != DEAD:
-        return apply_decoded(store, row, &job, command, now_us, batch, moved)
-    encode_unique_row(row.key(), job.unique_key, &name)
-    status = find_key_owner(store, row.key(), name, job.unique_key, now_us, pending, &held, &holder)
+        return apply_decoded(store, row, &job, command, now_us, batch, updated)
+    encode_unique_row(row.key(), job.unique_key, &row_key)
+    status = find_key_owner(store, row.key(), row_key, job.unique_key, now_us, pending, &owner_row, &owner)
     is_free = status.code == CODE_NOT_FOUND
-    if status.ok() and memcmp(held.job_id(), row.job_id(), JOB_ID_BYTES) != 0:
-        moved.row = held
-        return status_rejected(CODE_UNIQUE_CONFLICT, 0, holder.state)
+    if status.ok() and memcmp(owner_row.job_id(), row.job_id(), JOB_ID_BYTES) != 0:
+        updated.row = owner_row
+        return status_rejected(CODE_UNIQUE_CONFLICT, 0, owner.state)
     if status.ok() or is_free:
-        status = apply_decoded(store, row, &job, command, now_us, batch, moved)
+        status = apply_decoded(store, row, &job, command, now_us, batch, updated)
     if status.ok() and is_free:
-        put_unique_key(store, name, moved.row, batch, pending)
+        put_unique_key(store, row_key, updated.row, batch, pending)
     return status
 
 
 cdef inline void put_unique_key(
-    Store* store, const string& name, const Row& row, WriteBatch* batch, PendingChanges* pending
+    Store* store, const string& row_key, const Row& row, WriteBatch* batch, PendingChanges* pending
 ) noexcept nogil:
-    """Make a unique key lead to a job."""
-    cdef UniqueKeyOwner* fresh = pending.unique_owners.add()
-    batch.Put(store.database.family(UNIQUE), slice_of(name), Slice(row.job_id(), JOB_ID_BYTES))
-    fresh.name = name
-    fresh.row = row
+    """Stage the row that points a unique key to this job."""
+    cdef UniqueKeyOwner* staged_owner = pending.unique_owners.add()
+    batch.Put(store.database.family(UNIQUE), slice_of(row_key), Slice(row.job_id(), JOB_ID_BYTES))
+    staged_owner.name = row_key
+    staged_owner.row = row

@@ -1,6 +1,6 @@
-"""Verbs on jobs that the caller names: what happens to a job between its lease and its end, and what operators ask.
+"""Operations on jobs identified by id, such as complete, fail, extend, cancel and reschedule.
 
-Read, decide, write, all under the claims of the jobs concerned. What is decided is record/transitions.pxd's affair.
+Each reads the job, applies a transition (record/transitions.pxd) and commits, all under the job's lock.
 """
 
 from libc.stdint cimport int64_t
@@ -19,22 +19,22 @@ from store.notify cimport notify_updated
 from store.store cimport CallGuard, Store, reset_thread_batch
 
 
-# Which job, and what is asked of it. A scope of NULL takes the job of any scope.
+# A command for one job. A NULL scope matches any scope.
 cdef struct JobUpdate:
     const char* scope
     const char* job_id
-    const char* known_key  # the job's key in some state, which saves a look-up; or NULL
-    const Row* expected_row  # the row as which it was chosen, and no other will do; or NULL
+    const char* known_key  # optional: the job's key in any state, which saves a lookup
+    const Row* expected_row  # optional: the job must still match this row
     Command command
 
 
 cdef inline Status update_jobs(
-    Store* store, const JobUpdate* moves, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
+    Store* store, const JobUpdate* updates, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
 ) noexcept nogil:
-    """Make n moves in one write; adds one outcome each, in order.
+    """Apply `n` updates in one write, with one outcome per update. Updates to the same job apply in order.
 
-    A refused move changes nothing and harms no other, unless the call is to be `atomic`: then nothing is written, and
-    the outcomes up to the refused one count. Moves of the same job are made one after the other.
+    A rejected update does not affect the others. With `atomic`, it prevents the write, and only the outcomes up to and
+    including the rejected one are meaningful.
     """
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
@@ -42,34 +42,34 @@ cdef inline Status update_jobs(
     cdef MutexLock lock
     cdef size_t i
     cdef size_t distinct
-    cdef bint is_off = False
+    cdef bint is_aborted = False
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     store.advance_time(now_us)
     ids.resize(n)
     for i in range(n):
-        ids.at(i)[0] = JobId(moves[i].job_id)
+        ids.at(i)[0] = JobId(updates[i].job_id)
     out.resize(n)
     lock = MutexLock(store.mutex)
     distinct = store.locks.acquire_all(lock, ids.items())
     for i in range(n):
-        out.at(i).row = find_leased(store, &moves[i])
+        out.at(i).row = find_leased(store, &updates[i])
     lock.unlock()
-    is_off = not stage_updates(store, moves, n, distinct < n, atomic, now_us, batch, NULL, out) and atomic
-    if batch.Count() > 0 and not is_off:
+    is_aborted = not stage_updates(store, updates, n, distinct < n, atomic, now_us, batch, NULL, out) and atomic
+    if batch.Count() > 0 and not is_aborted:
         status = store.commit(batch)
     lock.lock()
     for i in range(n):
         store.locks.release(ids.at(i)[0])
-        if status.ok() and out.at(i).status.ok() and not is_off:
+        if status.ok() and out.at(i).status.ok() and not is_aborted:
             notify_updated(store, out.at(i))
     return status
 
 
 cdef inline bint stage_updates(
     Store* store,
-    const JobUpdate* moves,
+    const JobUpdate* updates,
     size_t n,
     bint has_duplicates,
     bint atomic,
@@ -78,62 +78,61 @@ cdef inline bint stage_updates(
     PendingChanges* pending,
     List[Outcome]* out,
 ) noexcept nogil:
-    """Fill the batch with moves of jobs whose claims are held, and the outcomes; whether none was refused.
+    """Stage updates to locked jobs and fill in their outcomes. Returns True if none was rejected.
 
-    `out` has n outcomes, with the rows of those that `find_leased` knows. With `atomic` it ends at the first refusal.
-    `pending` is given by a call that has the claims which retries need, see `transact`; else it is NULL, and none
-    retries.
+    `out` must have `n` outcomes, initialized with the rows from `find_leased`. With `atomic`, stops at the first
+    rejection. Retries require `pending` and the extra locks that `transact` takes; other callers pass NULL.
     """
     cdef Row row
     cdef size_t i
-    cdef bint is_good = True
+    cdef bint all_accepted = True
     for i in range(n):
-        out.at(i).status = _current_row(store, moves, i, has_duplicates, out, &row)
-        if out.at(i).status.ok() and moves[i].command.operation == RETRY:
-            out.at(i).status = retry_job(store, row, &moves[i].command, now_us, batch, pending, out.at(i))
+        out.at(i).status = _current_row(store, updates, i, has_duplicates, out, &row)
+        if out.at(i).status.ok() and updates[i].command.operation == RETRY:
+            out.at(i).status = retry_job(store, row, &updates[i].command, now_us, batch, pending, out.at(i))
         elif out.at(i).status.ok():
-            out.at(i).status = apply_command(store, row, &moves[i].command, now_us, batch, out.at(i))
-            if not is_nil(moves[i].command.external_result) and out.at(i).status.ok():
-                put_result(store, batch, out.at(i).row, moves[i].command.external_result)
-        is_good = is_good and out.at(i).status.ok()
-        if atomic and not is_good:
+            out.at(i).status = apply_command(store, row, &updates[i].command, now_us, batch, out.at(i))
+            if not is_nil(updates[i].command.external_result) and out.at(i).status.ok():
+                put_result(store, batch, out.at(i).row, updates[i].command.external_result)
+        all_accepted = all_accepted and out.at(i).status.ok()
+        if atomic and not all_accepted:
             break
-    return is_good
+    return all_accepted
 
 
 cdef inline Status _current_row(
-    Store* store, const JobUpdate* moves, size_t i, bint has_duplicates, List[Outcome]* out, Row* row
+    Store* store, const JobUpdate* updates, size_t i, bint has_duplicates, List[Outcome]* out, Row* row
 ) noexcept nogil:
-    """The row as this call has it so far: as an earlier move of the same job left it, or as it is stored."""
-    cdef State likely = _likely_state(moves[i].command.operation)
+    """Get the row for update `i`: the result of an earlier update in this call, or else the stored row."""
+    cdef State likely_state = _likely_state(updates[i].command.operation)
     cdef size_t j = i if has_duplicates else 0
     cdef Status status
     while j > 0:
         j -= 1
-        if out.at(j).status.ok() and memcmp(moves[j].job_id, moves[i].job_id, JOB_ID_BYTES) == 0:
-            if moves[i].scope != NULL and memcmp(moves[i].scope, out.at(j).row.key(), SCOPE_BYTES) != 0:
+        if out.at(j).status.ok() and memcmp(updates[j].job_id, updates[i].job_id, JOB_ID_BYTES) == 0:
+            if updates[i].scope != NULL and memcmp(updates[i].scope, out.at(j).row.key(), SCOPE_BYTES) != 0:
                 return status_of(CODE_NOT_FOUND)
             row[0] = out.at(j).row
             return Status()
     if not out.at(i).row.is_null():
         row[0] = out.at(i).row
     else:
-        status = find_locked(store, moves[i].scope, moves[i].job_id, moves[i].known_key, likely, row)
-    if moves[i].expected_row != NULL and status.ok() and not is_unchanged(row[0], moves[i].expected_row[0]):
+        status = find_locked(store, updates[i].scope, updates[i].job_id, updates[i].known_key, likely_state, row)
+    if updates[i].expected_row != NULL and status.ok() and not is_unchanged(row[0], updates[i].expected_row[0]):
         return status_of(CODE_NOT_FOUND)
     return status
 
 
-cdef inline State _likely_state(Operation verb) noexcept nogil:
-    """Where to look first for a job that is to be moved so."""
-    if verb == RETRY:
+cdef inline State _likely_state(Operation op) noexcept nogil:
+    """The state to try first when looking up a job for this operation."""
+    if op == RETRY:
         return DEAD
-    return PENDING if verb == CANCEL or verb == RESCHEDULE else LEASED
+    return PENDING if op == CANCEL or op == RESCHEDULE else LEASED
 
 
-cdef inline Row find_leased(Store* store, const JobUpdate* move) noexcept nogil:
-    """The row of a leased job from memory, if it is there and in the scope that is asked for; else null."""
-    cdef Row leased = store.leased_rows.find(move.job_id)
-    if not leased.is_null() and move.scope != NULL and memcmp(move.scope, leased.key(), SCOPE_BYTES) != 0:
+cdef inline Row find_leased(Store* store, const JobUpdate* update) noexcept nogil:
+    """Return a leased job's cached row, or a null row on a miss or scope mismatch. Requires the store mutex."""
+    cdef Row row = store.leased_rows.find(update.job_id)
+    if not row.is_null() and update.scope != NULL and memcmp(update.scope, row.key(), SCOPE_BYTES) != 0:
         return Row()
-    return leased
+    return row

@@ -20,16 +20,16 @@ from store.store cimport Store, decode_row, put_release_marker, slice_of, slice_
 
 
 cdef inline Status apply_command(
-    Store* store, const Row& row, const Command* command, int64_t now_us, WriteBatch* batch, Outcome* moved
+    Store* store, const Row& row, const Command* command, int64_t now_us, WriteBatch* batch, Outcome* outcome
 ) noexcept nogil:
-    """Apply a command to a row. On a fault `moved` and the batch are left as they are.
+    """Apply a command to a row and stage the result. On error, `outcome` and the batch are unchanged.
 
-    CODE_INVALID_TRANSITION also stands for "not due": no verb that a user calls can be refused for that.
+    CODE_INVALID_TRANSITION also means "not due yet", which only internal commands can encounter.
     """
     cdef UninitializedView job
     cdef Status status = decode_row(row.key(), row.value(), &job.view)
     if status.ok():
-        status = apply_decoded(store, row, &job.view, command, now_us, batch, moved)
+        status = apply_decoded(store, row, &job.view, command, now_us, batch, outcome)
     return status
 
 
@@ -40,54 +40,55 @@ cdef inline Status apply_decoded(
     const Command* command,
     int64_t now_us,
     WriteBatch* batch,
-    Outcome* moved,
+    Outcome* outcome,
 ) noexcept nogil:
-    """The same for a row that has been taken apart already."""
-    cdef UninitializedView blank
-    cdef RecordView* after = &blank.view
-    cdef TransitionEvent made
+    """Like `apply_command`, for a row that is already decoded."""
+    cdef UninitializedView buffer
+    cdef RecordView* updated = &buffer.view
+    cdef TransitionEvent transition
     cdef Policy policy
-    cdef int refusal
+    cdef int rejection
     policy_for(store, job.kind, &policy)
-    refusal = step(job, command, now_us, &policy, after, &made)
-    if refusal != APPLIED:
+    rejection = step(job, command, now_us, &policy, updated, &transition)
+    if rejection != APPLIED:
         return status_rejected(
-            CODE_LEASE_CONFLICT if refusal == LEASE_CONFLICT else CODE_INVALID_TRANSITION,
+            CODE_LEASE_CONFLICT if rejection == LEASE_CONFLICT else CODE_INVALID_TRANSITION,
             job.lease_generation,
             job.state,
         )
-    moved.row = encode_row(row.key(), after[0], &made.event)
-    moved.due_us = after.lease_deadline if after.state == LEASED else after.not_before
-    moved.is_written = True
-    if key_priority(row.key()) != after.priority or row.is_archived():
-        moved.old_row = row
-    put_updated_job(store, batch, job.kind, row, moved.row)
-    if after.has_dependents >= 0 and (after.state == COMPLETED or after.state == DEAD):
+    outcome.row = encode_row(row.key(), updated[0], &transition.event)
+    outcome.due_us = updated.lease_deadline if updated.state == LEASED else updated.not_before
+    outcome.is_written = True
+    if key_priority(row.key()) != updated.priority or row.is_archived():
+        outcome.old_row = row
+    put_updated_job(store, batch, job.kind, row, outcome.row)
+    if updated.has_dependents >= 0 and (updated.state == COMPLETED or updated.state == DEAD):
         put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
-    if job.expires_at >= 0 and job.state == DEAD and after.state == PENDING:
-        # The row of a job that was dead at its time may be gone; that of one that expires no more has to go.
-        if after.expires_at >= 0:
-            put_expiry(store, batch, after.expires_at, row.job_id())
+    if job.expires_at >= 0 and job.state == DEAD and updated.state == PENDING:
+        # The reaper may have deleted the expiry row while the job was dead. Rewrite it, or delete it if the job no
+        # longer expires.
+        if updated.expires_at >= 0:
+            put_expiry(store, batch, updated.expires_at, row.job_id())
         else:
             delete_expiry(store, batch, job.expires_at, row.job_id())
     return Status()
 
 
-# One transition is one WriteBatch: what a new job and a moved job are made of on disk.
+# Staging rows.
 #
-# Every row that belongs to a job is written in the batch that writes the job, so that no crash can part them. The batch
-# is a fresh one of the calling thread: what becomes of the numbers of jobs is gathered beside it.
+# All rows of a job go into the same WriteBatch as its record, so a crash cannot leave them inconsistent. The batch must
+# come from reset_thread_batch(), because the count deltas are recorded alongside that batch.
 
 
 cdef enum:
     TIME_BYTES = 8
-    EXPIRY_BYTES = TIME_BYTES + 16  # and a job id
-    # A longer payload or result stands in a row of its own, so that no transition has to copy it.
+    EXPIRY_BYTES = TIME_BYTES + 16  # expires_at, job id
+    # A larger payload or result is stored in a separate row, so that transitions do not copy it.
     MAX_INLINE_BYTES = 4096
 
 
 cdef inline void encode_expiry(char* out, int64_t expires_at, const char* job_id) noexcept nogil:
-    """Write the key of a job's row in the expiries family, which has no value."""
+    """Encode a key of the `expiries` column family. These rows have empty values."""
     put_be64(out, <uint64_t>expires_at)
     memcpy(out + TIME_BYTES, job_id, JOB_ID_BYTES)
 
@@ -108,52 +109,55 @@ cdef inline void put_new_job(
     Store* store,
     WriteBatch* batch,
     const Row& row,
-    Bytes payload_aside,
-    const string* idempotency_name,
+    Bytes external_payload,
+    const string* idempotency_row,
     int64_t expires_at,
 ) noexcept nogil:
-    """Add a job with its side rows. A payload of nil stands in the record; a NULL name means no idempotency key."""
+    """Stage a new job and its index rows.
+
+    `external_payload` is nil if the payload is inline. `idempotency_row` is NULL if the job has no idempotency key.
+    """
     cdef char[ID_ROW_BYTES] id_row
     cdef Slice job_id = Slice(row.job_id(), JOB_ID_BYTES)
     encode_id_row(id_row, row.key(), row.key())
     batch.Put(store.database.family(JOBS), Slice(row.key(), KEY_BYTES), slice_of_bytes(row.value()))
     batch.Put(store.database.family(IDS), job_id, Slice(id_row, ID_ROW_BYTES))
-    if idempotency_name != NULL:
-        batch.Put(store.database.family(IDEMPOTENCY), slice_of(idempotency_name[0]), job_id)
-    if not is_nil(payload_aside):
-        batch.Put(store.database.family(PAYLOADS), job_id, slice_of_bytes(payload_aside))
+    if idempotency_row != NULL:
+        batch.Put(store.database.family(IDEMPOTENCY), slice_of(idempotency_row[0]), job_id)
+    if not is_nil(external_payload):
+        batch.Put(store.database.family(PAYLOADS), job_id, slice_of_bytes(external_payload))
     if expires_at >= 0:
         put_expiry(store, batch, expires_at, row.job_id())
     thread_count_deltas().increment(row.key(), kind_of(row.value()), key_state(row.key()))
 
 
 cdef inline void put_updated_job(
-    Store* store, WriteBatch* batch, Bytes kind, const Row& old, const Row& row
+    Store* store, WriteBatch* batch, Bytes kind, const Row& old_row, const Row& row
 ) noexcept nogil:
-    """Add a transition: the old row goes, the new one comes; the id row follows a new priority. See put_result."""
+    """Stage the replacement of `old_row` by `row`, updating the id row if the priority changed."""
     cdef ColumnFamilyHandle* jobs = store.database.family(JOBS)
     cdef char[ID_ROW_BYTES] id_row
-    cdef bint has_place = key_priority(old.key()) == key_priority(row.key())
-    if old.is_archived():
-        batch.Delete(store.database.family(ARCHIVE), Slice(old.key(), KEY_BYTES))
+    cdef bint same_priority = key_priority(old_row.key()) == key_priority(row.key())
+    if old_row.is_archived():
+        batch.Delete(store.database.family(ARCHIVE), Slice(old_row.key(), KEY_BYTES))
         thread_count_deltas().increment(row.key(), kind, key_state(row.key()))
-    elif key_state(old.key()) != key_state(row.key()) or not has_place:  # the rest of a key never changes
-        batch.Delete(jobs, Slice(old.key(), KEY_BYTES))
-    if key_state(old.key()) != key_state(row.key()) and not old.is_archived():
-        thread_count_deltas().transfer(row.key(), kind, key_state(old.key()), key_state(row.key()))
+    elif key_state(old_row.key()) != key_state(row.key()) or not same_priority:  # other key fields are fixed
+        batch.Delete(jobs, Slice(old_row.key(), KEY_BYTES))
+    if key_state(old_row.key()) != key_state(row.key()) and not old_row.is_archived():
+        thread_count_deltas().transfer(row.key(), kind, key_state(old_row.key()), key_state(row.key()))
     batch.Put(jobs, Slice(row.key(), KEY_BYTES), slice_of_bytes(row.value()))
-    if not has_place:
+    if not same_priority:
         encode_id_row(id_row, row.key(), row.key())
         batch.Put(store.database.family(IDS), Slice(row.job_id(), JOB_ID_BYTES), Slice(id_row, ID_ROW_BYTES))
 
 
 cdef inline void put_result(Store* store, WriteBatch* batch, const Row& row, Bytes external_result) noexcept nogil:
-    """Add the result of a job that is completed in the same batch."""
+    """Stage the external result of a job that the same batch completes."""
     batch.Put(store.database.family(RESULTS), Slice(row.job_id(), JOB_ID_BYTES), slice_of_bytes(external_result))
 
 
 cdef inline void policy_for(Store* store, Bytes kind, Policy* out) noexcept nogil:
-    """What the settings say for a job of this kind; a kind with a base of its own has it as floor of its cap."""
+    """Fill in the retry policy for a kind. A per-kind backoff base raises the cap to at least that base."""
     cdef int64_t base_secs = store.settings.kind_base_secs(kind.data, kind.size)
     cdef int64_t cap_secs = store.settings.backoff_cap_secs
     if base_secs < 0:

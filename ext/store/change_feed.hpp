@@ -1,9 +1,9 @@
-// The changes of jobs that a store keeps, each with a number, for those who follow them. Knows in which order
-// they may be told, and which are gone; knows nothing of who asks.
+// The change feed: a bounded, sequence-numbered log of job transitions.
 //
-// A change is a row of the changes family in the write that changes the job, taken from the very rows of that write.
-// Numbers are given out as writes begin, and a change is told once every write with a lower number is over. A write
-// that failed may be there after all when the store is opened again, so until then nothing behind it is told.
+// Each change is a row in the `changes` column family. It is derived from the job rows in a write batch and committed
+// in that same batch. Sequence numbers are assigned when a write begins, and a change becomes visible once all writes
+// with lower numbers have finished. A failed write may still appear after the store is reopened, so until then it hides
+// all later changes.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -28,19 +28,19 @@ namespace telha {
 
 class ChangeFeed {
  public:
-  static constexpr uint64_t kSequenceGap = uint64_t{1}
-                                           << 32;  // by which numbers go on when others may have been given out
+  // How far the sequence jumps when readers may already have seen the next numbers.
+  static constexpr uint64_t kSequenceGap = uint64_t{1} << 32;
   static constexpr size_t kNumberBytes = 8;
-  static constexpr size_t kStateAt = 8, kScopeAt = 9, kJobIdAt = 41, kKindAt = 57;  // in a value, behind the time
+  static constexpr size_t kStateAt = 8, kScopeAt = 9, kJobIdAt = 41, kKindAt = 57;  // value offsets; the time is at 0
 
   struct FeedBounds {
-    uint64_t oldest = 0;    // the least number that is kept
-    uint64_t end = 0;       // what is below may be told
-    uint64_t next = 0;      // what is below was given out
-    uint64_t capacity = 0;  // how many are kept at least; 0: none
+    uint64_t oldest = 0;    // lowest retained sequence number
+    uint64_t end = 0;       // lower numbers are visible to readers
+    uint64_t next = 0;      // next number to assign
+    uint64_t capacity = 0;  // minimum number of changes to retain; 0 disables the feed
   };
 
-  std::mutex config_mutex;  // what is kept: one who changes that at a time
+  std::mutex config_mutex;  // serializes capacity changes, including their commit
 
   bool is_enabled() const noexcept { return is_enabled_.load(std::memory_order_relaxed); }
 
@@ -49,7 +49,8 @@ class ChangeFeed {
     return {oldest_, in_flight_.empty() ? next_ : *in_flight_.begin(), next_, capacity_};
   }
 
-  // Before a write, while it is on: adds to the batch the changes that it makes. Returns what end_write() asks for.
+  // Appends the batch's change rows to it. Call before the write, if the feed is enabled. Returns the first sequence
+  // number, to be passed to end_write(), or 0 if the batch has no changes.
   uint64_t begin_write(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
     Reader reader(database, now_us);
     (void)batch->Iterate(&reader);
@@ -74,8 +75,8 @@ class ChangeFeed {
     in_flight_.erase(first);
   }
 
-  // Keeps the newest changes from now on, 0 for none, as the batch then says. Requires that no write is under way.
-  // The write of that batch comes afterwards.
+  // Sets how many changes to retain (0 disables the feed) and stages the new bounds. Requires that no write is in
+  // flight. The caller then commits `batch`.
   void set_capacity(uint64_t capacity, const Database& database, rocksdb::WriteBatch* batch) noexcept {
     std::lock_guard lock(mutex_);
     if (capacity_ == 0 || capacity == 0) oldest_ = next_;
@@ -85,20 +86,19 @@ class ChangeFeed {
     put_bounds(database, batch);
   }
 
-  // Goes on with numbers that nobody was told of before, and none of the changes so far. Likewise.
+  // Discards all changes and jumps to sequence numbers that no reader has seen. Same contract as set_capacity().
   void skip_sequence(const Database& database, rocksdb::WriteBatch* batch) noexcept {
     std::lock_guard lock(mutex_);
     oldest_ = next_ = next_ + kSequenceGap;
     put_bounds(database, batch);
   }
 
-  // As the store that was just opened has it.
+  // Loads the capacity and bounds from a newly opened database.
   rocksdb::Status load(const Database& database) noexcept {
     std::lock_guard lock(mutex_);
     rocksdb::PinnableSlice bounds;
     rocksdb::DB* const db = database.db();
-    rocksdb::Status status =
-        db->Get(rocksdb::ReadOptions(), database.family(ColumnFamily::kMeta), kBoundsName, &bounds);
+    rocksdb::Status status = db->Get(rocksdb::ReadOptions(), database.family(ColumnFamily::kMeta), kBoundsKey, &bounds);
     in_flight_.clear();
     capacity_ = 0;
     oldest_ = next_ = 1;
@@ -128,9 +128,9 @@ class ChangeFeed {
   }
 
  private:
-  static constexpr const char* kBoundsName = "changes";
+  static constexpr const char* kBoundsKey = "changes";
 
-  // The changes that a batch makes, as values of the changes family.
+  // Derives the values of the change rows from the job rows in a batch.
   class Reader : public rocksdb::WriteBatch::Handler {
    public:
     Reader(const Database& database, uint64_t now_us) noexcept
@@ -142,7 +142,7 @@ class ChangeFeed {
 
     rocksdb::Status PutCF(uint32_t family, const rocksdb::Slice& key, const rocksdb::Slice& value) override {
       if (!is_job(family, key)) return rocksdb::Status::OK();
-      if (std::exchange(is_amended_, false)) return rocksdb::Status::OK();
+      if (std::exchange(skip_next_put_, false)) return rocksdb::Status::OK();
       if (!deleted_key_.empty() &&
           std::memcmp(deleted_key_.data() + Row::kJobIdAt, key.data() + Row::kJobIdAt, JobId::kBytes) == 0) {
         deleted_key_.clear();
@@ -154,8 +154,8 @@ class ChangeFeed {
       }
       record::RecordView job;
       record::Event event;
-      const char* why = nullptr;
-      if (record::decode(value.data(), value.size(), &job, &why) != record::kOk) return rocksdb::Status::OK();
+      const char* reason = nullptr;
+      if (record::decode(value.data(), value.size(), &job, &reason) != record::kOk) return rocksdb::Status::OK();
       record::Reader last(job.last_event);
       if (is_nil(job.last_event) || !record::read_event(last, &event)) return rocksdb::Status::OK();
       if (equal(event.transition, text("extended"))) return rocksdb::Status::OK();
@@ -163,7 +163,7 @@ class ChangeFeed {
       return rocksdb::Status::OK();
     }
 
-    // The row of a job that moves goes right before its new one comes; the row of one that is removed just goes.
+    // A delete followed directly by a put of the same job is a transition. A delete alone is a removal.
     rocksdb::Status DeleteCF(uint32_t family, const rocksdb::Slice& key) override {
       if (!is_job(family, key)) return rocksdb::Status::OK();
       end();
@@ -171,8 +171,8 @@ class ChangeFeed {
       return rocksdb::Status::OK();
     }
 
-    // Stands before the row of a job to which nothing has happened, see put_without_event.
-    void LogData(const rocksdb::Slice&) override { is_amended_ = true; }
+    // Marks the next job row as bookkeeping that produces no change. See put_without_event() in ops/dependencies.pxd.
+    void LogData(const rocksdb::Slice&) override { skip_next_put_ = true; }
 
     rocksdb::Status DeleteRangeCF(uint32_t, const rocksdb::Slice&, const rocksdb::Slice&) override {
       return rocksdb::Status::OK();
@@ -202,19 +202,19 @@ class ChangeFeed {
     uint32_t jobs_;
     uint32_t archive_;
     uint64_t now_us_;
-    bool is_amended_ = false;
-    std::string deleted_key_;  // the key of a row that went, and nothing came for it yet
+    bool skip_next_put_ = false;
+    std::string deleted_key_;  // the last deleted job key, until a put matches it
   };
 
   static void put(std::string* out, uint64_t number) noexcept {
     for (int shift = 56; shift >= 0; shift -= 8) out->push_back(static_cast<char>(number >> shift));
   }
 
-  // Says what is kept, and removes what is not.
+  // Stages the bounds row and the deletion of all changes below `oldest_`.
   void put_bounds(const Database& database, rocksdb::WriteBatch* batch) const noexcept {
     std::string bounds = key(capacity_);
     put(&bounds, oldest_);
-    (void)batch->Put(database.family(ColumnFamily::kMeta), kBoundsName, bounds);
+    (void)batch->Put(database.family(ColumnFamily::kMeta), kBoundsKey, bounds);
     (void)batch->DeleteRange(database.family(ColumnFamily::kChanges), key(0), key(oldest_));
   }
 
@@ -223,7 +223,7 @@ class ChangeFeed {
   uint64_t capacity_ = 0;
   uint64_t oldest_ = 1;
   uint64_t next_ = 1;
-  std::set<uint64_t> in_flight_;  // the first number of each write that is not over
+  std::set<uint64_t> in_flight_;  // first sequence number of each unfinished or failed write
 };
 
 }  // namespace telha

@@ -1,4 +1,4 @@
-"""The feed of changes: kept or not, read in the order of numbers, and ended where numbers may be told twice."""
+"""Configures and reads the change feed. See store/change_feed.hpp."""
 
 from libc.stdint cimport uint64_t
 from libc.string cimport memcmp
@@ -11,15 +11,15 @@ from storage.storage cimport CHANGES, Status
 from store.store cimport CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CallGuard, Cursor, FeedBounds, Store
 
 cdef enum:
-    # Changes of other scopes that one call may pass by.
+    # Maximum rows that one call scans, including those of other scopes.
     MAX_SCAN_CHANGES = 20_000
 
 
-cdef inline Status set_feed_capacity(Store* store, uint64_t kept, uint64_t* after) noexcept nogil:
-    """Keep the newest changes from now on, or none for 0; `after` is the last number before the first that is kept.
+cdef inline Status set_feed_capacity(Store* store, uint64_t capacity, uint64_t* after) noexcept nogil:
+    """Retain the newest `capacity` changes; 0 disables the feed.
 
-    No write is under way as that begins: all that was written before can be read from the jobs, all that comes after
-    is in the feed.
+    Sets `after` to the sequence number just before the oldest retained change. Writes are blocked during the switch, so
+    each write is either already visible in the jobs or recorded in the feed.
     """
     cdef CallGuard guard
     cdef WriteBatch batch
@@ -31,7 +31,7 @@ cdef inline Status set_feed_capacity(Store* store, uint64_t kept, uint64_t* afte
         return status
     lock = MutexLock(store.observers.feed.config_mutex)
     store.observers.barrier.block()
-    store.observers.feed.set_capacity(kept, store.database, &batch)
+    store.observers.feed.set_capacity(capacity, store.database, &batch)
     after[0] = store.observers.feed.bounds().oldest - 1
     store.observers.barrier.unblock()
     status = store.commit(&batch)
@@ -40,7 +40,7 @@ cdef inline Status set_feed_capacity(Store* store, uint64_t kept, uint64_t* afte
 
 
 cdef inline Status skip_feed_sequence(Store* store) noexcept nogil:
-    """End the feed of a store that others know by its past: what it gives out next was never told. Requires a visit."""
+    """Discard the feed after a restore or data loss, so that no sequence number is reused. Requires a CallGuard."""
     cdef WriteBatch batch
     if not store.observers.feed.is_enabled():
         return Status()
@@ -59,33 +59,33 @@ cdef inline Status feed_bounds(Store* store, FeedBounds* out) noexcept nogil:
 cdef inline Status read_changes(
     Store* store, const char* scope, uint64_t end, size_t limit, uint64_t* after, uint64_t* oldest, List[string]* out
 ) noexcept nogil:
-    """Add up to `limit` changes of one scope, or of all (NULL), behind `after` and below `end`: number and value.
+    """Append up to `limit` changes of a scope (NULL: all) with `after` < sequence number < `end`.
 
-    Moves `after` on to the last that was looked at. It is of no use if it was before `oldest` then: what stood between
-    the two may have been removed while this read.
+    Each item is the row key followed by its value. Advances `after` past the scanned rows. If the read started below
+    `oldest`, changes may have been trimmed and the caller must discard the result.
     """
     cdef CallGuard guard
     cdef Cursor rows
     cdef char[CHANGE_NUMBER_BYTES] start
-    cdef uint64_t number
-    cdef size_t walked = 0
+    cdef uint64_t sequence
+    cdef size_t scanned = 0
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     put_be64(start, after[0] + 1)
     rows.set_source(CHANGES, NULL)
     rows.open_at(store, NULL, 0, start, CHANGE_NUMBER_BYTES)
-    oldest[0] = store.observers.feed.bounds().oldest  # now that no removal can change what is read
-    while rows.valid() and out.size() < limit and walked < MAX_SCAN_CHANGES:
-        number = get_be64(rows.key().data())
-        if number >= end:
+    oldest[0] = store.observers.feed.bounds().oldest  # read after the iterator has fixed its snapshot
+    while rows.valid() and out.size() < limit and scanned < MAX_SCAN_CHANGES:
+        sequence = get_be64(rows.key().data())
+        if sequence >= end:
             break
         if scope == NULL or memcmp(rows.value().data() + CHANGE_SCOPE_AT, scope, SCOPE_BYTES) == 0:
             assign_bytes(out.add(), rows.key().data(), CHANGE_NUMBER_BYTES)
             append_bytes(out.at(out.size() - 1), rows.value().data(), rows.value().size())
-        after[0] = number
-        walked += 1
+        after[0] = sequence
+        scanned += 1
         rows.next()
-    if out.size() < limit and walked < MAX_SCAN_CHANGES:
+    if out.size() < limit and scanned < MAX_SCAN_CHANGES:
         after[0] = max(after[0], end - 1)
     return rows.status()

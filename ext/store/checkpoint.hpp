@@ -1,5 +1,5 @@
-// A copy of the database as it is at one moment, taken beside running calls. RocksDB links the table
-// files and copies the rest. And the mark of such a copy. Knows bytes; knows nothing of jobs.
+// Creates a consistent copy of a running database, and the sync mark for that copy. RocksDB hard-links the SST files
+// and copies the rest.
 #pragma once
 
 #include <rocksdb/utilities/checkpoint.h>
@@ -16,21 +16,21 @@
 
 namespace telha {
 
-// Requires a visit, and a path at which nothing is. The copy has all rows up to `sequence`, and may have later ones.
+// Requires a CallGuard, and `path` must not exist. The copy contains all writes up to `sequence`, and possibly more.
 inline Status make_checkpoint(Store* store, const char* path, uint64_t* sequence) noexcept {
-  // After a failed write the log's tail is in doubt, and flushing beside it may abort the process: so write first.
-  rocksdb::WriteBatch nothing;
-  Status status = store->commit(&nothing);
+  // Flushing after a failed WAL write can abort the process. Commit an empty batch first to detect that state.
+  rocksdb::WriteBatch empty_batch;
+  Status status = store->commit(&empty_batch);
   if (!status.ok()) return status;
-  rocksdb::Checkpoint* made = nullptr;
-  rocksdb::Status rocks_status = rocksdb::Checkpoint::Create(store->database.db(), &made);
-  const std::unique_ptr<rocksdb::Checkpoint> checkpoint(made);
+  rocksdb::Checkpoint* raw_checkpoint = nullptr;
+  rocksdb::Status rocks_status = rocksdb::Checkpoint::Create(store->database.db(), &raw_checkpoint);
+  const std::unique_ptr<rocksdb::Checkpoint> checkpoint(raw_checkpoint);
   if (rocks_status.ok()) rocks_status = checkpoint->CreateCheckpoint(path, 0, sequence);
   return Status::from_read(std::move(rocks_status));
 }
 
-// Makes the mark of a copy of which all is on disk: 0, or an errno. A log was copied while it was written to, and may
-// end within a row: that much is not demanded.
+// Writes the sync mark for a checkpoint that is fully on disk. Returns 0 or an errno. A WAL that was copied during a
+// write may end in a partial record, so the mark covers only the valid prefix of each file.
 inline int write_checkpoint_mark(const std::string& directory, uint64_t sequence) noexcept {
   std::vector<std::string> names;
   const rocksdb::Status rocks_status = rocksdb::Env::Default()->GetChildren(directory, &names);
@@ -39,15 +39,15 @@ inline int write_checkpoint_mark(const std::string& directory, uint64_t sequence
   for (const std::string& name : names) {
     const auto file = FileName::parse(name);
     if (!file) continue;
-    const WalCheck check = WalCheck::of(directory + '/' + name, 0, FileKind::kManifest);  // reads it to its end
+    const WalCheck check = WalCheck::of(directory + '/' + name, 0, FileKind::kManifest);  // reads the whole file
     if (check.error != 0) return check.error;
     const FileKind kind = file->is_wal ? FileKind::kWal : FileKind::kManifest;
     if (check.valid_bytes > 0) mark.files.push_back({kind, file->number, check.valid_bytes});
   }
-  SyncMarkFile made;
-  SyncMark nothing;
-  int error = made.open(directory, &nothing);
-  for (size_t slot = 0; slot < 2 && error == 0; ++slot) error = made.write(mark);  // either says it alone
+  SyncMarkFile mark_file;
+  SyncMark previous_mark;
+  int error = mark_file.open(directory, &previous_mark);
+  for (size_t slot = 0; slot < 2 && error == 0; ++slot) error = mark_file.write(mark);  // either slot alone suffices
   return error;
 }
 

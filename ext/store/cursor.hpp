@@ -12,27 +12,25 @@
 
 namespace telha {
 
-// A walk over the rows of the jobs family, or of another, that begin with one prefix. It lives inside one
-// verb, never crosses to Python and never outlives the store. An iterator that has failed looks like one that has
-// ended, so every walk ends by asking status().
-
+// Iterates over the keys with a given prefix, in the `jobs` column family by default. A cursor must not outlive its
+// CallGuard or be exposed to Python. A failed iterator looks like an exhausted one, so check status() after every scan.
 class Cursor {
  public:
   Cursor() noexcept = default;
   Cursor(const Cursor&) = delete;
   Cursor& operator=(const Cursor&) = delete;
 
-  // Before it is opened: to walk another family, as it was at a moment, and leave the block cache to others.
+  // Selects the column family and snapshot (null: latest) and stops filling the block cache. Call before open().
   void set_source(ColumnFamily family, const rocksdb::Snapshot* snapshot) noexcept {
     family_ = family;
     options_.snapshot = snapshot;
     options_.fill_cache = false;
   }
 
-  // Stands on the first row that begins with the prefix. An empty prefix walks all rows.
+  // Seeks to the first key with the prefix. An empty prefix matches all keys.
   void open(Store* store, const char* prefix, size_t size) noexcept { open_at(store, prefix, size, prefix, size); }
 
-  // Stands on the first of these rows that is not before `start`, which may be anywhere.
+  // Seeks to the first key with the prefix that is at or after `start`. `start` need not have the prefix.
   void open_at(Store* store, const char* prefix, size_t size, const char* start, size_t start_size) noexcept {
     const std::string_view first(size ? prefix : "", size);
     const std::string_view from(start_size ? start : "", start_size);
@@ -41,59 +39,58 @@ class Cursor {
       upper_ = bound_;
       options_.iterate_upper_bound = &upper_;
     }
-    rows_.reset(store->database.db()->NewIterator(options_, store->database.family(family_)));
-    rows_->Seek(rocksdb::Slice(from < first ? first : from));
+    iterator_.reset(store->database.db()->NewIterator(options_, store->database.family(family_)));
+    iterator_->Seek(rocksdb::Slice(from < first ? first : from));
   }
 
-  void seek(const char* key, size_t size) noexcept { rows_->Seek(rocksdb::Slice(key, size)); }
-  bool valid() const noexcept { return rows_->Valid(); }
-  void next() noexcept { rows_->Next(); }
-  rocksdb::Slice key() const noexcept { return rows_->key(); }
-  rocksdb::Slice value() const noexcept { return rows_->value(); }
-  Status status() const noexcept { return Status::from_read(rows_->status()); }
+  void seek(const char* key, size_t size) noexcept { iterator_->Seek(rocksdb::Slice(key, size)); }
+  bool valid() const noexcept { return iterator_->Valid(); }
+  void next() noexcept { iterator_->Next(); }
+  rocksdb::Slice key() const noexcept { return iterator_->key(); }
+  rocksdb::Slice value() const noexcept { return iterator_->value(); }
+  Status status() const noexcept { return Status::from_read(iterator_->status()); }
 
-  // Moves on to the first row of a scope behind this one; false when there is none.
-  bool skip_prefix(const char* scope, size_t size) noexcept {
-    const std::string after = successor(std::string_view(scope, size));
-    if (after.empty()) return false;
-    rows_->Seek(after);
-    return rows_->Valid();
+  // Seeks past all keys that start with `prefix`. Returns false if no row follows.
+  bool skip_prefix(const char* prefix, size_t size) noexcept {
+    const std::string next_prefix = successor(std::string_view(prefix, size));
+    if (next_prefix.empty()) return false;
+    iterator_->Seek(next_prefix);
+    return iterator_->Valid();
   }
 
  private:
-  // The least string greater than all that begin with the prefix; empty when there is none.
+  // The smallest string greater than every key with the prefix, or empty if there is none.
   static std::string successor(std::string_view prefix) noexcept {
-    std::string after(prefix);
-    while (!after.empty() && static_cast<unsigned char>(after.back()) == 0xFF) after.pop_back();
-    if (!after.empty()) after.back() = static_cast<char>(after.back() + 1);
-    return after;
+    std::string next_prefix(prefix);
+    while (!next_prefix.empty() && static_cast<unsigned char>(next_prefix.back()) == 0xFF) next_prefix.pop_back();
+    if (!next_prefix.empty()) next_prefix.back() = static_cast<char>(next_prefix.back() + 1);
+    return next_prefix;
   }
 
-  // Declared in the order in which they must outlive each other: the iterator goes first.
+  // Order matters: the iterator refers to the members above it and must be destroyed first.
   ColumnFamily family_ = ColumnFamily::kJobs;
   std::string bound_;
   rocksdb::Slice upper_;
   rocksdb::ReadOptions options_;
-  std::unique_ptr<rocksdb::Iterator> rows_;
+  std::unique_ptr<rocksdb::Iterator> iterator_;
 };
 
-// The whole store as it is at one moment. Lives inside one verb; iterators over it go before it does.
+// Point reads from a snapshot of the whole store, within one operation. Destroy iterators on the snapshot before end().
 //
-// What is looked up goes through the block cache: the look-ups of one scope come in the order of its ids.
-
+// Reads fill the block cache, because lookups within a scope arrive in id order and reuse blocks.
 class SnapshotReader {
  public:
   SnapshotReader() noexcept = default;
   SnapshotReader(const SnapshotReader&) = delete;
   SnapshotReader& operator=(const SnapshotReader&) = delete;
-  // As of now; what an earlier begin() saw is given up. Every begin() has its end().
+  // Takes a new snapshot and releases any previous one. The caller must call end().
   void begin(Store* store) noexcept {
     end();
     store_ = store;
     options_.snapshot = store->database.db()->GetSnapshot();
   }
 
-  // Requires the visit under which it began: RocksDB does not close over one that is left.
+  // Call under the same CallGuard as begin(): RocksDB cannot close while a snapshot is unreleased.
   void end() noexcept {
     if (store_ != nullptr) store_->database.db()->ReleaseSnapshot(options_.snapshot);
     store_ = nullptr;

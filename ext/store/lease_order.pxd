@@ -1,10 +1,10 @@
-"""The pending scan: which job is next. This file defines the order in which jobs are leased.
+"""Defines the order in which jobs are leased.
 
-    the first row of [scope][Pending], in key order, that is due, has not expired, is of a wanted kind and not paused
+The next job is the first row under [scope][Pending], in key order, that matches the kind filter and is not delayed,
+blocked, expired or paused.
 
-`next_by_scan` is that definition, as plain as it reads. It walks whatever lies in front of the job, so leases go
-through windows (cache/ready_window.hpp), which `fill_window` fills by the same scan, a stretch at a time; a test holds
-what they answer to the definition.
+`next_by_scan` is the reference implementation of that rule. Its cost grows with the rows that it skips, so leases use
+ready windows (cache/ready_window.hpp), which `fill_window` fills incrementally. A test checks that the two agree.
 """
 
 from libc.stdint cimport int64_t
@@ -22,20 +22,21 @@ from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 cdef enum:
     ORDER_BYTES = KEY_BYTES - PRIORITY_AT
-    # What one stretch of a scan may walk while others wait for the mutex, and the part of a window that it may add.
+    # A fill holds the store mutex, so it is bounded. It scans MAX_SCAN_ROWS rows, but at least MIN_SCAN_ROWS per scope,
+    # and adds at most 1/FILL_DIVISOR of a window's capacity per scope.
     MAX_SCAN_ROWS = 20_000
     MIN_SCAN_ROWS = 256
     FILL_DIVISOR = 8
 
 
-# How a scan is told what to pass over.
+# Determines which jobs are eligible.
 cdef struct LeaseRequest:
     const KindFilter* kinds
     int64_t now_us
 
 
 cdef inline bint matches_kind(const KindFilter* kinds, Bytes kind) noexcept nogil:
-    """Whether a filter lets a kind through: a pattern is a prefix, or the whole kind when it is exact."""
+    """Whether `kind` matches any pattern, by prefix or exactly. A NULL or empty filter matches every kind."""
     cdef size_t i
     if kinds == NULL or kinds.count == 0:
         return True
@@ -54,12 +55,12 @@ cdef inline bint is_delayed(const RecordView* job, int64_t now_us) noexcept nogi
 
 
 cdef inline Status decode_at(Cursor* cursor, RecordView* out) noexcept nogil:
-    """Decode the row that a cursor stands on."""
+    """Decode the cursor's current row."""
     return decode_row(cursor.key().data(), bytes_of(cursor.value()), out)
 
 
 cdef inline bint has_job_key(Store* store, Slice key) noexcept nogil:
-    """Whether a key of the jobs family has the right length; counts it as a corrupt row if not."""
+    """Whether `key` has the length of a job key. If not, count a corrupt row."""
     if key.size() == KEY_BYTES:
         return True
     store.corrupt_rows.fetch_add(1)
@@ -69,7 +70,7 @@ cdef inline bint has_job_key(Store* store, Slice key) noexcept nogil:
 cdef inline Status next_by_scan(
     Store* store, const char* scope, const KindFilter* kinds, int64_t now_us, Row* found
 ) noexcept nogil:
-    """The row of one scope that is next in order: gated, expired, unwanted, paused and corrupt ones are passed over."""
+    """Find the next job of a scope without the ready windows, skipping corrupt rows."""
     cdef CallGuard guard
     cdef Cursor cursor
     cdef char[STATE_PREFIX_BYTES] prefix
@@ -83,7 +84,7 @@ cdef inline Status next_by_scan(
         if has_job_key(store, cursor.key()) and decode_at(&cursor, &job).ok():
             if (
                 not is_delayed(&job, now_us)
-                and is_nil(job.waits_for)  # which gates it until the end of time, and at that moment too
+                and is_nil(job.waits_for)  # a blocked job has not_before = INT64_MAX, which now_us can equal
                 and not is_expired(&job, now_us)
                 and matches_kind(kinds, job.kind)
                 and not is_paused(store, scope, job.kind)
@@ -97,9 +98,9 @@ cdef inline Status next_by_scan(
 cdef inline bint is_leasable(
     Store* store, const char* scope, const KindFilter* kinds, const RecordView* job, int64_t now_us
 ) noexcept nogil:
-    """Whether a lease may take a pending job once its gate is open. Requires the mutex, and that pauses are known."""
+    """Whether a pending job is eligible, ignoring `not_before`. Requires the store mutex and loaded pauses."""
     return (
-        is_nil(job.waits_for)  # else windows are told of it once it is released
+        is_nil(job.waits_for)  # a blocked job is offered to the windows when it is released
         and matches_kind(kinds, job.kind)
         and not is_expired(job, now_us)
         and not store.windows.pauses.is_paused(scope, job.kind)
@@ -107,9 +108,9 @@ cdef inline bint is_leasable(
 
 
 cdef inline Status fill_window(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    """Scan a stretch from where the window's knowledge ends. Requires the store's mutex.
+    """Run one bounded scan from the window's cursor. Requires the store mutex.
 
-    Afterwards the window knows a job that is ready, or is complete, or has got further.
+    On success, the window has a ready job, is complete, or has advanced its cursor.
     """
     cdef Status status = load_pauses(store)
     if not status.ok():
@@ -122,46 +123,46 @@ cdef inline Status fill_window(Store* store, ReadyWindow* window, int64_t now_us
 
 cdef inline Status _fill_scope(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
     cdef char[ORDER_BYTES] last
-    cdef bint is_cut = False
+    cdef bint has_more = False
     cdef Status status
     window.begin_scan()
-    status = _scan_scope(store, window, window.scope(), now_us, MAX_SCAN_ROWS, last, &is_cut)
+    status = _scan_scope(store, window, window.scope(), now_us, MAX_SCAN_ROWS, last, &has_more)
     if status.ok():
-        window.end_scan(<const char*>last if is_cut else <const char*>NULL)
+        window.end_scan(<const char*>last if has_more else <const char*>NULL)
     else:
         window.restart()
     return status
 
 
 cdef inline Status _fill_all_scopes(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    """A stretch in every scope. What lies behind the shortest of them is not known yet in that scope."""
+    """Scan every scope, then advance the cursor only as far as all scopes have been scanned."""
     cdef List[string] scopes
     cdef char[ORDER_BYTES] last
-    cdef char[ORDER_BYTES] least
-    cdef bint is_cut = False
-    cdef bint is_any_cut = False
+    cdef char[ORDER_BYTES] min_last
+    cdef bint has_more = False
+    cdef bint any_has_more = False
     cdef size_t i
-    cdef size_t rows
+    cdef size_t rows_left
     cdef Status status = cached_scopes(store, &scopes)
-    # The stretch is shared out, but each scope gets on.
-    rows = max(<size_t>MAX_SCAN_ROWS // max(scopes.size(), <size_t>1), <size_t>MIN_SCAN_ROWS)
+    # Divide the row limit among the scopes, with a minimum so that each makes progress.
+    rows_left = max(<size_t>MAX_SCAN_ROWS // max(scopes.size(), <size_t>1), <size_t>MIN_SCAN_ROWS)
     window.begin_scan()
     for i in range(scopes.size()):
         if not status.ok():
             break
-        status = _scan_scope(store, window, scopes.at(i).data(), now_us, rows, last, &is_cut)
-        if is_cut and (not is_any_cut or memcmp(last, least, ORDER_BYTES) < 0):
-            memcpy(least, last, ORDER_BYTES)
-            is_any_cut = True
+        status = _scan_scope(store, window, scopes.at(i).data(), now_us, rows_left, last, &has_more)
+        if has_more and (not any_has_more or memcmp(last, min_last, ORDER_BYTES) < 0):
+            memcpy(min_last, last, ORDER_BYTES)
+            any_has_more = True
     if status.ok():
-        window.end_scan(<const char*>least if is_any_cut else <const char*>NULL)
+        window.end_scan(<const char*>min_last if any_has_more else <const char*>NULL)
     else:
         window.restart()
     return status
 
 
 cdef inline Status cached_scopes(Store* store, List[string]* out) noexcept nogil:
-    """The scopes that have jobs, from memory; read from disk when they are asked for the first time."""
+    """Append the scopes that have jobs, loading the cache on first use. Requires the store mutex."""
     cdef List[string] found
     cdef size_t i
     cdef Status status
@@ -177,25 +178,28 @@ cdef inline Status cached_scopes(Store* store, List[string]* out) noexcept nogil
 
 
 cdef inline Status _scan_scope(
-    Store* store, ReadyWindow* window, const char* scope, int64_t now_us, size_t rows, char* last, bint* is_cut
+    Store* store, ReadyWindow* window, const char* scope, int64_t now_us, size_t rows_left, char* last, bint* has_more
 ) noexcept nogil:
-    """Add rows of one scope to a window from its cursor on. `is_cut` when there may be more behind `last`."""
+    """Add one scope's jobs to a window, starting at its cursor.
+
+    Sets `has_more` if a limit stopped the scan at `last`.
+    """
     cdef Cursor cursor
     cdef char[KEY_BYTES + 1] start
     cdef RecordView job
     cdef size_t added = 0
-    is_cut[0] = False
+    has_more[0] = False
     if store.windows.pauses.is_paused(scope):
-        return Status()  # whole; once it is resumed the window starts anew
+        return Status()  # resuming the scope restarts the window
     state_prefix(start, scope, PENDING)
     memcpy(start + STATE_PREFIX_BYTES, window.cursor(), window.cursor_size())
     cursor.open_at(store, start, STATE_PREFIX_BYTES, start, STATE_PREFIX_BYTES + window.cursor_size())
     while cursor.valid():
         if has_job_key(store, cursor.key()):
-            if rows == 0 or added == store.settings.window_jobs // FILL_DIVISOR:
-                is_cut[0] = True
+            if rows_left == 0 or added == store.settings.window_jobs // FILL_DIVISOR:
+                has_more[0] = True
                 return Status()
-            rows -= 1
+            rows_left -= 1
             memcpy(last, cursor.key().data() + PRIORITY_AT, ORDER_BYTES)
             if not decode_at(&cursor, &job).ok():
                 store.corrupt_rows.fetch_add(1)
@@ -210,7 +214,7 @@ cdef inline Status _scan_scope(
 
 
 cdef inline Status list_scopes(Store* store, ColumnFamily family, List[string]* out) noexcept nogil:
-    """Add the scopes that have rows in JOBS or ARCHIVE, in key order. Costs one seek per scope."""
+    """Append the scopes that have rows in `family` (JOBS or ARCHIVE), in key order. Costs one seek per scope."""
     cdef Cursor cursor
     cdef char[SCOPE_BYTES] scope
     if family != JOBS:

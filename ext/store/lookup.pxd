@@ -1,6 +1,7 @@
-"""From a job's id to its row: one get in the ids family, then one in the jobs family per state that it may be in.
+"""Looks up jobs by id.
 
-A job that is in none of them may stand in the archive, in either state in which jobs end.
+The `ids` column family gives every part of a job's key except the state. The lookup then tries each state in `jobs`,
+and finally the Completed and Dead states in `archive`.
 """
 
 from libc.stdint cimport uint8_t
@@ -23,7 +24,7 @@ cdef enum:
 
 
 cdef inline Status get_value(Store* store, ColumnFamily family, Slice key, PinnableSlice* out) noexcept nogil:
-    """Read one value; CODE_NOT_FOUND when there is none."""
+    """Read one value. Returns CODE_NOT_FOUND if the key does not exist."""
     cdef ReadOptions options
     cdef RocksStatus rocks_status = store.database.db().Get(options, store.database.family(family), key, out)
     if rocks_status.IsNotFound():
@@ -32,7 +33,7 @@ cdef inline Status get_value(Store* store, ColumnFamily family, Slice key, Pinna
 
 
 cdef inline Status get_job(Store* store, const char* key, Row* out) noexcept nogil:
-    """Read the row of a job under a key that is known; CODE_NOT_FOUND when the job has moved on."""
+    """Read a job by its full key. Returns CODE_NOT_FOUND if the job is no longer under that key."""
     cdef PinnableSlice value
     cdef Status status = get_value(store, JOBS, Slice(key, KEY_BYTES), &value)
     if status.ok():
@@ -41,15 +42,15 @@ cdef inline Status get_job(Store* store, const char* key, Row* out) noexcept nog
 
 
 cdef inline void encode_id_row(char* out, const char* scope, const char* key) noexcept nogil:
-    """Write what the ids family keeps of a job: its scope, priority and created_at, as in its key."""
+    """Encode the value of a job's id row: scope, priority and created_at, as in the job key."""
     memcpy(out, scope, SCOPE_BYTES)
     memcpy(out + SCOPE_BYTES, key + SCOPE_BYTES + 1, 1 + 8)
 
 
 cdef inline Status find_key(Store* store, const char* scope, const char* job_id, char* key) noexcept nogil:
-    """Write the key of a job, all but its state. A scope of NULL takes the job of any scope.
+    """Rebuild a job's key from its id row, with PENDING as a placeholder state.
 
-    A job of another scope is not found, and nothing of it is decoded.
+    A NULL scope matches any scope. A job in another scope yields CODE_NOT_FOUND without being decoded.
     """
     cdef PinnableSlice stored
     cdef Status status = get_value(store, IDS, Slice(job_id, JOB_ID_BYTES), &stored)
@@ -57,7 +58,7 @@ cdef inline Status find_key(Store* store, const char* scope, const char* job_id,
     if not status.ok():
         return status
     if stored.size() != ID_ROW_BYTES:
-        return status_corrupt(b"the id row has a wrong length")
+        return status_corrupt(b"the id row has an invalid length (expected 41 bytes)")
     row = stored.data()
     if scope != NULL and memcmp(scope, row, SCOPE_BYTES) != 0:
         return status_of(CODE_NOT_FOUND)
@@ -65,19 +66,18 @@ cdef inline Status find_key(Store* store, const char* scope, const char* job_id,
     return status
 
 
-cdef inline Status get_in_any_state(Store* store, char* key, State likely, Row* out) noexcept nogil:
-    """Read the row of a job whose state is not known, trying the likely state first.
+cdef inline Status get_in_any_state(Store* store, char* key, State likely_state, Row* out) noexcept nogil:
+    """Read a job by trying each state in `key`, starting with `likely_state`.
 
-    CODE_NOT_FOUND when it is in none, which is certain only while the job's claim is held: else it may have moved from
-    a state that was still to be tried to one that was.
+    CODE_NOT_FOUND is reliable only while the job is locked. An unlocked job may move to a state that was already tried.
     """
     cdef State[5] states
     cdef PinnableSlice value
     cdef Status status
     cdef int i
-    states[0], states[1], states[2], states[3], states[4] = likely, LEASED, PENDING, COMPLETED, DEAD
+    states[0], states[1], states[2], states[3], states[4] = likely_state, LEASED, PENDING, COMPLETED, DEAD
     for i in range(5):
-        if i > 0 and states[i] == likely:
+        if i > 0 and states[i] == likely_state:
             continue
         patch_state(key, <uint8_t>states[i])
         status = get_value(store, JOBS, Slice(key, KEY_BYTES), &value)
@@ -89,7 +89,7 @@ cdef inline Status get_in_any_state(Store* store, char* key, State likely, Row* 
 
 
 cdef inline Status _get_archived(Store* store, char* key, Row* out) noexcept nogil:
-    """The same in the archive. Looked at last: no job leaves it but under its claim, and then for the jobs family."""
+    """Read a job from the archive. Tried last: a job returns from there to `jobs` only under its lock."""
     cdef PinnableSlice value
     cdef Status status
     cdef int i
@@ -104,40 +104,46 @@ cdef inline Status _get_archived(Store* store, char* key, Row* out) noexcept nog
 
 
 cdef inline Status find_locked(
-    Store* store, const char* scope, const char* job_id, const char* known_key, State likely, Row* out
+    Store* store, const char* scope, const char* job_id, const char* known_key, State likely_state, Row* out
 ) noexcept nogil:
-    """The row of a job whose claim is held, so that it stays where it is. `known_key`: its key in any state."""
+    """Read a job whose lock the caller holds. `known_key` is NULL or a hint: the job's key in any state."""
     cdef char[KEY_BYTES] key
     cdef Status status
     if known_key != NULL:
         memcpy(key, known_key, KEY_BYTES)
-        status = get_in_any_state(store, key, likely, out)
+        status = get_in_any_state(store, key, likely_state, out)
         if status.code != CODE_NOT_FOUND:
             return status
     status = find_key(store, scope, job_id, key)
     if not status.ok():
         return status
-    status = get_in_any_state(store, key, likely, out)
+    status = get_in_any_state(store, key, likely_state, out)
     if status.code == CODE_NOT_FOUND:
-        return status_corrupt(b"the job has an id row and no row of its own")
+        return status_corrupt(b"the id row exists but the job row is missing")
     return status
 
 
-cdef inline bint is_unchanged(const Row& row, const Row& seen) noexcept nogil:
-    """Whether a job has not moved since somebody saw it; a lease may have been extended, or others wait for it now."""
+cdef inline bint is_unchanged(const Row& row, const Row& expected_row) noexcept nogil:
+    """Whether a job still matches `expected_row`: same key and, if it is finished, same event trail.
+
+    Lease extensions and new dependents do not count as changes.
+    """
     cdef RecordView job
-    cdef RecordView before
-    if memcmp(row.key(), seen.key(), KEY_BYTES) != 0:
+    cdef RecordView expected_job
+    if memcmp(row.key(), expected_row.key(), KEY_BYTES) != 0:
         return False
-    if key_state(row.key()) == PENDING or key_state(row.key()) == LEASED or equal(row.value(), seen.value()):
+    if key_state(row.key()) == PENDING or key_state(row.key()) == LEASED or equal(row.value(), expected_row.value()):
         return True
-    if not decode_row(row.key(), row.value(), &job).ok() or not decode_row(seen.key(), seen.value(), &before).ok():
+    if (
+        not decode_row(row.key(), row.value(), &job).ok()
+        or not decode_row(expected_row.key(), expected_row.value(), &expected_job).ok()
+    ):
         return False
-    return equal(job.events, before.events)
+    return equal(job.events, expected_job.events)
 
 
 cdef inline Status find_row(Store* store, const char* scope, const char* job_id, Row* out) noexcept nogil:
-    """The row of a job that others may be moving: looks again under the job's claim before it says that none is."""
+    """Read a job that the caller has not locked. On a miss, retry under the job's lock, which may block."""
     cdef char[KEY_BYTES] key
     cdef List[JobId] ids
     cdef MutexLock lock
@@ -158,7 +164,7 @@ cdef inline Status find_row(Store* store, const char* scope, const char* job_id,
 
 
 cdef inline Status read_job(Store* store, const char* scope, const char* job_id, Row* out) noexcept nogil:
-    """The job of that id in that scope, or in any for NULL; a fault when its row does not decode."""
+    """Read a job by id from a scope (NULL: any). Fails if the row cannot be decoded."""
     cdef CallGuard guard
     cdef RecordView job
     cdef Status status = guard.enter(store)
@@ -172,9 +178,9 @@ cdef inline Status read_job(Store* store, const char* scope, const char* job_id,
 cdef inline Status read_external(
     Store* store, CallGuard* guard, ColumnFamily family, const char* job_id, PinnableSlice* out
 ) noexcept nogil:
-    """A payload or a result that stands in a row of its own. `out` may pin a block, so it goes before the visit.
+    """Read a payload or result that is stored in a separate row.
 
-    CODE_NOT_FOUND when the job itself is gone.
+    `out` may pin a cache block, so destroy it before `guard`. Returns CODE_NOT_FOUND if the job no longer exists.
     """
     cdef PinnableSlice id_row
     cdef Status status = guard.enter(store)

@@ -1,4 +1,4 @@
-"""What a store knows about itself: the version of its format, and the latest time it has seen."""
+"""Store metadata: the format version, the persisted clock and the generation floor (minimum lease generation)."""
 
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libc.string cimport memcmp
@@ -19,17 +19,17 @@ cdef extern from "cache/clock.hpp" namespace "telha" nogil:
 cdef enum:
     CLOCK_BYTES = 8
     FLOOR_BYTES = 8
-    DAMAGED_FLOOR_US = 17_179_869_184  # more than the random part of any floor, see ops/restore.pxd
+    DAMAGED_FLOOR_US = 17_179_869_184  # exceeds the random part of any floor; see ops/restore.pxd
     ID_TIME_BYTES = 8
 
 
 cdef inline Status load_metadata(Store* store) noexcept nogil:
-    """Check the format of a store that was just opened, mark a new one, and set its clock."""
+    """After opening, check the format version (or write it, in a new store) and load the clock and floor."""
     cdef CallGuard guard
     cdef uint64_t last_created_at = 0
     cdef uint64_t seen_us = 0
     cdef bint has_ids = False
-    cdef Status status = guard.enter(store)  # the end of the process may close a store that was just opened
+    cdef Status status = guard.enter(store)  # process exit may already have closed the store
     if status.ok():
         status = _last_created_at(store, &last_created_at, &has_ids)
     if status.ok():
@@ -40,7 +40,7 @@ cdef inline Status load_metadata(Store* store) noexcept nogil:
         store.restore_clock(last_created_at, seen_us)
         status = _read_floor(store)
     if status.ok() and not store.data_loss.damage.empty():
-        status = skip_feed_sequence(store)  # numbers that are gone may have been told
+        status = skip_feed_sequence(store)  # readers may have seen the lost sequence numbers
     return status
 
 
@@ -48,13 +48,13 @@ cdef inline Status _check_format(Store* store, bint is_empty) noexcept nogil:
     cdef PinnableSlice stored
     cdef Cursor jobs
     cdef WriteBatch batch
-    cdef Slice name = Slice(b"format", 6)
-    cdef Status status = get_value(store, META, name, &stored)
+    cdef Slice key = Slice(b"format", 6)
+    cdef Status status = get_value(store, META, key, &stored)
     if status.code == CODE_NOT_FOUND and is_empty:
         jobs.open(store, NULL, 0)
         is_empty = not jobs.valid()
     if status.code == CODE_NOT_FOUND and is_empty:
-        batch.Put(store.database.family(META), name, Slice(b"1", 1))
+        batch.Put(store.database.family(META), key, Slice(b"1", 1))
         return store.commit(&batch)
     if status.code == CODE_NOT_FOUND:
         return status_corrupt(b"the format row is missing")
@@ -64,22 +64,25 @@ cdef inline Status _check_format(Store* store, bint is_empty) noexcept nogil:
 
 
 cdef inline Status _read_clock(Store* store, uint64_t* seen_us) noexcept nogil:
-    """The time of the last clean close. A damaged row bears no witness, and the next close writes it anew."""
+    """Read the persisted clock. A corrupt row is ignored, and the next clean close rewrites it."""
     cdef PinnableSlice stored
     cdef Status status = get_value(store, META, Slice(b"clock", 5), &stored)
     if status.code == CODE_NOT_FOUND:
-        return Status()  # never closed cleanly so far
+        return Status()  # never closed cleanly
     if status.ok() and is_valid_clock(stored):
         seen_us[0] = get_be64(stored.data())
     return status
 
 
 cdef inline Status _read_floor(Store* store) noexcept nogil:
-    """The floor of generations. A damaged row means that there is one; it is a time, so a later one is above it."""
+    """Load the generation floor.
+
+    A corrupt row still proves that a floor was set. Floors are timestamps, so a later timestamp is a safe substitute.
+    """
     cdef PinnableSlice stored
     cdef Status status = get_value(store, META, Slice(b"floor", 5), &stored)
     if status.code == CODE_NOT_FOUND:
-        return Status()  # not restored so far
+        return Status()  # never restored
     if status.ok():
         store.generation_floor = min(store.last_seen_us(), <uint64_t>INT64_MAX - DAMAGED_FLOOR_US) + DAMAGED_FLOOR_US
         if is_valid_floor(stored):
@@ -88,40 +91,38 @@ cdef inline Status _read_floor(Store* store) noexcept nogil:
 
 
 cdef inline bint is_valid_floor(const Slice& stored) noexcept nogil:
-    """Whether a value is a generation floor."""
     return stored.size() == FLOOR_BYTES and 0 < get_be64(stored.data()) <= <uint64_t>INT64_MAX
 
 
 cdef inline void put_floor(Store* store, WriteBatch* batch) noexcept nogil:
-    """Write the floor that leases start at."""
+    """Stage the generation floor."""
     cdef char[FLOOR_BYTES] value
     put_be64(value, store.generation_floor)
     batch.Put(store.database.family(META), Slice(b"floor", 5), Slice(value, FLOOR_BYTES))
 
 
 cdef inline void put_clock(Store* store, WriteBatch* batch) noexcept nogil:
-    """Write the latest time that the store knows of."""
+    """Stage the latest time that the store has seen."""
     cdef char[CLOCK_BYTES] value
     put_be64(value, store.last_seen_us())
     batch.Put(store.database.family(META), Slice(b"clock", 5), Slice(value, CLOCK_BYTES))
 
 
 cdef inline bint is_valid_clock(const Slice& stored) noexcept nogil:
-    """Whether a value is a time."""
     return stored.size() == CLOCK_BYTES and get_be64(stored.data()) <= <uint64_t>INT64_MAX
 
 
 cdef inline Status _last_created_at(Store* store, uint64_t* out, bint* has_ids) noexcept nogil:
-    """The created_at of the job with the greatest id: ids sort as created_at does.
+    """Find the newest created_at from the last valid id row. Ids sort in created_at order.
 
-    Damaged rows behind it are passed by. Their keys say when their jobs were made, if it is the keys that are sound;
-    one that lies in the future is not believed, because the clock would stay there.
+    A corrupt row after it contributes the time embedded in its id, if the id is well formed. Such a time is ignored if
+    it is in the future, because the store's clock could never move back from it.
     """
     cdef ReadOptions options
     cdef unique_ptr[Iterator] rows
     cdef int64_t wall_us = 0
     cdef int64_t monotonic_ns = 0
-    cdef uint64_t made_us
+    cdef uint64_t created_at_us
     read_system_clocks(&wall_us, &monotonic_ns)
     rows.reset(store.database.db().NewIterator(options, store.database.family(IDS)))
     rows.get().SeekToLast()
@@ -129,25 +130,25 @@ cdef inline Status _last_created_at(Store* store, uint64_t* out, bint* has_ids) 
         has_ids[0] = True
         if rows.get().key().size() == JOB_ID_BYTES:
             if rows.get().value().size() == ID_ROW_BYTES:
-                made_us = get_be64(rows.get().value().data() + SCOPE_BYTES + 1)
-                if id_matches_time(rows.get().key().data(), made_us):
-                    out[0] = max(out[0], made_us)
+                created_at_us = get_be64(rows.get().value().data() + SCOPE_BYTES + 1)
+                if id_matches_time(rows.get().key().data(), created_at_us):
+                    out[0] = max(out[0], created_at_us)
                     break
-            made_us = id_time_us(rows.get().key().data())
-            if id_matches_time(rows.get().key().data(), made_us) and made_us <= <uint64_t>wall_us:
-                out[0] = max(out[0], made_us)
+            created_at_us = id_time_us(rows.get().key().data())
+            if id_matches_time(rows.get().key().data(), created_at_us) and created_at_us <= <uint64_t>wall_us:
+                out[0] = max(out[0], created_at_us)
         rows.get().Prev()
     return status_from_read(rows.get().status())
 
 
 cdef inline uint64_t id_time_us(const char* job_id) noexcept nogil:
-    """The created_at that an id was made of, if it is one of ours."""
+    """Extract created_at from an id generated by `make_job_id`."""
     cdef uint64_t head = get_be64(job_id)
     return (head >> 16) * 1000 + (head & 0xFFF)
 
 
 cdef inline bint id_matches_time(const char* job_id, uint64_t created_at_us) noexcept nogil:
-    """Whether an id is one that a job of that created_at gets."""
-    cdef char[JOB_ID_BYTES] likely
-    make_job_id(likely, created_at_us, 0)
-    return memcmp(likely, job_id, ID_TIME_BYTES) == 0
+    """Whether `make_job_id` could have generated this id for `created_at_us`."""
+    cdef char[JOB_ID_BYTES] expected_id
+    make_job_id(expected_id, created_at_us, 0)
+    return memcmp(expected_id, job_id, ID_TIME_BYTES) == 0

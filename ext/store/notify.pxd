@@ -1,6 +1,6 @@
-"""What became of a written row is told here: to the windows that know what is next, and to those who wait for it.
+"""Propagates committed changes to the in-memory caches and wakes waiting threads.
 
-All functions that take a row want the store's mutex, and that the row is written.
+The notify functions require the store mutex, and the row must already be committed.
 """
 
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
@@ -16,63 +16,63 @@ from store.lease_order cimport matches_kind
 from store.store cimport CallGuard, Store, decode_row
 
 
-cdef inline void notify_updated(Store* store, const Outcome* moved) noexcept nogil:
-    """Tell of a job that has moved, or was seen where it is: windows, the reaper of a lease, and who waits for it.
+cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept nogil:
+    """Report a job's current row, changed or not, to the ready windows, the lease caches and waiters.
 
-    To be called before the job's claim is given back: the rows that windows hold rely on it.
+    Cached rows stay current only if this runs before the job's lock is released, or in the same critical section.
     """
     store.cache_version.fetch_add(1)
-    store.windows.remove(moved.row.key())
-    if not moved.old_row.is_null():
-        store.windows.remove(moved.old_row.key())
-        if moved.old_row.is_archived() and store.scopes.is_complete():
-            store.scopes.add(moved.row.key())  # all its jobs may have been in the archive when the scopes were read
-    if key_state(moved.row.key()) == LEASED:
-        store.leased_rows.put(moved.row)
+    store.windows.remove(outcome.row.key())
+    if not outcome.old_row.is_null():
+        store.windows.remove(outcome.old_row.key())
+        if outcome.old_row.is_archived() and store.scopes.is_complete():
+            store.scopes.add(outcome.row.key())  # the scope may have had only archived jobs at load time
+    if key_state(outcome.row.key()) == LEASED:
+        store.leased_rows.put(outcome.row)
         if store.are_leases_loaded:
-            store.lease_deadlines.push(moved.due_us, moved.row.key())
+            store.lease_deadlines.push(outcome.due_us, outcome.row.key())
         return
-    store.leased_rows.erase(moved.row.job_id())
-    if key_state(moved.row.key()) == PENDING:
-        _notify_pending(store, moved.row, moved.due_us, True)
+    store.leased_rows.erase(outcome.row.job_id())
+    if key_state(outcome.row.key()) == PENDING:
+        _notify_pending(store, outcome.row, outcome.due_us, True)
     else:
-        store.waiters.finished.notify(moved.row.job_id())
+        store.waiters.finished.notify(outcome.row.job_id())
 
 
 cdef inline Status commit_and_unlock(
-    Store* store, WriteBatch* batch, List[JobId]* claimed, List[Outcome]* seen, Status status
+    Store* store, WriteBatch* batch, List[JobId]* lock_ids, List[Outcome]* outcomes, Status status
 ) noexcept nogil:
-    """Write what was gathered under claims, unless that met a fault; give them back, and tell of what was seen."""
+    """Commit the batch if `status` is OK, release the job locks in any case, and on success report `outcomes`."""
     cdef MutexLock lock
     cdef size_t i
     if status.ok() and batch.Count() > 0:
         status = store.commit(batch)
     lock = MutexLock(store.mutex)
-    for i in range(claimed.size()):
-        store.locks.release(claimed.at(i)[0])
+    for i in range(lock_ids.size()):
+        store.locks.release(lock_ids.at(i)[0])
     if status.ok():
-        for i in range(seen.size()):
-            notify_updated(store, seen.at(i))
+        for i in range(outcomes.size()):
+            notify_updated(store, outcomes.at(i))
     lock.unlock()
     return status
 
 
-cdef inline void notify_enqueued(Store* store, const Outcome* job, uint64_t moves_before) noexcept nogil:
-    """Tell of a job that was just enqueued: it may be the first of its scope.
+cdef inline void notify_enqueued(Store* store, const Outcome* job, uint64_t start_version) noexcept nogil:
+    """Report a new job and register its scope.
 
-    Nobody claims a new job. If anything has moved since before it was written, it may have been met and leased
-    already, so the windows are told where to look and not what is there.
+    New jobs are not locked. If `cache_version` differs from `start_version`, its value before the write, another thread
+    may already have leased the job. The windows then cache only its key.
     """
     if store.scopes.is_complete():
         store.scopes.add(job.row.key())
-    _notify_pending(store, job.row, job.due_us, store.cache_version.load() == moves_before)
+    _notify_pending(store, job.row, job.due_us, store.cache_version.load() == start_version)
 
 
 cdef inline void _notify_pending(Store* store, const Row& row, int64_t not_before, bint is_current) noexcept nogil:
-    """Tell the windows of a job whose kind they want, and those who wait. `is_current`: the row is what is stored.
+    """Offer a pending job to matching windows and wake waiters. `is_current` means that `row` is the stored row.
 
-    Nobody is told of one that is paused: it is scanned for when the pause ends. Nor of one that waits for others, of
-    which there may be very many: it is told of when it is released.
+    Skips paused jobs, which are rescanned on resume, and blocked jobs, which can be numerous and are reported on
+    release.
     """
     cdef Bytes kind = kind_of(row.value())
     cdef size_t i
@@ -108,7 +108,7 @@ cdef inline void _offer_to_windows(
 
 
 cdef inline void _wake_waiters(Store* store, const char* scope, Bytes kind) noexcept nogil:
-    """Wake the waiters whom a job concerns, gated or not: who waits has to know of a new gate too."""
+    """Wake matching waiters, even for a delayed job: they may need to shorten their sleep."""
     cdef Waiter* waiter = store.waiters.first()
     store.waiters.notify(scope)
     while waiter != NULL:
@@ -120,27 +120,27 @@ cdef inline void _wake_waiters(Store* store, const char* scope, Bytes kind) noex
 
 
 cdef inline Status wait_for_notification(
-    Store* store, Waiter* waiter, uint64_t ticket, int64_t timeout_us, bint* is_over
+    Store* store, Waiter* waiter, uint64_t ticket, int64_t timeout_us, bint* is_woken
 ) noexcept nogil:
-    """Sleep until what is waited for is told, or for `timeout_us`; `is_over_limit` says whether to look again now."""
+    """Sleep until notified or for `timeout_us`. Sets `is_woken` if the caller should recheck its condition now."""
     cdef CallGuard guard
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     lock = MutexLock(store.mutex)
-    # close() clears the flag under the mutex: a store that is open here wakes this waiter when it closes.
+    # close() changes the phase under the mutex, so if the store is open here, closing it will wake this waiter.
     if not store.is_open():
-        is_over[0] = True
+        is_woken[0] = True
     elif waiter.job_id != NULL:
-        is_over[0] = store.waiters.finished.sleep(lock, waiter, ticket, timeout_us)
+        is_woken[0] = store.waiters.finished.sleep(lock, waiter, ticket, timeout_us)
     else:
-        is_over[0] = store.waiters.sleep(lock, waiter, ticket, timeout_us)
+        is_woken[0] = store.waiters.sleep(lock, waiter, ticket, timeout_us)
     return status
 
 
 cdef inline Status ready_ticket(Store* store, const char* scope, uint64_t* ticket) noexcept nogil:
-    """A number that grows whenever a job of the scope, of any for NULL, may have become ready."""
+    """Read a counter that increases whenever a job in the scope (NULL: any) may have become ready."""
     cdef CallGuard guard
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
@@ -152,7 +152,7 @@ cdef inline Status ready_ticket(Store* store, const char* scope, uint64_t* ticke
 
 
 cdef inline Status finished_ticket(Store* store, const char* job_id, uint64_t* ticket) noexcept nogil:
-    """A number that grows whenever that job is completed or dead, and for some others too."""
+    """Read a counter that increases whenever this job, or another in the same shard, finishes."""
     cdef CallGuard guard
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
@@ -164,7 +164,7 @@ cdef inline Status finished_ticket(Store* store, const char* job_id, uint64_t* t
 
 
 cdef inline void wake_all(Store* store) noexcept nogil:
-    """Make every waiter look again."""
+    """Wake every waiter so that it rechecks its condition."""
     cdef CallGuard guard
     cdef MutexLock lock
     if guard.enter(store).ok():

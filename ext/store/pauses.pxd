@@ -1,6 +1,6 @@
-"""Pauses: scopes, kinds, and kinds of one scope, of which no job is leased. A row each; see docs/internals/format.md.
+"""Pauses and resumes leasing for a scope, a kind, or a kind within a scope.
 
-The rows are the truth, and memory follows them: a pause that was written is told before the call returns.
+Each pause is one row (see docs/internals/format.md). The cache is updated after the commit, before the call returns.
 """
 
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
@@ -17,11 +17,11 @@ from store.store cimport CallGuard, Cursor, Store, bytes_of, slice_of
 
 cdef enum:
     PREFIX_BYTES = 6
-    MAX_PAUSE_BYTES = TIME_BYTES + 128  # and an actor
+    MAX_PAUSE_BYTES = TIME_BYTES + 128  # timestamp, actor
 
 
 cdef inline Status load_pauses(Store* store) noexcept nogil:
-    """Read what is paused, unless that was done since the store was opened. Requires the mutex."""
+    """Load the pause rows into the cache, once per open. Requires the store mutex."""
     cdef Cursor rows
     cdef Status status
     if store.windows.pauses.is_loaded():
@@ -39,7 +39,7 @@ cdef inline Status load_pauses(Store* store) noexcept nogil:
 
 
 cdef inline bint is_paused(Store* store, const char* scope, Bytes kind) noexcept nogil:
-    """Whether jobs of that scope and kind are not leased now. Takes the mutex."""
+    """Whether any pause covers this scope and kind. Acquires the store mutex."""
     cdef MutexLock _lock = MutexLock(store.mutex)
     return load_pauses(store).ok() and store.windows.pauses.is_paused(scope, kind)
 
@@ -47,9 +47,9 @@ cdef inline bint is_paused(Store* store, const char* scope, Bytes kind) noexcept
 cdef inline Status pause(
     Store* store, const char* scope, Bytes kind, Bytes actor, int64_t now_us, bint* has_capacity
 ) noexcept nogil:
-    """Give no more leases of jobs of a scope, or of all for NULL, and of a kind, or of all for an empty one.
+    """Pause leasing for a scope (NULL: all) and kind (empty: all).
 
-    What is paused already stays as it is. When that would be too many, `has_capacity` is False and nothing is changed.
+    An existing pause is left unchanged. At the limit on pauses, sets `has_capacity` to False and changes nothing.
     """
     cdef string value
     cdef bint was_paused = False
@@ -60,21 +60,21 @@ cdef inline Status pause(
 cdef inline Status resume(
     Store* store, const char* scope, Bytes kind, int64_t now_us, bint* was_paused
 ) noexcept nogil:
-    """End a pause, if there is one, and wake those who wait."""
+    """Remove a pause, if it exists, and wake all waiters."""
     cdef bint has_capacity = True
     return _write_pause(store, scope, kind, now_us, NULL, was_paused, &has_capacity)
 
 
 cdef inline Status _write_pause(
-    Store* store, const char* scope, Bytes kind, int64_t now_us, const string* value, bint* was_paused, bint*
-    has_capacity
+    Store* store, const char* scope, Bytes kind, int64_t now_us, const string* value, bint* was_paused,
+    bint* has_capacity
 ) noexcept nogil:
-    """Write a pause, or for NULL remove it, if that changes anything."""
+    """Create a pause row, or delete it if `value` is NULL. Writes nothing if it is already in that state."""
     cdef CallGuard guard
     cdef PauseKey key = PauseKey(scope, kind)
-    cdef Slice row = Slice(key.bytes, key.size)
+    cdef Slice row_key = Slice(key.bytes, key.size)
     cdef WriteBatch batch
-    cdef List[JobId] claimed
+    cdef List[JobId] lock_ids
     cdef MutexLock lock
     cdef Status status
     store.reopen_if_failed()
@@ -82,54 +82,57 @@ cdef inline Status _write_pause(
     if not status.ok():
         return status
     store.advance_time(now_us)
-    _lock_pauses(store, &lock, &claimed)
+    _lock_pauses(store, &lock, &lock_ids)
     status = load_pauses(store)
     was_paused[0] = store.windows.pauses.has(key)
     has_capacity[0] = was_paused[0] or value == NULL or store.windows.pauses.has_capacity()
     lock.unlock()
     if status.ok() and has_capacity[0] and was_paused[0] == (value == NULL):
         if value == NULL:
-            batch.Delete(store.database.family(META), row)
+            batch.Delete(store.database.family(META), row_key)
         else:
-            batch.Put(store.database.family(META), row, slice_of(value[0]))
+            batch.Put(store.database.family(META), row_key, slice_of(value[0]))
         status = store.commit(&batch)
     lock.lock()
-    store.locks.release(claimed.at(0)[0])
+    store.locks.release(lock_ids.at(0)[0])
     if status.ok() and batch.Count() > 0:
         _update_cache(store, scope, key, value == NULL)
     lock.unlock()
     return status
 
 
-cdef inline void _update_cache(Store* store, const char* scope, const PauseKey& key, bint is_over) noexcept nogil:
-    """Change what memory knows of what may be leased. Requires the mutex."""
-    if is_over:
+cdef inline void _update_cache(Store* store, const char* scope, const PauseKey& key, bint is_resume) noexcept nogil:
+    """Apply a committed pause or resume to the caches. Requires the store mutex."""
+    if is_resume:
         store.windows.pauses.erase(key)
     else:
         store.windows.pauses.add(key.bytes, key.size)
     store.windows.restart(scope)
-    if is_over:
+    if is_resume:
         store.waiters.wake_all()
 
 
-cdef inline void _lock_pauses(Store* store, MutexLock* lock, List[JobId]* claimed) noexcept nogil:
-    """Take the one claim of all pauses, so that rows and memory change in the same order; then holds the mutex."""
-    cdef string name
-    assign_bytes(&name, b"pause:", PREFIX_BYTES)
-    claimed.add()[0] = lock_id_of(name)
+cdef inline void _lock_pauses(Store* store, MutexLock* lock, List[JobId]* lock_ids) noexcept nogil:
+    """Acquire the one lock shared by all pauses, so that disk and cache change in the same order.
+
+    Returns with the store mutex held.
+    """
+    cdef string lock_name
+    assign_bytes(&lock_name, b"pause:", PREFIX_BYTES)
+    lock_ids.add()[0] = lock_id_of(lock_name)
     lock[0] = MutexLock(store.mutex)
-    store.locks.acquire_all(lock[0], claimed.items())
+    store.locks.acquire_all(lock[0], lock_ids.items())
 
 
 cdef inline void _encode_value(int64_t at_us, Bytes actor, string* out) noexcept nogil:
-    cdef char[TIME_BYTES] at
-    put_be64(at, <uint64_t>at_us)
-    assign_bytes(out, at, TIME_BYTES)
+    cdef char[TIME_BYTES] timestamp
+    put_be64(timestamp, <uint64_t>at_us)
+    assign_bytes(out, timestamp, TIME_BYTES)
     append_bytes(out, actor.data, actor.size)
 
 
 cdef inline bint is_pause_value(const Slice& value) noexcept nogil:
-    """Whether a value says since when something is paused, and by whom."""
+    """Whether `value` is a valid timestamp followed by a UTF-8 actor."""
     cdef Bytes actor
     if not TIME_BYTES <= value.size() <= MAX_PAUSE_BYTES:
         return False
@@ -138,28 +141,28 @@ cdef inline bint is_pause_value(const Slice& value) noexcept nogil:
     return get_be64(value.data()) <= <uint64_t>INT64_MAX and is_utf8(actor)
 
 
-cdef inline Status repair_pause(Store* store, const Slice& row) noexcept nogil:
-    """Remove a row that can be no pause; one of which only the value is damaged goes on, since nobody knows when."""
+cdef inline Status repair_pause(Store* store, const Slice& row_key) noexcept nogil:
+    """Delete a pause row with an invalid key. If only the value is invalid, reset it to time 0 and no actor."""
     cdef WriteBatch batch
     cdef PinnableSlice stored
-    cdef List[JobId] claimed
+    cdef List[JobId] lock_ids
     cdef MutexLock lock
     cdef string value
-    cdef Bytes nobody
+    cdef Bytes no_actor
     cdef Status status
-    nobody.data = b""
-    nobody.size = 0
-    _lock_pauses(store, &lock, &claimed)
+    no_actor.data = b""
+    no_actor.size = 0
+    _lock_pauses(store, &lock, &lock_ids)
     lock.unlock()
-    status = get_value(store, META, row, &stored)
-    if status.ok() and not is_pause_key(bytes_of(row)):
-        batch.Delete(store.database.family(META), row)
+    status = get_value(store, META, row_key, &stored)
+    if status.ok() and not is_pause_key(bytes_of(row_key)):
+        batch.Delete(store.database.family(META), row_key)
     elif status.ok() and not is_pause_value(stored):
-        _encode_value(0, nobody, &value)
-        batch.Put(store.database.family(META), row, slice_of(value))
+        _encode_value(0, no_actor, &value)
+        batch.Put(store.database.family(META), row_key, slice_of(value))
     if batch.Count() > 0:
         status = store.commit(&batch)
     lock.lock()
-    store.locks.release(claimed.at(0)[0])
+    store.locks.release(lock_ids.at(0)[0])
     lock.unlock()
     return Status() if status.code == CODE_NOT_FOUND else status

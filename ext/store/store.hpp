@@ -34,19 +34,18 @@
 
 namespace telha {
 
-// What a store keeps of every write beside the rows: the numbers of jobs, and the changes of them.
-
+// Derived state that every write updates: the job counts and the change feed.
 struct WriteObservers {
   WriteBarrier barrier;
   JobCounts counts;
   ChangeFeed feed;
 
   struct Entry {
-    CountDeltas* deltas;    // null: it moves no job
-    uint64_t first_change;  // 0: it makes no change that is kept
+    CountDeltas* deltas;    // null if the write changes no counts
+    uint64_t first_change;  // 0 if the write adds nothing to the feed
   };
 
-  // Around a write. The batch may come to have more rows.
+  // begin() and end() bracket every write. begin() may append change rows to the batch.
   Entry begin(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
     barrier.enter();
     return {count_deltas_of(batch), feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0};
@@ -59,19 +58,18 @@ struct WriteObservers {
   }
 };
 
-// The last write of a store that is closed well: what the next open believes of it.
-
-// Takes everything to disk. Requires that nobody else writes.
+// The final write of a clean close. Saves the clock and job counts for the next open, syncs the WAL and updates the
+// sync mark. Requires that no other thread writes.
 inline void write_shutdown_rows(Database* database, uint64_t seen_us, WriteObservers* observers,
                                 WriteFailure* failure) noexcept {
   constexpr uint64_t kRows = 2;
   char clock[8];
   for (int i = 0; i < 8; ++i) clock[i] = static_cast<char>(seen_us >> (56 - 8 * i));
   rocksdb::WriteBatch rows;
-  std::string counted;
+  std::string saved_counts;
   rocksdb::Status status = rows.Put(database->family(ColumnFamily::kMeta), "clock", {clock, sizeof clock});
-  if (observers->counts.save(database->db()->GetLatestSequenceNumber() + kRows, &counted)) {
-    (void)rows.Put(database->family(ColumnFamily::kMeta), "counts", counted);
+  if (observers->counts.save(database->db()->GetLatestSequenceNumber() + kRows, &saved_counts)) {
+    (void)rows.Put(database->family(ColumnFamily::kMeta), "counts", saved_counts);
   }
   rocksdb::WriteOptions options;
   options.sync = true;
@@ -80,28 +78,29 @@ inline void write_shutdown_rows(Database* database, uint64_t seen_us, WriteObser
   (void)database->mark(database->db()->GetLatestSequenceNumber());
 }
 
-// What the store has of its books. The counts are those that it was closed with, unless it was written to since, or
-// something of it is gone. On a fault the database is closed again.
-inline rocksdb::Status load_observers(Database* database, const DataLoss& dropped, WriteObservers* observers) noexcept {
+// Loads the job counts and the change feed after an open. Saved counts are used only if no write followed them and no
+// data was lost. Closes the database on error.
+inline rocksdb::Status load_observers(Database* database, const DataLoss& data_loss,
+                                      WriteObservers* observers) noexcept {
   observers->counts.invalidate();
   rocksdb::Status status;
   {
-    rocksdb::PinnableSlice counted;
-    status = database->db()->Get(rocksdb::ReadOptions(), database->family(ColumnFamily::kMeta), "counts", &counted);
+    rocksdb::PinnableSlice saved_counts;
+    status =
+        database->db()->Get(rocksdb::ReadOptions(), database->family(ColumnFamily::kMeta), "counts", &saved_counts);
     const uint64_t sequence = database->db()->GetLatestSequenceNumber();
-    if (status.ok() && dropped.damage.empty())
-      observers->counts.load_if_current(sequence, {counted.data(), counted.size()});
+    if (status.ok() && data_loss.damage.empty())
+      observers->counts.load_if_current(sequence, {saved_counts.data(), saved_counts.size()});
   }
   status = observers->feed.load(*database);
   if (!status.ok()) (void)database->close();
   return status;
 }
 
-// One open queue directory: who may call it when, what it writes, and how it ends.
+// An open queue directory.
 //
-// Verbs (ops/lease.pxd and its neighbours) enter through a CallGuard, take the mutex only for what is in memory, and
-// write through commit(). No Python object is touched in here and the GIL is never held.
-
+// Operations (ops/) enter through a CallGuard, take `mutex` to access the in-memory state, and write through commit().
+// This class never touches Python objects or needs the GIL.
 class Store : public StoreClock {
  public:
   static constexpr size_t kMaxCachedLeases = 64 * 1024;
@@ -110,21 +109,21 @@ class Store : public StoreClock {
   Settings settings;
   Database database;
   WriteObservers observers;
-  std::mutex reaper_mutex;  // one pass at a time: a second one would find the leases popped and not yet reaped
-  std::mutex fsck_mutex;    // one repair at a time: a second one would go by what the first has changed
-  std::mutex mutex;         // guards what follows, which is all that is in memory
-  JobTable jobs;            // claims and rows by job id
+  std::mutex reaper_mutex;  // serializes passes: a second would miss leases popped but not yet reaped
+  std::mutex fsck_mutex;    // serializes repairs: a second would act on rows that the first is changing
+  std::mutex mutex;         // the "store mutex": guards the in-memory state below
+  JobTable jobs;            // backs `locks` and `leased_rows`
   JobLocks locks{&jobs};
   Waiters waiters;
   KnownScopes scopes;
   ReadyWindows windows;
   LeasedRows leased_rows{&jobs};
   TimerHeap lease_deadlines{kMaxCachedLeases};  // leased jobs by deadline, for the reaper
-  bool are_leases_loaded = false;               // whether every leased job stands in there, up to its horizon
-  uint64_t generation_floor = 0;                // the least generation of a lease; final once the store is open
-  uint64_t corrupt_leases = 0;                  // leased rows that did not decode when the leases were read
-  // Grows, under the mutex, when a job was moved or windows were filled. If it has not since before a job was written,
-  // then nobody else has met that job.
+  bool are_leases_loaded = false;               // lease_deadlines is complete up to its horizon
+  uint64_t generation_floor = 0;                // minimum generation of a new lease; constant once in use
+  uint64_t corrupt_leases = 0;                  // undecodable rows found while loading lease_deadlines
+  // Incremented under the mutex whenever a job is updated or a window is filled. If it is unchanged since before a new
+  // job was written, no other thread has picked up that job.
   std::atomic<uint64_t> cache_version{0};
 
   Store() noexcept = default;
@@ -132,21 +131,21 @@ class Store : public StoreClock {
   Store& operator=(const Store&) = delete;
   ~Store() { Stores::of_process().remove(this); }
 
-  // Requires that the settings are final. The lock is released when the database cannot be opened. With `recovers`,
-  // what is missing is told in `data_loss` and is no reason to refuse.
-  Status open(bool recovers) noexcept {
+  // Requires that `settings` is final. Releases the owner lock on failure. With `allow_data_loss`, missing data is
+  // reported in `data_loss` instead of failing the open.
+  Status open(bool allow_data_loss) noexcept {
     fork::set_opened();
     if (!Stores::of_process().begin_open(this)) {
       owner.release();
       return Status::of(StatusCode::kClosed);
     }
-    Status status = open_database(recovers);
+    Status status = open_database(allow_data_loss);
     Stores::of_process().end_open();
     return status;
   }
 
-  // Refuses new calls, wakes waiters, waits for calls under way, then releases everything in RocksDB's order. A call
-  // that is not the first only waits until the first is done.
+  // Rejects new calls, wakes waiters, drains active calls, then closes the database and releases the owner lock. Later
+  // callers only wait for the first to finish.
   Status close() noexcept {
     std::unique_lock lock(mutex);
     phase_changed_.wait(lock, [this] { return phase_.load() != Phase::kReopening; });
@@ -162,12 +161,12 @@ class Store : public StoreClock {
     lock.lock();
     phase_.store(Phase::kClosed);
     phase_changed_.notify_all();
-    return !rocks_status.ok() && failure.is_set() ? failure.status()
-                                                  : Status::from_read(std::move(rocks_status));  // that is why
+    // If closing failed after a failed write, report the write failure as the root cause.
+    return !rocks_status.ok() && failure.is_set() ? failure.status() : Status::from_read(std::move(rocks_status));
   }
 
-  // Opens the database again, keeping the directory: calls under way are waited for, others wait meanwhile. If it
-  // cannot be opened for writing, it is opened for reading, unless it is damaged and might be read with fewer rows.
+  // Closes and reopens the database without releasing the owner lock. Drains active calls and blocks new ones
+  // meanwhile. If the open fails, falls back to read-only, except on corruption, where reads might silently miss rows.
   Status reopen() noexcept {
     if (fork::is_forked_child()) return Status::of(StatusCode::kForked);
     std::unique_lock lock(mutex);
@@ -196,13 +195,15 @@ class Store : public StoreClock {
     return Status::from_read(std::move(rocks_status));
   }
 
-  // Before a verb that writes: after a failed write, tries at most once a second whether the cause is gone.
+  // Call before a writing operation, outside its CallGuard. After a failed write, probes the disk at most once per
+  // second and reopens the store if the disk accepts writes again.
   void reopen_if_failed() noexcept {
     if (!failure.is_set() || fork::is_forked_child() || !failure.try_begin_retry()) return;
     if (accepts_writes(settings.path)) (void)reopen();
   }
 
-  // Around a verb that writes, unless it waits for an fsync, which threads share by waiting together.
+  // acquire_turn() and release_turn() bracket a writing operation (see cache/write_turns.hpp). Durability `sync` takes
+  // no turns, because writers must overlap to share an fsync.
   void acquire_turn() noexcept {
     reopen_if_failed();
     reacquire_turn();
@@ -216,8 +217,8 @@ class Store : public StoreClock {
 
   bool is_open() const noexcept { return phase_.load() == Phase::kOpen; }
 
-  // Makes one batch durable as the settings say. After a failed write every later one is refused, see
-  // storage/write_failure.hpp.
+  // Writes a batch atomically with the configured durability. After a failure, all writes are rejected until the store
+  // is reopened. See storage/write_failure.hpp.
   Status commit(rocksdb::WriteBatch* batch) noexcept {
     if (failure.is_set()) return failure.status();
     const WriteObservers::Entry entry = observers.begin(database, batch, last_seen_us());
@@ -232,7 +233,7 @@ class Store : public StoreClock {
     return Status{};
   }
 
-  // 64 well mixed bits (splitmix64). They tell ids apart and are no secret.
+  // Returns 64 pseudorandom bits (splitmix64). Suitable for making ids distinct, not for secrets.
   uint64_t random() noexcept {
     uint64_t z = random_state_.fetch_add(0x9E3779B97F4A7C15u) + 0x9E3779B97F4A7C15u;
     z = (z ^ (z >> 30)) * 0xBF58476D1CE4E5B9u;
@@ -240,22 +241,22 @@ class Store : public StoreClock {
     return z ^ (z >> 31);
   }
 
-  // Takes everything that was acknowledged to disk; mode sync has done so already.
+  // Makes all acknowledged writes durable. With durability `sync` they already are.
   Status flush() noexcept;
 
-  DataLoss data_loss;    // when it was opened
-  WriteFailure failure;  // since then
+  DataLoss data_loss;    // detected by the last open
+  WriteFailure failure;  // the first failure since the last open
 
-  // Rows that a scan met and could not decode, since the store was opened.
+  // Number of times a scan has hit an undecodable row since the store was opened.
   std::atomic<uint64_t> corrupt_rows{0};
 
  private:
   friend class CallGuard;
   using Stores = StoreRegistry<Store>;
-  enum class Phase { kNew, kOpen, kReopening, kDown, kClosing, kClosed };  // down: not even reading works
+  enum class Phase { kNew, kOpen, kReopening, kDown, kClosing, kClosed };  // kDown: reads fail too
 
-  Status open_database(bool recovers) noexcept {
-    rocksdb::Status rocks_status = database.open(settings, recovers, &data_loss);
+  Status open_database(bool allow_data_loss) noexcept {
+    rocksdb::Status rocks_status = database.open(settings, allow_data_loss, &data_loss);
     if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
     if (!rocks_status.ok()) {
       owner.release();
@@ -268,7 +269,7 @@ class Store : public StoreClock {
     return Status{};
   }
 
-  // Waits, with the mutex, until the last call has left; then lets go of the mutex and ends the syncing thread.
+  // Enters `phase` and waits for active calls to finish, then releases `lock` and stops the sync thread.
   void drain_calls(std::unique_lock<std::mutex>& lock, Phase phase) noexcept {
     phase_.store(phase);
     waiters.wake_all();
@@ -277,7 +278,7 @@ class Store : public StoreClock {
     sync_thread_.stop();
   }
 
-  // What memory knows of jobs: a write that failed may be there after all once the log is read again.
+  // Discards all cached job state, because WAL replay may recover a write that was reported as failed.
   void reset_caches() noexcept {
     reconstruct(&leased_rows, &jobs);
     reconstruct(&locks, &jobs);
@@ -299,7 +300,7 @@ class Store : public StoreClock {
     std::construct_at(part, arguments...);
   }
 
-  // For a call that found the store not open: whether it is worth entering again.
+  // Waits for any reopen in progress. Returns OK if the store is then open.
   Status await_reopening() noexcept {
     std::unique_lock lock(mutex);
     phase_changed_.wait(lock, [this] { return phase_.load() != Phase::kReopening; });
@@ -311,13 +312,13 @@ class Store : public StoreClock {
   GroupCommit group_commit_;
   std::atomic<Phase> phase_{Phase::kNew};
   std::atomic<int64_t> active_calls_{0};
-  std::condition_variable phase_changed_;  // the last visit under a closing store, or the store itself, is gone
+  std::condition_variable phase_changed_;  // also signaled when the last call has drained
 
   std::atomic<uint64_t> random_state_{0};
   SyncThread sync_thread_{&settings, &database, &failure};
 };
 
-// One call of a verb. While it lives, close() waits.
+// Registers an active call for the lifetime of the guard. close() and reopen() wait for all active calls.
 class CallGuard {
  public:
   CallGuard() noexcept = default;
@@ -341,7 +342,7 @@ class CallGuard {
     if (store_ == nullptr) return;
     Store* store = store_;
     store_ = nullptr;
-    // The last one out of a store that is closing tells it. The mutex orders this against close() going to sleep.
+    // The last call to leave wakes drain_calls(). Taking the mutex prevents a lost wakeup.
     if (store->active_calls_.fetch_sub(1) == 1 && !store->is_open()) {
       std::lock_guard lock(store->mutex);
       store->phase_changed_.notify_all();
@@ -354,15 +355,15 @@ class CallGuard {
 inline Status Store::flush() noexcept {
   CallGuard guard;
   Status status = guard.enter(this);
-  uint64_t durable = 0;
+  uint64_t synced_sequence = 0;
   if (status.ok() && failure.is_set()) return failure.status();
   if (!status.ok() || settings.durability == Durability::kSync) return status;
-  const rocksdb::Status rocks_status = sync_thread_.sync(&durable);
-  if (rocks_status.ok()) (void)database.mark(durable);
+  const rocksdb::Status rocks_status = sync_thread_.sync(&synced_sequence);
+  if (rocks_status.ok()) (void)database.mark(synced_sequence);
   return Status::from_write(rocks_status);
 }
 
-// At the end of the process; see storage/process.hpp. Returns how many stores could not be closed well.
+// Called at process exit (see storage/process.hpp). Returns the number of stores that failed to close cleanly.
 inline size_t close_all_stores() noexcept { return StoreRegistry<Store>::of_process().close_all(); }
 
 }  // namespace telha

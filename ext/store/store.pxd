@@ -31,7 +31,7 @@ cdef extern from "store/change_feed.hpp" namespace "telha" nogil:
         Mutex config_mutex
         bint is_enabled() noexcept
         FeedBounds bounds() noexcept
-        void set_capacity(uint64_t kept, const Database& database, WriteBatch* batch) noexcept
+        void set_capacity(uint64_t capacity, const Database& database, WriteBatch* batch) noexcept
         void skip_sequence(const Database& database, WriteBatch* batch) noexcept
 
 cdef extern from "store/store.hpp" namespace "telha" nogil:
@@ -42,7 +42,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
 
     cdef cppclass AtomicCounter "std::atomic<uint64_t>":
         uint64_t load() noexcept
-        uint64_t fetch_add(uint64_t more) noexcept
+        uint64_t fetch_add(uint64_t amount) noexcept
 
     cdef cppclass Store:
         Store() noexcept
@@ -66,7 +66,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         AtomicCounter corrupt_rows
         DataLoss data_loss
         WriteFailure failure
-        Status open(bint recovers) noexcept
+        Status open(bint allow_data_loss) noexcept
         Status close() noexcept
         void acquire_turn() noexcept
         void release_turn() noexcept
@@ -103,9 +103,9 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
         bint skip_prefix(const char* scope, size_t size) noexcept
 
 cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
-    # An empty batch, the calling thread's own: valid until the thread asks for the next.
+    # Clears and returns the calling thread's batch, invalidating any earlier use of it.
     WriteBatch* reset_thread_batch() noexcept
-    # What that batch does to the numbers of jobs.
+    # The count deltas of that batch.
     CountDeltas* thread_count_deltas() noexcept
 
 
@@ -125,13 +125,13 @@ cdef inline Slice slice_of_bytes(const Bytes& span) noexcept nogil:
 
 
 cdef inline Status decode_row(const char* key, const Bytes& value, RecordView* out) noexcept nogil:
-    """Take a row of the jobs family apart; its key has its right length."""
-    cdef const char* why = NULL
-    cdef int decoded = decode(value.data, value.size, out, &why)
+    """Decode a job row and check it against its key. Requires a key of KEY_BYTES bytes."""
+    cdef const char* reason = NULL
+    cdef int result = decode(value.data, value.size, out, &reason)
     cdef Status status
-    if decoded != kOk:
-        status = status_corrupt(why)
-        if decoded == kUnsupportedVersion:
+    if result != kOk:
+        status = status_corrupt(reason)
+        if result == kUnsupportedVersion:
             status.code = CODE_UNSUPPORTED_VERSION
         return status
     if not matches_key(out[0], key):
@@ -158,4 +158,4 @@ cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
     IdSet* thread_finished_jobs() noexcept
     void encode_release_marker(char* out, const char* job_id) noexcept
 
-    void put_release_marker(WriteBatch* batch, ColumnFamilyHandle* links, const char* job_id, uint64_t mark) noexcept
+    void put_release_marker(WriteBatch* batch, ColumnFamilyHandle* links, const char* job_id, uint64_t nonce) noexcept

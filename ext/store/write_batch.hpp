@@ -10,13 +10,11 @@
 
 namespace telha {
 
-// Write batches that are used again, because a new one grows to its size by several allocations; and what
-// each does to the numbers of jobs.
-
+// Per-thread write state. The batch is reused because a new one needs several allocations to reach its size.
 struct ThreadBatch {
   rocksdb::WriteBatch batch;
   CountDeltas deltas;
-  IdSet finished;  // jobs whose dependents are to be told, whichever batch of the verb has ended them
+  IdSet finished;  // jobs with dependents to release; accumulates across an operation's batches
 
   ThreadBatch() noexcept = default;
   ThreadBatch(const ThreadBatch&) = delete;
@@ -30,48 +28,50 @@ struct ThreadBatch {
 
  private:
   [[gnu::noinline]] static ThreadBatch& make() noexcept {
-    thread_local ThreadBatch gathered;
-    return gathered;
+    thread_local ThreadBatch state;
+    return state;
   }
 
-  // In a shared object a thread's own variables are found by a call each time. This pointer is so small that it has
-  // room in what the loader keeps ready for those of such libraries, where they need none.
+  // In a shared library, each thread_local access normally calls __tls_get_addr(). One pointer fits in the static TLS
+  // space that glibc reserves for such libraries, where access needs no call.
 #ifdef __GLIBC__
   [[gnu::tls_model("initial-exec")]]
 #endif
   static inline thread_local constinit ThreadBatch* current_ = nullptr;
 };
 
-// An empty batch, the calling thread's own: valid until the thread asks for the next.
+// Clears and returns the calling thread's batch, invalidating any earlier use of it.
 inline rocksdb::WriteBatch* reset_thread_batch() noexcept {
-  constexpr size_t kMaxRetainedBytes = 1 << 20;  // a larger one is not kept for the life of the thread
-  ThreadBatch& gathered = ThreadBatch::of_thread();
-  if (gathered.batch.GetDataSize() > kMaxRetainedBytes) {
-    gathered.batch = rocksdb::WriteBatch();
+  constexpr size_t kMaxRetainedBytes = 1 << 20;  // a larger buffer is not reused
+  ThreadBatch& state = ThreadBatch::of_thread();
+  if (state.batch.GetDataSize() > kMaxRetainedBytes) {
+    state.batch = rocksdb::WriteBatch();
   } else {
-    gathered.batch.Clear();
+    state.batch.Clear();
   }
-  gathered.deltas.clear();
-  return &gathered.batch;
+  state.deltas.clear();
+  return &state.batch;
 }
 
-// What a fresh batch does to the numbers of jobs. Requires the thread that asked for it.
+// The count deltas of the calling thread's batch.
 inline CountDeltas* thread_count_deltas() noexcept { return &ThreadBatch::of_thread().deltas; }
 
-// The same for any batch; null when it moves no job.
+// Returns null unless `batch` is the calling thread's batch and has count deltas.
 inline CountDeltas* count_deltas_of(const rocksdb::WriteBatch* batch) noexcept {
-  ThreadBatch& gathered = ThreadBatch::of_thread();
-  return batch == &gathered.batch && !gathered.deltas.is_empty() ? &gathered.deltas : nullptr;
+  ThreadBatch& state = ThreadBatch::of_thread();
+  return batch == &state.batch && !state.deltas.is_empty() ? &state.deltas : nullptr;
 }
 
-// That a job has ended for which others wait, or did: noted in the write that ends it, so that a crash before
-// those are told loses nothing. Knows no verb; ops/release_dependents.pxd tells them.
+// When a job with dependents finishes, a release marker is written in the same batch, so that the dependents are
+// released even after a crash. ops/release_dependents.pxd consumes the markers.
+//
+// The first byte of a key in the `links` column family distinguishes dependency links from release markers.
 
-constexpr char kLinkPrefix = 1;           // what a key in the family `links` begins with: who depends on whom, ...
-constexpr char kReleaseMarkerPrefix = 2;  // ... and whose end is to be told
+constexpr char kLinkPrefix = 1;
+constexpr char kReleaseMarkerPrefix = 2;
 constexpr size_t kReleaseMarkerBytes = 1 + JobId::kBytes;
 
-// What this thread's verb has to tell once it is done.
+// The finished jobs whose dependents this thread must release at the end of its operation.
 inline IdSet* thread_finished_jobs() noexcept { return &ThreadBatch::of_thread().finished; }
 
 inline void encode_release_marker(char* out, const char* job_id) noexcept {
@@ -79,14 +79,14 @@ inline void encode_release_marker(char* out, const char* job_id) noexcept {
   std::memcpy(out + 1, job_id, JobId::kBytes);
 }
 
-// The mark is another one for each end, so that whoever has told of one does not take away the row of the next. Apart
-// from the code of every transition, as few have it.
+// The nonce differs each time the job finishes, so that the release for one finish cannot delete the marker of a later
+// one. Kept out of line because few transitions need it.
 [[gnu::cold, gnu::noinline]] inline void put_release_marker(rocksdb::WriteBatch* batch,
                                                             rocksdb::ColumnFamilyHandle* links, const char* job_id,
-                                                            uint64_t mark) noexcept {
+                                                            uint64_t nonce) noexcept {
   char key[kReleaseMarkerBytes];
   encode_release_marker(key, job_id);
-  (void)batch->Put(links, {key, sizeof key}, {reinterpret_cast<const char*>(&mark), sizeof mark});
+  (void)batch->Put(links, {key, sizeof key}, {reinterpret_cast<const char*>(&nonce), sizeof nonce});
   thread_finished_jobs()->add(job_id);
 }
 
