@@ -1,4 +1,4 @@
-"""A client in an event loop for tests written for threads: what they call is awaited in a loop of another thread."""
+"""Adapters that run blocking tests against the async client, using an event loop in a background thread."""
 
 from __future__ import annotations
 
@@ -22,114 +22,113 @@ from tests.served import ServedEngine, serve
 
 
 @cache
-def loop() -> asyncio.AbstractEventLoop:
-    """The loop of this process, in a thread of its own."""
-    made = asyncio.new_event_loop()
-    threading.Thread(target=_run, args=(made,), name="loop", daemon=True).start()
-    return made
+def background_loop() -> asyncio.AbstractEventLoop:
+    """Return the shared event loop, starting its thread on first use."""
+    loop = asyncio.new_event_loop()
+    threading.Thread(target=_run, args=(loop,), name="loop", daemon=True).start()
+    return loop
 
 
-def _run(made: asyncio.AbstractEventLoop) -> None:
+def _run(loop: asyncio.AbstractEventLoop) -> None:
     while True:
-        with suppress(KeyboardInterrupt):  # of a task, which asyncio lets out of the loop
-            made.run_forever()
+        with suppress(KeyboardInterrupt):  # asyncio propagates a task's KeyboardInterrupt out of the loop.
+            loop.run_forever()
 
 
-def is_there() -> bool:
-    """Whether this is called in the loop, or by what it has called."""
+def on_loop_thread() -> bool:
     return threading.current_thread().name == "loop"
 
 
 def in_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:
-    """Await something there. Who is interrupted cancels it."""
-    begun = asyncio.run_coroutine_threadsafe(coroutine, loop())
+    """Run a coroutine in the background loop and return its result. Cancel it if the caller is interrupted."""
+    future = asyncio.run_coroutine_threadsafe(coroutine, background_loop())
     try:
-        return begun.result()
+        return future.result()
     finally:
-        begun.cancel()
+        future.cancel()
 
 
-async def called(function: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
-    """Call what may have to be awaited."""
-    answer = function(*arguments, **options)
-    return await answer if inspect.isawaitable(answer) else answer
+async def call_and_await(function: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
+    """Call a function and await its result if that is awaitable."""
+    result = function(*arguments, **options)
+    return await result if inspect.isawaitable(result) else result
 
 
 class LoopedEngine(ServedEngine, AsyncEngine):
-    """A client in the loop, whose verbs any thread can call."""
+    """An async client engine whose methods can be called from any thread."""
 
     @property
     def failure(self) -> str | None:
-        told: Callable[[LoopedEngine], str | None] = AsyncEngine.failure.fget  # type: ignore[attr-defined]
-        return told(self) if is_there() else in_loop(run(told, self))  # type: ignore[no-any-return]
+        getter: Callable[[LoopedEngine], str | None] = AsyncEngine.failure.fget  # type: ignore[attr-defined]
+        return getter(self) if on_loop_thread() else in_loop(run(getter, self))  # type: ignore[no-any-return]
 
 
-def _beside(name: str) -> Any:
+def _dispatch_to_loop(name: str) -> Any:
     def call(self: LoopedEngine, *arguments: Any) -> Any:
-        verb = getattr(super(LoopedEngine, self), name)
-        return verb(*arguments) if is_there() else in_loop(run(verb, *arguments))
+        method = getattr(super(LoopedEngine, self), name)
+        return method(*arguments) if on_loop_thread() else in_loop(run(method, *arguments))
 
     return call
 
 
 for _name in ("scope_of", "load_payload", "load_result", *dict(inspect.getmembers(Engine, inspect.isfunction))):
     if not _name.startswith("_"):
-        setattr(LoopedEngine, _name, _beside(_name))
+        setattr(LoopedEngine, _name, _dispatch_to_loop(_name))
 
 
 def open_looped(path: Path, config: QueueConfig) -> Engine:
-    """A client in the loop of a server that owns a queue on disk."""
-    where, queue, clock = serve(path, config)
-    engine: Engine = in_loop(run(lambda: LoopedEngine(AsyncTransport(where), queue, clock)))
+    """Serve an on-disk queue and return an async client engine for it."""
+    address, queue, clock = serve(path, config)
+    engine: Engine = in_loop(run(lambda: LoopedEngine(AsyncTransport(address), queue, clock)))
     return engine
 
 
-class Threaded:
-    """What is awaited, as it is when it blocks."""
+class BlockingProxy:
+    """Exposes an async object through blocking methods."""
 
-    def __init__(self, awaited: Any) -> None:
-        self._awaited = awaited
+    def __init__(self, target: Any) -> None:
+        self._target = target
 
     def __getattr__(self, name: str) -> Any:
-        found = getattr(self._awaited, name, None)
-        if found is None:  # the verbs of a transaction only gather
-            return getattr(self._awaited._blocking, name)
-        return (lambda *given, **more: in_loop(found(*given, **more))) if callable(found) else found
+        attribute = getattr(self._target, name, None)
+        if attribute is None:  # Transaction methods only buffer operations, so they have no async version.
+            return getattr(self._target._blocking, name)
+        return (lambda *args, **kwargs: in_loop(attribute(*args, **kwargs))) if callable(attribute) else attribute
 
     def __enter__(self) -> Any:
-        return in_loop(self._awaited.__aenter__())
+        return in_loop(self._target.__aenter__())
 
     def __exit__(self, *error: Any) -> None:
-        in_loop(self._awaited.__aexit__(*error))
+        in_loop(self._target.__aexit__(*error))
 
 
 class LoopedQueue(Queue):
-    """A `Queue` that leaves each verb to its async twin."""
+    """A `Queue` that delegates each method to an `AsyncQueue`."""
 
-    def __init__(self, *made_of: Any) -> None:
-        super().__init__(*made_of)
-        self.twin = AsyncQueue(self, loop())
-
-
-READ_AHEAD = ("find", "find_leased_any", "get", "wait")
-"""Verbs that return a job with all that a task could not wait for later; threads can, and some tests want to."""
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        self.async_queue = AsyncQueue(self, background_loop())
 
 
-def _by_twin(name: str) -> Any:
-    verb = getattr(Queue, name)
+PREFETCHING_METHODS = ("find", "find_leased_any", "get", "wait")
+"""AsyncQueue loads payloads and results eagerly in these methods. Bypass that: some tests check lazy loading."""
 
-    @wraps(verb)
+
+def _delegate_to_async(name: str) -> Any:
+    method = getattr(Queue, name)
+
+    @wraps(method)
     def call(self: LoopedQueue, *arguments: Any, **options: Any) -> Any:
-        if is_there():  # the twin has called it
-            return verb(self, *arguments, **options)
-        if name in READ_AHEAD:
-            return in_loop(self.twin.run(verb, *arguments, **options))
-        answer = in_loop(called(getattr(self.twin, name), *arguments, **options))
-        return Threaded(answer) if name in ("data", "transaction") else answer
+        if on_loop_thread():  # Called back by the AsyncQueue.
+            return method(self, *arguments, **options)
+        if name in PREFETCHING_METHODS:
+            return in_loop(self.async_queue.run(method, *arguments, **options))
+        result = in_loop(call_and_await(getattr(self.async_queue, name), *arguments, **options))
+        return BlockingProxy(result) if name in ("data", "transaction") else result
 
     return call
 
 
 for _name in vars(AsyncQueue):
     if not _name.startswith("_") and callable(getattr(Queue, _name, None)) and _name != "keeper":
-        setattr(LoopedQueue, _name, _by_twin(_name))
+        setattr(LoopedQueue, _name, _delegate_to_async(_name))

@@ -1,8 +1,7 @@
-"""A server for tests: one for the whole run, which has a queue for each token, and engines that are its clients.
+"""Engines that reach their queue through a server, over a Unix socket or TCP with TLS.
 
-They come in by its socket, or by TCP with TLS.
-
-A queue's clock is a client's, which it knows by the calls that say what time it is.
+Tests in one process share a server, which maps each token to a separate queue. Each queue's clock follows the
+`now_us` arguments of its client's calls, so tests can use a manual clock.
 """
 
 from __future__ import annotations
@@ -35,105 +34,105 @@ from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.server.wakeup_queue import WakeupQueue
 
 MESSAGE_BYTES = 32 * 1024 * 1024
-NEAR_US = 3600 * 1_000_000
+SYSTEM_CLOCK_TOLERANCE_US = 3600 * 1_000_000
 
 
-class Hall:
-    """In place of `SessionFactory`: a token stands for a queue, and its owner."""
+class MultiQueueSessionFactory:
+    """Replaces `SessionFactory`: each token selects a queue and grants owner access to it."""
 
     def __init__(self) -> None:
         self._queues: dict[str, tuple[Queue, WakeupQueue]] = {}
         self._numbers = count()
 
     def add(self, queue: Queue) -> str:
-        """Let a queue be reached; returns its token."""
+        """Register a queue and return its token."""
         token = f"queue-{next(self._numbers)}"
         self._queues[token] = queue, WakeupQueue(queue)
         return token
 
     def close(self) -> None:
-        """Keep nobody waiting any more."""
+        """Release all waiters."""
         for _, wakeups in self._queues.values():
             wakeups.close()
 
     def open(self, token: str | None, exposure: Exposure) -> Session:
-        """The desk of a token."""
+        """Open a session on the token's queue."""
         queue, wakeups = self._queues[token or ""]
         return Session(queue, OWNER, ThroughputCounter(), None, wakeups)
 
 
 @cache
-def hall(is_tls: bool) -> tuple[Hall, ServerAddress]:
-    """A server of this process, started when it is first wanted, and how it is reached."""
-    made, folder = Hall(), mkdtemp(prefix="telha-served-")
-    where, certificate, trusted, ca_file = Address(f"{folder}/socket"), None, None, None
+def shared_server(is_tls: bool) -> tuple[MultiQueueSessionFactory, ServerAddress]:
+    """Start the in-process server on first use. Return its session factory and address."""
+    sessions, directory = MultiQueueSessionFactory(), mkdtemp(prefix="telha-served-")
+    address, certificate, credentials, ca_file = Address(f"{directory}/socket"), None, None, None
     if is_tls:
-        authority = trustme.CA()
-        where, certificate = Address(None, "127.0.0.1"), f"{folder}/server.pem"
-        authority.issue_cert(where.host).private_key_and_cert_chain_pem.write_to_path(certificate)
-        trusted, ca_file = grpc.ssl_channel_credentials(authority.cert_pem.bytes()), f"{folder}/ca.pem"
-        authority.cert_pem.write_to_path(ca_file)
+        ca = trustme.CA()
+        address, certificate = Address(None, "127.0.0.1"), f"{directory}/server.pem"
+        ca.issue_cert(address.host).private_key_and_cert_chain_pem.write_to_path(certificate)
+        credentials, ca_file = grpc.ssl_channel_credentials(ca.cert_pem.bytes()), f"{directory}/ca.pem"
+        ca.cert_pem.write_to_path(ca_file)
     settings = ServerSettings(max_message_bytes=MESSAGE_BYTES, tls_cert=certificate)
-    listener = GrpcListener(made, where, settings)  # type: ignore[arg-type]
+    listener = GrpcListener(sessions, address, settings)  # type: ignore[arg-type]
     listener.open()
     atexit.register(listener.close, 0)
-    return made, ServerAddress(listener.address, credentials=trusted, ca_file=ca_file)
+    return sessions, ServerAddress(listener.address, credentials=credentials, ca_file=ca_file)
 
 
-class Followed:
-    """A clock that is set by whoever says what time it is, and goes on by itself if that is the system's."""
+class ClientDrivenClock:
+    """A clock set by the client. While it is close to the system time, it also advances with the system clock."""
 
     def __init__(self) -> None:
         self.now_us = 0
 
     def __call__(self) -> int:
         system_us = time.time_ns() // 1000
-        return max(self.now_us, system_us) if abs(self.now_us - system_us) < NEAR_US else self.now_us
+        return max(self.now_us, system_us) if abs(self.now_us - system_us) < SYSTEM_CLOCK_TOLERANCE_US else self.now_us
 
 
 class ServedEngine(ServerEngine):
-    """A client that has its server to itself."""
+    """A client engine that is the only user of its server-side queue."""
 
     capabilities = ServerEngine.capabilities._replace(sees_gates_open=False)
-    """The server does not know of a clock that is moved by hand until the next call."""
+    """The server does not see a manual clock advance until the next call."""
 
-    def __init__(self, transport: Transport, queue: Queue, clock: Followed) -> None:
+    def __init__(self, transport: Transport, queue: Queue, clock: ClientDrivenClock) -> None:
         super().__init__(transport)
         self.queue = queue
         self.clock = clock
 
     def close(self) -> None:
-        """Close the queue with it."""
+        """Close the client and the server-side queue."""
         super().close()
         self.queue.close()
 
 
-def _timed(name: str) -> Any:
-    verb = getattr(ServerEngine, name)
-    place = [*inspect.signature(verb).parameters].index("now_us")
+def _with_clock_sync(name: str) -> Any:
+    method = getattr(ServerEngine, name)
+    position = [*inspect.signature(method).parameters].index("now_us")
 
-    @wraps(verb)
+    @wraps(method)
     def call(self: ServedEngine, *arguments: Any) -> Any:
-        self.clock.now_us = max(self.clock.now_us, (self, *arguments)[place])
-        return verb(self, *arguments)
+        self.clock.now_us = max(self.clock.now_us, (self, *arguments)[position])
+        return method(self, *arguments)
 
     return call
 
 
-for _name, _verb in inspect.getmembers(Engine, inspect.isfunction):
-    if "now_us" in inspect.signature(_verb).parameters and _name != "next_due_us":
-        setattr(ServedEngine, _name, _timed(_name))
+for _name, _method in inspect.getmembers(Engine, inspect.isfunction):
+    if "now_us" in inspect.signature(_method).parameters and _name != "next_due_us":
+        setattr(ServedEngine, _name, _with_clock_sync(_name))
 
 
-def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[ServerAddress, Queue, Followed]:
-    """A queue on disk that is served: where it is, the queue, and its clock."""
-    clock = Followed()
+def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[ServerAddress, Queue, ClientDrivenClock]:
+    """Open and serve an on-disk queue. Return its address, the queue and its clock."""
+    clock = ClientDrivenClock()
     queue = Queue.open(path, config, clock)
-    served, where = hall(is_tls)
-    return where._replace(token=served.add(queue)), queue, clock
+    sessions, address = shared_server(is_tls)
+    return address._replace(token=sessions.add(queue)), queue, clock
 
 
 def open_served(path: Path, config: QueueConfig, *, is_tls: bool = False) -> Engine:
-    """A client of a server that owns a queue on disk."""
-    where, queue, clock = serve(path, config, is_tls=is_tls)
-    return ServedEngine(LocalTransport(where), queue, clock)
+    """Serve an on-disk queue and return a blocking client engine for it."""
+    address, queue, clock = serve(path, config, is_tls=is_tls)
+    return ServedEngine(LocalTransport(address), queue, clock)

@@ -1,4 +1,4 @@
-"""A server that can be lost and started anew, and queues that are connected to it, from threads and from a loop."""
+"""Fixtures for client tests: a restartable server, and blocking and async connections to it."""
 
 from __future__ import annotations
 
@@ -21,33 +21,33 @@ from tests.conftest import QUICK
 ACME = Scope.named("acme")
 
 
-class Served:
-    """A queue on disk whose server can be stopped and started."""
+class RestartableServer:
+    """An in-process server for an on-disk queue. Tests can stop and restart it."""
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self._life = ExitStack()
+        self._stack = ExitStack()
         self.address = self.http = ""
         self.queue: Queue
 
     def start(self, **settings: Any) -> None:
-        self.queue = self._life.enter_context(Queue.open(self.directory, QUICK))
-        given = ServerSettings(**{"http": None, "grace_secs": 1, **settings})
-        server = self._life.enter_context(Server(self.queue, self.directory, given))
+        self.queue = self._stack.enter_context(Queue.open(self.directory, QUICK))
+        server_settings = ServerSettings(**{"http": None, "grace_secs": 1, **settings})
+        server = self._stack.enter_context(Server(self.queue, self.directory, server_settings))
         self.address = server.doors[0].address
         self.http = server.doors[-1].address.rpartition("/")[2]
 
     def stop(self) -> None:
-        self._life.close()
+        self._stack.close()
 
     @property
     def local(self) -> str:
-        """The path of the socket for this machine."""
+        """Path of the local-transport socket."""
         return f"{self.address.removeprefix('unix:')}.local"
 
 
-def through_its_life(queue: Queue) -> None:
-    """What a batch goes through."""
+def run_life_cycle(queue: Queue) -> None:
+    """Enqueue, lease and complete a batch, then check that a repeated completion is rejected."""
     queue.enqueue_many(ACME, [JobSpec("mail")] * 3)
     leases = queue.lease_many(ACME, 3, worker_id="w")
     assert [job.state for job in queue.complete_many(leases)] == [JobState.COMPLETED] * 3  # type: ignore[union-attr]
@@ -56,49 +56,49 @@ def through_its_life(queue: Queue) -> None:
 
 
 @pytest.fixture
-def served(quick_path: Path) -> Iterator[Served]:
-    served = Served(quick_path / "queue")
+def served(quick_path: Path) -> Iterator[RestartableServer]:
+    served = RestartableServer(quick_path / "queue")
     served.start()
     yield served
     served.stop()
 
 
 @pytest.fixture
-def connect(served: Served) -> Iterator[Callable[..., Queue]]:
-    with ExitStack() as life:
+def connect(served: RestartableServer) -> Iterator[Callable[..., Queue]]:
+    with ExitStack() as stack:
 
-        def open_queue(**how: Any) -> Queue:
-            return life.enter_context(telha_queue.connect(served.address, **how))
+        def open_queue(**options: Any) -> Queue:
+            return stack.enter_context(telha_queue.connect(served.address, **options))
 
         yield open_queue
 
 
 @pytest.fixture
-def awaiting(served: Served) -> Callable[..., None]:
-    """awaiting(use): connect in a loop, and await what `use` does with the queue."""
+def run_async(served: RestartableServer) -> Callable[..., None]:
+    """run_async(scenario): connect in a new event loop and await `scenario(queue)`."""
 
-    def run(use: Callable[[AsyncQueue], Coroutine[Any, Any, None]]) -> None:
-        async def connected() -> None:
+    def run(scenario: Callable[[AsyncQueue], Coroutine[Any, Any, None]]) -> None:
+        async def main() -> None:
             async with connect_async(served.address) as queue:
-                await use(queue)
+                await scenario(queue)
 
-        asyncio.run(connected())
+        asyncio.run(main())
 
     return run
 
 
 @pytest.fixture
-def watch(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
-    """watch(queue, tell): have `tell` called whenever somebody is about to sleep at the server."""
+def on_wait(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+    """on_wait(queue, callback): call `callback` just before each wait request that the queue sends."""
 
-    def begin(queue: Any, tell: Callable[[], object]) -> None:
+    def install(queue: Any, callback: Callable[[], object]) -> None:
         transport = queue._engine.transport
         wait = transport.wait
 
-        def told(*arguments: Any) -> None:
-            tell()
+        def notifying_wait(*arguments: Any) -> None:
+            callback()
             wait(*arguments)
 
-        monkeypatch.setattr(transport, "wait", told)
+        monkeypatch.setattr(transport, "wait", notifying_wait)
 
-    return begin
+    return install

@@ -1,4 +1,4 @@
-"""The queue of a server in an event loop: the verbs of `Queue`, awaited."""
+"""AsyncQueue offers the methods of `Queue` as coroutines."""
 
 from __future__ import annotations
 
@@ -16,49 +16,53 @@ from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, LeaseConflict, ServerUnreachable, StorageError, StoreClosed
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.worker import Job, task
-from tests.client.conftest import Served
+from tests.client.conftest import RestartableServer
 from tests.conftest import PATIENCE_SECS
 from tests.looped import in_loop
 
 ACME = Scope.named("acme")
-LONG = b"x" * 10_000
-"""A payload that stands in a row of its own."""
-APART = {
-    "open": "a directory is opened by the process that owns it",
-    "start_reaper": "a server has one",
-    "abandon": "is for forked children",
+LARGE_PAYLOAD = b"x" * 10_000
+"""Large enough to be stored separately from the job record."""
+BLOCKING_ONLY = {
+    "open": "only the owning process opens a directory",
+    "start_reaper": "the server runs the reaper",
+    "abandon": "only used in forked children",
 }
 
 
 @task("mail")
 def send(job: Job) -> None:
-    """Nobody runs it here."""
+    """Enqueued by these tests, but never run."""
 
 
-def public(kind: type) -> set[str]:
-    return {name for name in dir(kind) if not name.startswith("_")}
+def public_names(cls: type) -> set[str]:
+    return {name for name in dir(cls) if not name.startswith("_")}
 
 
-@pytest.mark.parametrize(("blocking", "awaited"), [(Queue, AsyncQueue), (Data, AsyncData), (LeaseKeeper, AsyncKeeper)])
-def test_the_two_faces_have_the_same_verbs_with_the_same_parameters(blocking: type, awaited: type) -> None:
-    names = public(blocking) - APART.keys()
-    assert public(awaited) == names | {"run"}
+@pytest.mark.parametrize(
+    ("blocking", "asynchronous"), [(Queue, AsyncQueue), (Data, AsyncData), (LeaseKeeper, AsyncKeeper)]
+)
+def test_async_api_matches_blocking_signatures(blocking: type, asynchronous: type) -> None:
+    names = public_names(blocking) - BLOCKING_ONLY.keys()
+    assert public_names(asynchronous) == names | {"run"}
     for name in names:
-        verb, twin = getattr(blocking, name), getattr(awaited, name)
-        assert callable(verb) == callable(twin)
-        if callable(verb):
-            assert [*inspect.signature(twin).parameters.values()] == [*inspect.signature(verb).parameters.values()]
-            assert inspect.iscoroutinefunction(twin) == (name not in ("transaction", "data", "keeper"))
+        method, async_method = getattr(blocking, name), getattr(asynchronous, name)
+        assert callable(method) == callable(async_method)
+        if callable(method):
+            assert [*inspect.signature(async_method).parameters.values()] == [
+                *inspect.signature(method).parameters.values()
+            ]
+            assert inspect.iscoroutinefunction(async_method) == (name not in ("transaction", "data", "keeper"))
 
 
-def test_a_job_from_beginning_to_end(awaiting: Callable[..., None], served: Served) -> None:
-    async def use(queue: AsyncQueue) -> None:
+def test_async_job_life_cycle(run_async: Callable[..., None], served: RestartableServer) -> None:
+    async def scenario(queue: AsyncQueue) -> None:
         job = await queue.run(send.enqueue, ACME, b"hello")
         lease = await queue.lease_next(ACME, worker_id="w")
         assert lease is not None
         assert (lease.job_id, lease.scope.name) == (job.job_id, "acme")
         async with queue.transaction() as tx:
-            tx.complete(lease, result=LONG)
+            tx.complete(lease, result=LARGE_PAYLOAD)
             tx.put("sent", b"a", b"1")
         assert [done.state for done in tx.jobs] == [JobState.COMPLETED]
         assert await queue.data("sent").get(b"a") == b"1"
@@ -67,46 +71,46 @@ def test_a_job_from_beginning_to_end(awaiting: Callable[..., None], served: Serv
         with pytest.raises(LeaseConflict):
             async with queue.transaction() as tx:
                 tx.fail(lease, "too late")
-        assert (await queue.wait(ACME, job.job_id, 5)).result == LONG
+        assert (await queue.wait(ACME, job.job_id, 5)).result == LARGE_PAYLOAD
         assert await queue.failure is None
         assert queue.config.durability == served.queue.config.durability
 
-    awaiting(use)
+    run_async(scenario)
 
 
-def test_a_blocking_queue_beside_it_sees_the_same_jobs(
-    awaiting: Callable[..., None], connect: Callable[..., Queue]
+def test_blocking_and_async_clients_see_same_jobs(
+    run_async: Callable[..., None], connect: Callable[..., Queue]
 ) -> None:
-    beside = connect()
-    stored = beside.enqueue(ACME, "mail")
+    blocking = connect()
+    stored = blocking.enqueue(ACME, "mail")
 
-    async def use(queue: AsyncQueue) -> None:
+    async def scenario(queue: AsyncQueue) -> None:
         lease = await queue.lease_next(ACME, worker_id="w")
-        ended = asyncio.create_task(asyncio.to_thread(beside.wait, ACME, stored.job_id, PATIENCE_SECS))
+        finished = asyncio.create_task(asyncio.to_thread(blocking.wait, ACME, stored.job_id, PATIENCE_SECS))
         await queue.complete(lease)  # type: ignore[arg-type]
-        assert (await ended).state is JobState.COMPLETED
+        assert (await finished).state is JobState.COMPLETED
 
-    awaiting(use)
+    run_async(scenario)
 
 
-def test_what_is_long_comes_with_a_job_that_is_asked_for_and_never_holds_up_the_loop(
-    awaiting: Callable[..., None],
+def test_large_payload_access_never_blocks_event_loop(
+    run_async: Callable[..., None],
 ) -> None:
-    async def use(queue: AsyncQueue) -> None:
-        job = await queue.enqueue(ACME, "mail", LONG)
+    async def scenario(queue: AsyncQueue) -> None:
+        job = await queue.enqueue(ACME, "mail", LARGE_PAYLOAD)
         (listed,) = await queue.list(ACME)
         with pytest.raises(StorageError, match=r"await queue\.get"):
             _ = listed.payload
-        assert await queue.run(lambda _: listed.payload) == LONG
-        assert (await queue.get(ACME, job.job_id)).payload == LONG
+        assert await queue.run(lambda _: listed.payload) == LARGE_PAYLOAD
+        assert (await queue.get(ACME, job.job_id)).payload == LARGE_PAYLOAD
         [lease] = await queue.lease_many(ACME, 5, worker_id="w")
-        assert lease.payload == LONG
+        assert lease.payload == LARGE_PAYLOAD
 
-    awaiting(use)
+    run_async(scenario)
 
 
-def test_a_keeper_renews_until_the_lease_is_lost(awaiting: Callable[..., None], served: Served) -> None:
-    async def use(queue: AsyncQueue) -> None:
+def test_async_keeper_renews_until_lease_is_lost(run_async: Callable[..., None], served: RestartableServer) -> None:
+    async def scenario(queue: AsyncQueue) -> None:
         job = await queue.enqueue(ACME, "mail")
         lease = await queue.lease_next(ACME, worker_id="w", lease_ttl_secs=0.2)
         assert lease is not None
@@ -118,15 +122,15 @@ def test_a_keeper_renews_until_the_lease_is_lost(awaiting: Callable[..., None], 
         assert await keeper.wait(PATIENCE_SECS) == [held]
         assert held.over == "lost"
 
-    awaiting(use)
+    run_async(scenario)
 
 
-async def connected(address: str, **how: Any) -> AsyncQueue:
-    return await connect_async(address, **how)
+async def open_async(address: str, **options: Any) -> AsyncQueue:
+    return await connect_async(address, **options)
 
 
-def test_another_loop_is_refused_and_the_queue_goes_on_in_its_own(served: Served) -> None:
-    queue = in_loop(connected(served.address))
+def test_call_from_other_event_loop_is_rejected(served: RestartableServer) -> None:
+    queue = in_loop(open_async(served.address))
     with pytest.raises(InvalidArgument, match="event loop"):
         asyncio.run(queue.counts())
     assert in_loop(queue.counts())[JobState.PENDING] == 0
@@ -135,8 +139,8 @@ def test_another_loop_is_refused_and_the_queue_goes_on_in_its_own(served: Served
         in_loop(queue.counts())
 
 
-def test_its_patience_ends_when_no_server_answers(served: Served) -> None:
+def test_connect_async_times_out_without_server(served: RestartableServer) -> None:
     served.stop()
     with pytest.raises(ServerUnreachable):
-        asyncio.run(connected(served.address, patience_secs=0.1))
+        asyncio.run(open_async(served.address, patience_secs=0.1))
     served.start()

@@ -1,4 +1,4 @@
-"""A queue from a server's address: found again when the server is started anew, and worked on like any other."""
+"""`connect()` returns a queue that behaves like a local one and reconnects after a server restart."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Worker, task
-from tests.client.conftest import Served
+from tests.client.conftest import RestartableServer
 from tests.conftest import PATIENCE_SECS, QUICK
 
 ACME = Scope.named("acme")
@@ -40,7 +40,7 @@ def send(job: Job) -> bytes:
     return job.payload.upper()
 
 
-def test_a_worker_runs_on_it_as_on_any_queue(connect: Callable[..., Queue]) -> None:
+def test_worker_runs_on_remote_queue(connect: Callable[..., Queue]) -> None:
     queue = connect()
     jobs = [send.enqueue(queue, ACME, b"x" * size) for size in (1, 10_000)]
     with Worker(queue, tasks=[send]) as worker:
@@ -49,24 +49,24 @@ def test_a_worker_runs_on_it_as_on_any_queue(connect: Callable[..., Queue]) -> N
     assert queue.config.durability == QUICK.durability
 
 
-def test_a_worker_needs_a_token_for_leases_and_no_more(quick_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    """The server reaps, and not the worker."""
+def test_worker_needs_only_lease_permission(quick_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+    """The server runs the reaper, so the worker needs no permission to reap."""
     directory = quick_path / "queue"
     settings = QUICK._replace(lease_grace_secs=1, reaper_interval_secs=0.001)
-    with Queue.open(directory, settings) as owned:
+    with Queue.open(directory, settings) as server_queue:
         token = Tokens(directory).create("w", [ACME], [Permission.LEASE])
-        job = send.enqueue(owned, ACME, b"x")
+        job = send.enqueue(server_queue, ACME, b"x")
         with (
-            Server(owned, directory, ServerSettings(grpc="127.0.0.1:0", http=None)) as server,
+            Server(server_queue, directory, ServerSettings(grpc="127.0.0.1:0", http=None)) as server,
             telha_queue.connect(server.doors[0].address, token=token) as queue,
             Worker(queue, tasks=[send], scope=ACME),
         ):
-            assert owned.wait(ACME, job.job_id, PATIENCE_SECS).result == b"X"
+            assert server_queue.wait(ACME, job.job_id, PATIENCE_SECS).result == b"X"
     assert [line for line in caplog.messages if "reaper" in line or "denied" in line] == []
 
 
-def test_it_finds_a_server_that_was_started_anew(
-    served: Served, connect: Callable[..., Queue], caplog: pytest.LogCaptureFixture
+def test_client_reconnects_after_server_restart(
+    served: RestartableServer, connect: Callable[..., Queue], caplog: pytest.LogCaptureFixture
 ) -> None:
     queue = connect()
     queue.enqueue(ACME, "mail")
@@ -78,18 +78,20 @@ def test_it_finds_a_server_that_was_started_anew(
     assert queue.counts(ACME)[JobState.COMPLETED] == 1
 
 
-def test_who_waits_when_the_server_is_lost_goes_on_waiting_at_the_next_one(
-    served: Served,
+def test_waiting_lease_survives_server_restart(
+    served: RestartableServer,
     connect: Callable[..., Queue],
     together: Callable[..., Any],
     caplog: pytest.LogCaptureFixture,
-    watch: Callable[..., None],
+    on_wait: Callable[..., None],
 ) -> None:
-    queue, waits = connect(), threading.Event()
-    watch(queue, waits.set)
+    queue, wait_started = connect(), threading.Event()
+    on_wait(queue, wait_started.set)
 
     def restart() -> None:
-        assert waits.wait(PATIENCE_SECS)  # of a lease that is under way nobody would know whether it was done
+        assert wait_started.wait(
+            PATIENCE_SECS
+        )  # Stopping during the lease call itself would leave its outcome unknown.
         served.stop()
         served.start()
         queue.enqueue(ACME, "mail")
@@ -99,12 +101,11 @@ def test_who_waits_when_the_server_is_lost_goes_on_waiting_at_the_next_one(
     assert lease.kind == "mail"
 
 
-def test_patience_ends(served: Served, connect: Callable[..., Queue]) -> None:
+def test_calls_time_out_without_server(served: RestartableServer, connect: Callable[..., Queue]) -> None:
     queue = connect()
     transport = queue._engine.transport  # type: ignore[attr-defined]
-    transport._address = transport._address._replace(
-        timeout_secs=0.2
-    )  # only now: to connect takes as long as the machine needs
+    # Shorten the timeout only after connecting, which can be slow on a busy machine.
+    transport._address = transport._address._replace(timeout_secs=0.2)
     transport._write_options["timeout"] = 0.2
     served.stop()
     for call in (lambda: queue.enqueue(ACME, "mail"), queue.counts, lambda: connect(patience_secs=0.1)):
@@ -116,8 +117,8 @@ def test_patience_ends(served: Served, connect: Callable[..., Queue]) -> None:
     served.start()
 
 
-def test_a_snapshot_is_made_where_the_server_has_them_and_nowhere_else(
-    served: Served, connect: Callable[..., Queue], tmp_path: Path
+def test_snapshot_is_confined_to_server_snapshot_directory(
+    served: RestartableServer, connect: Callable[..., Queue], tmp_path: Path
 ) -> None:
     queue = connect()
     job = queue.enqueue(ACME, "mail")
@@ -134,7 +135,7 @@ def test_a_snapshot_is_made_where_the_server_has_them_and_nowhere_else(
         assert restored.get(ACME, job.job_id).kind == "mail"
 
 
-def test_what_is_too_long_for_the_server_is_not_sent(connect: Callable[..., Queue]) -> None:
+def test_oversized_request_is_not_sent(connect: Callable[..., Queue]) -> None:
     queue = connect()
     jobs = [telha_queue.JobSpec("mail", b"x" * 1_000_000)] * 5
     with pytest.raises(PayloadTooLarge):
@@ -142,7 +143,7 @@ def test_what_is_too_long_for_the_server_is_not_sent(connect: Callable[..., Queu
     assert queue.list() == []
 
 
-def test_what_is_no_address_is_refused(served: Served) -> None:
+def test_connect_rejects_invalid_address(served: RestartableServer) -> None:
     for address in ("", None, "pics", "http://127.0.0.1:8640", "localhost", "localhost:http"):
         with pytest.raises(ConfigError, match="an address must be unix:PATH or HOST:PORT"):
             telha_queue.connect(address)  # type: ignore[arg-type]
@@ -150,15 +151,15 @@ def test_what_is_no_address_is_refused(served: Served) -> None:
         telha_queue.connect(str(served.directory))
 
 
-def test_over_tcp_it_takes_a_token_and_a_certificate_that_is_trusted(served: Served, tmp_path: Path) -> None:
+def test_tcp_requires_valid_token_and_trusted_certificate(served: RestartableServer, tmp_path: Path) -> None:
     served.stop()
-    authority = trustme.CA()
-    authority.issue_cert("127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(tmp_path / "server.pem"))
-    authority.cert_pem.write_to_path(str(tmp_path / "ca.pem"))
+    ca = trustme.CA()
+    ca.issue_cert("127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(tmp_path / "server.pem"))
+    ca.cert_pem.write_to_path(str(tmp_path / "ca.pem"))
     token = Tokens(served.directory).create("bob", [ACME], [Permission.ENQUEUE, Permission.LEASE])
     served.start(grpc="127.0.0.1:0", tls_cert=str(tmp_path / "server.pem"))
-    trusted = str(tmp_path / "ca.pem")
-    with telha_queue.connect(served.address, token=token, tls=trusted) as queue:
+    ca_file = str(tmp_path / "ca.pem")
+    with telha_queue.connect(served.address, token=token, tls=ca_file) as queue:
         queue.enqueue(ACME, "mail")
         lease = queue.lease_next(ACME, worker_id="w")
         assert lease is not None
@@ -166,30 +167,30 @@ def test_over_tcp_it_takes_a_token_and_a_certificate_that_is_trusted(served: Ser
         with pytest.raises(PermissionDenied):
             queue.enqueue(Scope.named("globex"), "mail")
     with pytest.raises(Unauthenticated):
-        telha_queue.connect(served.address, token="wrong", tls=trusted)
-    for tls in (True, False):  # an authority that it does not know, and no TLS at all
+        telha_queue.connect(served.address, token="wrong", tls=ca_file)
+    for tls in (True, False):  # An unknown CA, then no TLS.
         with pytest.raises(ServerUnreachable):
             telha_queue.connect(served.address, token=token, tls=tls, patience_secs=0.5)
 
 
-def test_ctrl_c_as_a_wait_begins_leaves_no_half_of_a_call(
+def test_interrupt_at_start_of_wait_leaves_no_partial_call(
     connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     queue = connect()
     job = queue.enqueue(ACME, "mail")
-    transport, begun = queue._engine.transport, threading.Event()  # type: ignore[attr-defined]
-    monkeypatch.setattr(transport, "_connection", lambda: None)  # so that it goes by gRPC
+    transport, started = queue._engine.transport, threading.Event()  # type: ignore[attr-defined]
+    monkeypatch.setattr(transport, "_connection", lambda: None)  # Force gRPC.
     calls = transport._calls
-    begin = calls["Wait"].future
+    start_call = calls["Wait"].future
 
-    def interrupted(*request: Any, **how: Any) -> Any:
+    def interrupt_then_start(*request: Any, **options: Any) -> Any:
         os.kill(os.getpid(), signal.SIGINT)
-        waiting = begin(*request, **how)
-        begun.set()
+        waiting = start_call(*request, **options)
+        started.set()
         return waiting
 
-    monkeypatch.setitem(calls, "Wait", SimpleNamespace(future=interrupted))
+    monkeypatch.setitem(calls, "Wait", SimpleNamespace(future=interrupt_then_start))
     with pytest.raises(KeyboardInterrupt):
         queue.wait(ACME, job.job_id, 60)
-    assert begun.wait(PATIENCE_SECS)
+    assert started.wait(PATIENCE_SECS)
     queue.close()

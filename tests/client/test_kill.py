@@ -1,4 +1,4 @@
-"""Servers and clients that are killed in the middle of it: nothing acknowledged is lost, and no lease given twice."""
+"""Killing servers and clients under load loses no acknowledged job and grants no lease twice."""
 
 from __future__ import annotations
 
@@ -18,8 +18,7 @@ from telha_queue.errors import LeaseConflict, StorageError
 
 ACME = Scope.named("acme")
 KILLS = 4
-BETWEEN = 60
-"""Jobs that are acknowledged between two kills."""
+JOBS_BETWEEN_KILLS = 60
 SETTINGS = {
     "TELHA_JOBS_DURABILITY": "os",
     "TELHA_JOBS_LEASE_TTL_SECS": "1",
@@ -27,32 +26,32 @@ SETTINGS = {
     "TELHA_JOBS_BACKOFF_BASE_SECS": "0",
     "TELHA_JOBS_MAX_ATTEMPTS": "1000",
 }
-HOLDS_JOBS = """
+LEASE_HOLDER_SCRIPT = """
 import sys
 from telha_queue import Scope, connect
 with connect(sys.argv[1]) as queue:
-    while jobs := queue.lease_many(Scope.named("acme"), 5, worker_id="doomed", wait_secs=60):
-        print("holds", flush=True)
+    while jobs := queue.lease_many(Scope.named("acme"), 5, worker_id="victim", wait_secs=60):
+        print("leased", flush=True)
         queue.complete(jobs[0])
 """
 
 
-class Doomed:
-    """Processes that are killed and started again."""
+class Launcher:
+    """Starts subprocesses and kills any that remain at teardown."""
 
-    def __init__(self, life: ExitStack, path: Path) -> None:
-        self._life = life
+    def __init__(self, stack: ExitStack, path: Path) -> None:
+        self._stack = stack
         self._path = path
         self.address = f"unix:{path}/telha.sock"
 
     def start(self, *command: str) -> subprocess.Popen[str]:
-        """Start a program, and return when it has said something."""
+        """Start a Python program and wait for its first line of output."""
         process = subprocess.Popen(
             [sys.executable, *command], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
             env={**os.environ, **SETTINGS},
         )  # fmt: skip
-        self._life.callback(process.communicate)
-        self._life.callback(process.kill)
+        self._stack.callback(process.communicate)
+        self._stack.callback(process.kill)
         assert process.stdout is not None
         assert process.stdout.readline()
         return process
@@ -63,13 +62,13 @@ class Doomed:
 
 
 @pytest.fixture
-def doomed(quick_path: Path) -> Iterator[Doomed]:
-    with ExitStack() as life:
-        yield Doomed(life, quick_path / "queue")
+def launcher(quick_path: Path) -> Iterator[Launcher]:
+    with ExitStack() as stack:
+        yield Launcher(stack, quick_path / "queue")
 
 
-def insisting(call: Callable[[], object]) -> object:
-    """Make a call again for as long as nobody knows whether it was done."""
+def retry_unknown_outcome(call: Callable[[], object]) -> object:
+    """Repeat a call until its outcome is known."""
     while True:
         try:
             return call()
@@ -78,50 +77,48 @@ def insisting(call: Callable[[], object]) -> object:
                 raise
 
 
-def test_nothing_acknowledged_is_lost_and_no_lease_is_given_twice(
-    doomed: Doomed, together: Callable[..., list[object]]
-) -> None:
-    server = doomed.serve()
+def test_kills_lose_no_jobs_and_duplicate_no_leases(launcher: Launcher, together: Callable[..., list[object]]) -> None:
+    server = launcher.serve()
     stored = threading.Semaphore(0)
-    is_over = threading.Event()
+    done = threading.Event()
     keys: list[str] = []
     leases: Counter[tuple[object, int]] = Counter()
 
     def produce() -> None:
-        with connect(doomed.address) as queue:
-            while not is_over.is_set():
+        with connect(launcher.address) as queue:
+            while not done.is_set():
                 key = str(len(keys))
-                insisting(lambda key=key: queue.enqueue(ACME, "mail", idempotency_key=key))  # type: ignore[misc]
+                retry_unknown_outcome(lambda key=key: queue.enqueue(ACME, "mail", idempotency_key=key))  # type: ignore[misc]
                 keys.append(key)
                 stored.release()
 
     def work(queue: Queue, worker_id: str) -> None:
-        while not is_over.is_set() or queue.counts(ACME)[JobState.COMPLETED] < len(keys):
+        while not done.is_set() or queue.counts(ACME)[JobState.COMPLETED] < len(keys):
             try:
                 lease = queue.lease_next(ACME, worker_id=worker_id, wait_secs=0.1)
                 if lease is not None:
                     leases[lease.job_id, lease.lease_generation] += 1
                     queue.complete(lease)
             except (StorageError, LeaseConflict):
-                pass  # what it held comes back when the lease has expired
+                pass  # The job is retried when its lease expires.
 
     def consume(worker_id: str) -> None:
-        with connect(doomed.address) as queue:
+        with connect(launcher.address) as queue:
             work(queue, worker_id)
 
     def kill() -> None:
         running = server
         for _ in range(KILLS):
-            client = doomed.start("-c", HOLDS_JOBS, doomed.address)
-            for _ in range(BETWEEN):
+            client = launcher.start("-c", LEASE_HOLDER_SCRIPT, launcher.address)
+            for _ in range(JOBS_BETWEEN_KILLS):
                 stored.acquire()
             client.kill()
             running.kill()
             running.wait()
-            running = doomed.serve()
-        is_over.set()
+            running = launcher.serve()
+        done.set()
 
     together(produce, lambda: consume("w1"), lambda: consume("w2"), kill)
     assert max(leases.values()) == 1
-    with connect(doomed.address) as queue:
+    with connect(launcher.address) as queue:
         assert queue.counts(ACME) == {state: len(keys) * (state is JobState.COMPLETED) for state in JobState}

@@ -1,4 +1,4 @@
-"""Calls on the same machine: by a socket of their own where there is one, and by gRPC where there is none."""
+"""The Unix-socket transport for a local server, and its fallback to gRPC."""
 
 from __future__ import annotations
 
@@ -19,135 +19,133 @@ from telha_queue.client import LeaseStream
 from telha_queue.errors import StoreClosed
 from telha_queue.wire import messages
 from telha_queue.wire.frames import FramedSocket
-from tests.client.conftest import Served, through_its_life
+from tests.client.conftest import RestartableServer, run_life_cycle
 from tests.conftest import PATIENCE_SECS
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 
 @contextmanager
-def caller(served: Served) -> Iterator[Callable[..., Any]]:
-    """A connection of its own: ask(name, request, header=value) returns the answer."""
-    with socket.socket(socket.AF_UNIX) as connected:
-        connected.settimeout(PATIENCE_SECS)
-        connected.connect(served.local)
-        frames = FramedSocket(connected)
+def raw_connection(served: RestartableServer) -> Iterator[Callable[..., Any]]:
+    """Open a local-transport connection and yield `call(name, request, **headers)`, which returns the reply."""
+    with socket.socket(socket.AF_UNIX) as sock:
+        sock.settimeout(PATIENCE_SECS)
+        sock.connect(served.local)
+        frames = FramedSocket(sock)
         assert frames.receive()
 
-        def ask(name: str, request: bytes = b"", **told: str) -> Any:
-            sent = [messages.Header(name=header.replace("_", "-"), value=value) for header, value in told.items()]
-            frames.send(messages.LocalCall(name=name, headers=sent, request=request).SerializeToString())
+        def call(name: str, request: bytes = b"", **headers: str) -> Any:
+            encoded = [messages.Header(name=header.replace("_", "-"), value=value) for header, value in headers.items()]
+            frames.send(messages.LocalCall(name=name, headers=encoded, request=request).SerializeToString())
             return messages.LocalReply.FromString(frames.receive() or b"")
 
-        yield ask
+        yield call
 
 
-def counted(queue: Queue, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The names of the calls that gRPC does from now on."""
+def record_grpc_calls(queue: Queue, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Return a list that collects the name of each later call made over gRPC."""
     transport: Any = queue._engine.transport  # type: ignore[attr-defined]
     names = []
-    do = super(type(transport), transport)._attempt
+    attempt = super(type(transport), transport)._attempt
 
-    def noted(name: str, *how: Any, **more: Any) -> Any:
+    def record(name: str, *args: Any, **kwargs: Any) -> Any:
         names.append(name)
-        return do(name, *how, **more)
+        return attempt(name, *args, **kwargs)
 
     monkeypatch.setattr(
-        "telha_queue.client.transport.Transport._attempt", lambda transport, *how, **more: noted(*how, **more)
+        "telha_queue.client.transport.Transport._attempt", lambda transport, *args, **kwargs: record(*args, **kwargs)
     )
     return names
 
 
-def test_no_call_on_the_same_machine_goes_by_grpc(
-    connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_local_calls_bypass_grpc(connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch) -> None:
     queue = connect()
-    names = counted(queue, monkeypatch)
-    through_its_life(queue)
+    names = record_grpc_calls(queue, monkeypatch)
+    run_life_cycle(queue)
     assert names == []
 
 
-def test_where_the_socket_is_not_there_grpc_does_them(
-    served: Served, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
+def test_missing_local_socket_falls_back_to_grpc(
+    served: RestartableServer, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     os.unlink(served.local)
     queue = connect()
-    names = counted(queue, monkeypatch)
-    through_its_life(queue)
+    names = record_grpc_calls(queue, monkeypatch)
+    run_life_cycle(queue)
     assert names[-1] == "Complete"
 
 
-def test_beyond_the_limit_of_connections_grpc_does_them(
-    served: Served, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
+def test_connection_limit_falls_back_to_grpc(
+    served: RestartableServer, connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     served.stop()
     served.start(max_connections=1)
     queue = connect()
     queue.enqueue(GLOBEX, "mail")
     leases = iter(LeaseStream(queue, GLOBEX, worker_id="w"))
-    next(leases)  # it has the connection to itself
-    names = counted(queue, monkeypatch)
-    through_its_life(queue)
+    next(leases)  # The stream now occupies the only connection.
+    names = record_grpc_calls(queue, monkeypatch)
+    run_life_cycle(queue)
     assert names == ["EnqueueMany", "LeaseMany", "CompleteMany", "Complete"]
 
 
-def test_a_socket_of_another_server_gets_no_calls(
-    served: Served, connect: Callable[..., Queue], quick_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_local_socket_of_other_server_is_not_used(
+    served: RestartableServer, connect: Callable[..., Queue], quick_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Sockets may be mounted one by one."""
-    other = Served(quick_path / "other")
+    """The two sockets can be mounted separately, so they may belong to different servers."""
+    other = RestartableServer(quick_path / "other")
     other.start()
     os.replace(other.local, served.local)
     queue = connect()
-    names = counted(queue, monkeypatch)
-    through_its_life(queue)
+    names = record_grpc_calls(queue, monkeypatch)
+    run_life_cycle(queue)
     assert "EnqueueMany" in names
     assert other.queue.list() == []
     other.stop()
 
 
-def test_only_the_owner_can_connect(served: Served) -> None:
+def test_local_socket_is_owner_only(served: RestartableServer) -> None:
     assert os.stat(served.local).st_mode & 0o777 == 0o600
 
 
-def test_what_is_no_call_ends_the_connection_and_nothing_else(served: Served, connect: Callable[..., Queue]) -> None:
-    for sent in (b"\xff\xff\xff\xff", b"\x02\0\0\0\xff\xff", b"\x05\0\0\0half"):
-        with socket.socket(socket.AF_UNIX) as connected:
-            connected.settimeout(PATIENCE_SECS)
-            connected.connect(served.local)
-            frames = FramedSocket(connected)
+def test_malformed_frame_closes_only_its_connection(served: RestartableServer, connect: Callable[..., Queue]) -> None:
+    for encoded in (b"\xff\xff\xff\xff", b"\x02\0\0\0\xff\xff", b"\x05\0\0\0half"):
+        with socket.socket(socket.AF_UNIX) as sock:
+            sock.settimeout(PATIENCE_SECS)
+            sock.connect(served.local)
+            frames = FramedSocket(sock)
             assert frames.receive()
-            connected.sendall(sent)
+            sock.sendall(encoded)
             frames.close_send()
             assert frames.receive() is None
-    through_its_life(connect())
+    run_life_cycle(connect())
 
 
-def test_a_call_that_is_not_known_is_refused(served: Served) -> None:
-    with caller(served) as ask:
-        assert ask("Later").problem.error == "InvalidArgument"
+def test_unknown_local_call_is_rejected(served: RestartableServer) -> None:
+    with raw_connection(served) as call:
+        assert call("Later").problem.error == "InvalidArgument"
 
 
-def test_a_reply_is_kept_until_the_next_call_shows_that_it_has_arrived(served: Served) -> None:
-    """A lost connection's last call is done once. Nobody repeats another, so no memory is spent on it."""
+def test_reply_is_cached_until_next_call(served: RestartableServer) -> None:
+    """Only a connection's last call can be retried, so only its reply is cached for deduplication."""
 
-    def enqueue(ask: Callable[..., Any], call_id: str) -> bytes:
+    def enqueue(call: Callable[..., Any], call_id: str) -> bytes:
         request = messages.EnqueueRequest(scope=messages.Scope(key=ACME.key), job=messages.NewJob(kind="mail"))
-        reply = ask("Enqueue", request.SerializeToString(), telha_call=call_id).reply
+        reply = call("Enqueue", request.SerializeToString(), telha_call=call_id).reply
         return bytes(messages.Job.FromString(reply).job_id)
 
-    with caller(served) as ask:
-        first, last = enqueue(ask, "c1"), enqueue(ask, "c2")
-    with caller(served) as ask:
-        assert enqueue(ask, "c2") == last
-        assert enqueue(ask, "c1") != first
+    with raw_connection(served) as call:
+        first, last = enqueue(call, "c1"), enqueue(call, "c2")
+    with raw_connection(served) as call:
+        assert enqueue(call, "c2") == last
+        assert enqueue(call, "c1") != first
 
 
-def test_a_message_of_any_size_comes_whole(together: Callable[..., Any]) -> None:
-    ends = socket.socketpair()
-    sender, receiver = map(FramedSocket, ends)
+def test_frames_of_any_size_arrive_intact(together: Callable[..., Any]) -> None:
+    sockets = socket.socketpair()
+    sender, receiver = map(FramedSocket, sockets)
     sizes = [0, 1, 65_531, 65_532, 65_533, 3_000_000, 5]
-    with ends[0], ends[1]:
+    with sockets[0], sockets[1]:
 
         def send() -> None:
             for size in sizes:
@@ -155,36 +153,36 @@ def test_a_message_of_any_size_comes_whole(together: Callable[..., Any]) -> None
             sender.close_send()
 
         def receive() -> list[int]:
-            found = []
+            lengths = []
             while (message := receiver.receive()) is not None:
-                found.append(len(message))
-            return found
+                lengths.append(len(message))
+            return lengths
 
         assert together(send, receive)[1] == sizes
 
 
-def test_a_stream_ends_when_its_queue_is_closed(
-    served: Served, connect: Callable[..., Queue], together: Callable[..., Any]
+def test_closing_queue_ends_stream(
+    served: RestartableServer, connect: Callable[..., Queue], together: Callable[..., Any]
 ) -> None:
     queue = connect()
     served.queue.enqueue(ACME, "mail")
-    begun = threading.Event()
+    started = threading.Event()
 
     def read() -> None:
         leases = iter(LeaseStream(queue, ACME, worker_id="w"))
         next(leases)
-        begun.set()
+        started.set()
         with pytest.raises(StoreClosed):
             next(leases)
 
     def close() -> None:
-        assert begun.wait(PATIENCE_SECS)
+        assert started.wait(PATIENCE_SECS)
         queue.close()
 
     together(read, close)
 
 
-FORKS = """
+FORK_SCRIPT = """
 import os, sys
 from telha_queue import JobSpec, JobState, Scope, connect
 from telha_queue.client import LeaseStream
@@ -195,13 +193,15 @@ queue.enqueue_many(ACME, [JobSpec("mail")] * 3)
 leases = iter(LeaseStream(queue, ACME, worker_id="w", n=1, ahead=3))
 held = next(leases)
 if os.fork() == 0:
-    sys.exit()  # which closes every queue that is open
+    sys.exit()  # Exiting closes every open queue.
 os.wait()
 queue.complete_many(held + next(leases) + next(leases))
 print(queue.counts(ACME)[JobState.COMPLETED])
 """
 
 
-def test_a_forked_child_that_ends_leaves_its_parents_connections_alone(served: Served) -> None:
-    ended = subprocess.run([sys.executable, "-c", FORKS, served.address], capture_output=True, text=True, timeout=60)
-    assert ended.stdout == "3\n", ended.stderr
+def test_forked_child_exit_keeps_parent_connections_open(served: RestartableServer) -> None:
+    result = subprocess.run(
+        [sys.executable, "-c", FORK_SCRIPT, served.address], capture_output=True, text=True, timeout=60
+    )
+    assert result.stdout == "3\n", result.stderr

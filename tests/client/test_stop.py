@@ -1,4 +1,4 @@
-"""A server that is told to stop while clients wait: it ends, and they go on waiting at the next one."""
+"""Waiting clients do not delay a graceful shutdown, and they resume when the server restarts."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ import pytest
 import telha_queue
 from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue.client import LeaseStream
-from tests.client.conftest import Served
+from tests.client.conftest import RestartableServer
 from tests.conftest import PATIENCE_SECS
 
 ACME = Scope.named("acme")
@@ -24,68 +24,67 @@ def lease(queue: Queue) -> Any:
     return queue.lease_next(ACME, worker_id="w", wait_secs=HOUR_SECS)
 
 
-def wait_for_its_end(queue: Queue) -> Any:
+def wait_until_finished(queue: Queue) -> Any:
     [job] = queue.list(ACME)
     return queue.wait(ACME, job.job_id, HOUR_SECS)
 
 
 @pytest.fixture(params=["unix:telha.sock", "127.0.0.1:0"])
-def patient(quick_path: Path, request: pytest.FixtureRequest) -> Iterator[Served]:
-    """A server that would let a call go on for an hour."""
-    served = Served(quick_path / "queue")
+def server(quick_path: Path, request: pytest.FixtureRequest) -> Iterator[RestartableServer]:
+    """A server with a one-hour grace period, so any call that delays shutdown hangs the test."""
+    served = RestartableServer(quick_path / "queue")
     served.start(grpc=request.param, grace_secs=HOUR_SECS)
     yield served
     served.stop()
 
 
-@pytest.mark.parametrize("wait", [lease, wait_for_its_end])
-def test_who_waits_goes_on_waiting_at_the_next_server(
-    patient: Served, watch: Callable[..., None], wait: Callable[[Queue], Any]
+@pytest.mark.parametrize("wait", [lease, wait_until_finished])
+def test_waits_resume_after_graceful_restart(
+    server: RestartableServer, on_wait: Callable[..., None], wait: Callable[[Queue], Any]
 ) -> None:
-    asleep = threading.Event()
-    patient.queue.enqueue(ACME, "mail", delay_secs=HOUR_SECS)
-    with telha_queue.connect(patient.address) as queue, ThreadPoolExecutor(1) as waiter:
-        watch(queue, asleep.set)
+    wait_started = threading.Event()
+    server.queue.enqueue(ACME, "mail", delay_secs=HOUR_SECS)
+    with telha_queue.connect(server.address) as queue, ThreadPoolExecutor(1) as waiter:
+        on_wait(queue, wait_started.set)
         waiting = waiter.submit(wait, queue)
-        assert asleep.wait(PATIENCE_SECS)
-        patient.stop()
+        assert wait_started.wait(PATIENCE_SECS)
+        server.stop()
         assert not waiting.done(), waiting.exception()
-        patient.start(grpc=patient.address, grace_secs=HOUR_SECS)
-        [job] = patient.queue.list(ACME)
-        patient.queue.reschedule(ACME, job.job_id, delay_secs=0)
-        if wait is wait_for_its_end:
-            patient.queue.cancel(ACME, job.job_id)
+        server.start(grpc=server.address, grace_secs=HOUR_SECS)
+        [job] = server.queue.list(ACME)
+        server.queue.reschedule(ACME, job.job_id, delay_secs=0)
+        if wait is wait_until_finished:
+            server.queue.cancel(ACME, job.job_id)
         assert waiting.result(PATIENCE_SECS).job_id == job.job_id
 
 
-def test_a_stream_whose_client_is_busy_does_not_keep_the_server(patient: Served) -> None:
-    """It has all the jobs that it has given credit for."""
+def test_stream_without_credit_does_not_delay_shutdown(server: RestartableServer) -> None:
     for _ in range(3):
-        patient.queue.enqueue(ACME, "mail")
+        server.queue.enqueue(ACME, "mail")
     with (
-        telha_queue.connect(patient.address) as queue,
+        telha_queue.connect(server.address) as queue,
         LeaseStream(queue, ACME, worker_id="w", n=1, ahead=1) as stream,
     ):
-        came = iter(stream)
-        first = next(came)
-        patient.stop()
-        patient.start(grpc=patient.address, grace_secs=HOUR_SECS)
-        assert {job.job_id for job in next(came)}.isdisjoint(job.job_id for job in first)
-        came.close()
+        batches = iter(stream)
+        first = next(batches)
+        server.stop()
+        server.start(grpc=server.address, grace_secs=HOUR_SECS)
+        assert {job.job_id for job in next(batches)}.isdisjoint(job.job_id for job in first)
+        batches.close()
 
 
-def test_what_a_stream_hands_out_after_its_server_has_stopped_is_still_held(patient: Served) -> None:
-    """The client has been sent more than it has looked at."""
-    patient.queue.enqueue_many(ACME, [JobSpec("mail")] * 20)
-    with telha_queue.connect(patient.address) as queue:
-        came = iter(LeaseStream(queue, ACME, worker_id="w", n=1, ahead=20))
-        held = next(came)
-        ticket = patient.queue.ready_ticket(ACME)
-        while patient.queue.counts(ACME)[JobState.LEASED] < 20:
-            patient.queue.wait_ready(ACME, None, ticket, 0.01)
-        patient.stop()
-        patient.start(grpc=patient.address, grace_secs=HOUR_SECS)
-        while len(held) < 20:
-            held += next(came)
-        came.close()
-        assert [job.state for job in queue.complete_many(held)] == [JobState.COMPLETED] * 20  # type: ignore[union-attr]
+def test_buffered_leases_stay_valid_after_restart(server: RestartableServer) -> None:
+    """The server stops after sending leases that the client has not yet read."""
+    server.queue.enqueue_many(ACME, [JobSpec("mail")] * 20)
+    with telha_queue.connect(server.address) as queue:
+        batches = iter(LeaseStream(queue, ACME, worker_id="w", n=1, ahead=20))
+        leases = next(batches)
+        ticket = server.queue.ready_ticket(ACME)
+        while server.queue.counts(ACME)[JobState.LEASED] < 20:
+            server.queue.wait_ready(ACME, None, ticket, 0.01)
+        server.stop()
+        server.start(grpc=server.address, grace_secs=HOUR_SECS)
+        while len(leases) < 20:
+            leases += next(batches)
+        batches.close()
+        assert [job.state for job in queue.complete_many(leases)] == [JobState.COMPLETED] * 20  # type: ignore[union-attr]

@@ -1,4 +1,4 @@
-"""A client's own waiters are woken by it alone: whenever that happens, and although nothing is ready."""
+"""`wake()` ends a client's own waits even when no job is ready."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from tests.conftest import PATIENCE_SECS
 ACME = Scope.named("acme")
 
 
-def test_a_wake_between_the_ticket_and_the_wait_ends_the_wait(connect: Callable[..., Queue]) -> None:
+def test_wake_between_ticket_and_wait_is_not_lost(connect: Callable[..., Queue]) -> None:
     queue = connect()
     ticket = queue.ready_ticket(ACME)
     queue.wake()
-    began = time.monotonic()
+    start = time.monotonic()
     queue.wait_ready(ACME, None, ticket, 3 * PATIENCE_SECS)
-    assert time.monotonic() - began < PATIENCE_SECS
+    assert time.monotonic() - start < PATIENCE_SECS
