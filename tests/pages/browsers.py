@@ -1,4 +1,4 @@
-"""Where this machine has a browser that tests can drive."""
+"""Locates a Chromium executable for Playwright."""
 
 from __future__ import annotations
 
@@ -8,5 +8,5 @@ CHROMIUMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-
 
 
 def chromium() -> str | None:
-    """The first that is on the PATH."""
+    """Return the first candidate found on PATH, or None."""
     return next(filter(None, map(shutil.which, CHROMIUMS)), None)

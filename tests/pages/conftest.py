@@ -1,4 +1,4 @@
-"""A server with its pages, on a queue in memory and a clock that the test turns; and visitors who come by HTTP."""
+"""Dashboard fixtures: a server over an in-memory queue with a manual clock, and an HTTP client."""
 
 from __future__ import annotations
 
@@ -14,41 +14,40 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
 from tests.conftest import PATIENCE_SECS
-from tests.pages.visitor import Visitor
+from tests.pages.client import DashboardClient
 
 ACME = Scope.named("acme")
 
 
 @pytest.fixture
 def queue(clock: ManualClock) -> Iterator[Queue]:
-    """The queue that is served."""
     with memory_queue(clock=clock) as queue:
         yield queue
 
 
 @pytest.fixture
 def directory(tmp_path: Path) -> Path:
-    """Where the server keeps its tokens."""
-    (tmp_path / "CURRENT").touch()  # looks like a store's, as `telha token` wants it
+    """The directory for the server's token file."""
+    (tmp_path / "CURRENT").touch()  # Tokens can be created only in a directory that looks like a store.
     return tmp_path
 
 
 @pytest.fixture
 def server(queue: Queue, directory: Path) -> Iterator[str]:
-    """Its address."""
+    """The base URL of a running server."""
     with Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")) as server:
         yield server.doors[0].address
 
 
 @pytest.fixture
-def visitor(server: str) -> Iterator[Visitor]:
-    with Visitor(base_url=server, timeout=PATIENCE_SECS) as visitor:
-        yield visitor
+def client(server: str) -> Iterator[DashboardClient]:
+    with DashboardClient(base_url=server, timeout=PATIENCE_SECS) as client:
+        yield client
 
 
 @pytest.fixture
-def kill(queue: Queue) -> Callable[..., JobRecord]:
-    """kill("mail", "no such mailbox"): a dead job."""
+def make_dead_job(queue: Queue) -> Callable[..., JobRecord]:
+    """Factory for dead jobs: `make_dead_job("mail", "no such mailbox")`."""
 
     def dead(kind: str = "mail", error: str = "no", scope: Scope = ACME, payload: bytes = b"") -> JobRecord:
         queue.enqueue(scope, kind, payload, priority=0)

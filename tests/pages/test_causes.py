@@ -1,4 +1,4 @@
-"""Dead jobs are put together by what their errors say."""
+"""Grouping of dead jobs by normalized error."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from telha_queue.bulk import JobFilter
 from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.server.pages.causes import MAX_SHOWN, causes_of, gist
+from telha_queue.server.pages.causes import MAX_EXAMPLES, causes_of, normalize_error
 
 ACME = Scope.named("acme")
 ID = "01a22e7d-ef30-7162-a5ba-c150abd4a25c"
 
 
 @pytest.mark.parametrize(
-    ("error", "said"),
+    ("error", "expected"),
     [
         ("KeyError: 7", "KeyError: …"),
         ("KeyError: 404", "KeyError: …"),
@@ -47,30 +47,32 @@ ID = "01a22e7d-ef30-7162-a5ba-c150abd4a25c"
         ("", "not_retryable"),
     ],
 )
-def test_what_varies_is_left_out_and_what_tells_stays(error: str, said: str, kill: Callable[..., JobRecord]) -> None:
-    assert gist(kill(error=error)) == said
+def test_normalize_error_masks_variable_parts(
+    error: str, expected: str, make_dead_job: Callable[..., JobRecord]
+) -> None:
+    assert normalize_error(make_dead_job(error=error)) == expected
 
 
-def test_a_lease_that_expired_is_one_cause_whoever_held_it(make_queue: Callable[..., Queue], clock) -> None:
+def test_expired_leases_form_one_cause(make_queue: Callable[..., Queue], clock) -> None:
     queue = make_queue(max_attempts=1)
     for worker in ("host-a:1", "host-b:2"):
         queue.enqueue(ACME, "mail")
         queue.lease_next(ACME, worker_id=worker)
     clock.advance(secs=queue.config.lease_ttl_secs + 1)
     assert queue.reap_expired().dead == 2
-    (cause,) = causes_of(queue.list(state=JobState.DEAD)).found
-    assert (cause.text, cause.jobs, cause.part) == ("lease of … expired", 2, "lease of")
+    (cause,) = causes_of(queue.list(state=JobState.DEAD)).groups
+    assert (cause.text, cause.jobs, cause.search_text) == ("lease of … expired", 2, "lease of")
 
 
-def test_the_part_that_a_cause_gives_finds_each_of_its_jobs(queue: Queue, kill: Callable[..., JobRecord]) -> None:
-    for number in range(MAX_SHOWN + 2):
-        kill("ingest:pdf", f"page {number} of 90 is damaged")
-    kill("mail", "mailbox is full")
+def test_search_text_matches_all_jobs_of_cause(queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
+    for number in range(MAX_EXAMPLES + 2):
+        make_dead_job("ingest:pdf", f"page {number} of 90 is damaged")
+    make_dead_job("mail", "mailbox is full")
     causes = causes_of(queue.list(state=JobState.DEAD))
-    assert [(cause.jobs, cause.part) for cause in causes.found] == [
-        (MAX_SHOWN + 2, "is damaged"),
+    assert [(cause.jobs, cause.search_text) for cause in causes.groups] == [
+        (MAX_EXAMPLES + 2, "is damaged"),
         (1, "mailbox is full"),
     ]
-    assert len(causes.found[0].first) == MAX_SHOWN
-    report = queue.bulk("retry", JobFilter(error=causes.found[0].part), actor="a", dry_run=True)
-    assert report.matched == MAX_SHOWN + 2
+    assert len(causes.groups[0].examples) == MAX_EXAMPLES
+    report = queue.bulk("retry", JobFilter(error=causes.groups[0].search_text), actor="a", dry_run=True)
+    assert report.matched == MAX_EXAMPLES + 2

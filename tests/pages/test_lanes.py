@@ -1,4 +1,4 @@
-"""Lanes on the overview: of the workers that the server was told of, for whoever sees all scopes."""
+"""The overview's lane table, which requires access to all scopes."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from telha_queue.server.settings import ServerSettings
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Lane, Worker, task
 from tests.conftest import PATIENCE_SECS
-from tests.pages.visitor import Visitor
+from tests.pages.client import DashboardClient
 
 
 @task("mail")
@@ -23,28 +23,26 @@ def send(job: Job) -> None:
     pass
 
 
-def test_lanes_are_those_that_the_workers_tell_of(
-    queue: Queue, directory: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_overview_shows_worker_lanes(queue: Queue, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("telha_queue.server.pages.lanes.TIMEOUT_SECS", PATIENCE_SECS)
-    at, gone = (f"unix:{directory}/{name}.sock" for name in ("at", "gone"))
-    settings = ServerSettings(grpc=None, http="127.0.0.1:0", workers=(at, gone))
+    reachable, unreachable = (f"unix:{directory}/{name}.sock" for name in ("at", "gone"))
+    settings = ServerSettings(grpc=None, http="127.0.0.1:0", workers=(reachable, unreachable))
     lanes = [Lane("urgent", ["mail"], 2)]
     with (
-        Worker(queue, tasks=[send], lanes=lanes, concurrency=3, worker_id="host-a:1", health=at),
+        Worker(queue, tasks=[send], lanes=lanes, concurrency=3, worker_id="host-a:1", health=reachable),
         Server(queue, directory, settings) as server,
-        Visitor(base_url=server.doors[0].address, timeout=PATIENCE_SECS) as visitor,
+        DashboardClient(base_url=server.doors[0].address, timeout=PATIENCE_SECS) as client,
     ):
-        page = visitor.get("/").text
-        assert all(told in page for told in ("urgent", "host-a:1", "general"))
-        assert page.count("does not answer") == 1
-        assert "urgent" not in visitor.get("/?scope=acme").text
+        page = client.get("/").text
+        assert all(text in page for text in ("urgent", "host-a:1", "general"))
+        assert page.count("unreachable") == 1
+        assert "urgent" not in client.get("/?scope=acme").text
         token = Tokens(directory).create("bob", [Scope.named("acme")], [Permission.READ])
-        seen = visitor.get("/", headers={"Authorization": f"Bearer {token}"})
-        assert seen.status_code == 200
-        assert "urgent" not in seen.text
+        response = client.get("/", headers={"Authorization": f"Bearer {token}"})
+        assert response.status_code == 200
+        assert "urgent" not in response.text
 
 
-def test_a_worker_without_an_address_is_refused_at_the_start(queue: Queue, directory: Path) -> None:
+def test_invalid_worker_address_rejected_at_startup(queue: Queue, directory: Path) -> None:
     with pytest.raises(ConfigError, match="HOST:PORT or unix:PATH"):
         Server(queue, directory, ServerSettings(grpc=None, workers=("host-a",)))

@@ -1,4 +1,4 @@
-"""A queue that is served, callers with and without a token, and ways to reach it."""
+"""Server fixtures: a served queue, tokens, HTTP clients and raw sockets."""
 
 from __future__ import annotations
 
@@ -23,100 +23,98 @@ from tests.conftest import PATIENCE_SECS, QUICK
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 Serve = Callable[..., Server]
-Call = Callable[..., httpx2.Client]
+HttpClientFactory = Callable[..., httpx2.Client]
 Dial = Callable[[Server], socket.socket]
 
 
 @pytest.fixture
 def directory(quick_path: Path) -> Path:
-    """Where the served queue is."""
     return quick_path / "queue"
 
 
 @pytest.fixture
 def jobs(directory: Path, clock: ManualClock) -> Iterator[Queue]:
-    """The queue that is served: tests use it beside the server, as its own process could."""
+    """The served queue. Tests also call it directly, as code in the server process can."""
     with Queue.open(directory, QUICK, clock) as queue:
         yield queue
 
 
 @pytest.fixture
 def tokens(jobs: Queue, directory: Path) -> Tokens:
-    """The tokens of that queue."""
     return Tokens(directory)
 
 
 @pytest.fixture
 def serve(jobs: Queue, directory: Path) -> Iterator[Serve]:
-    """serve(header_secs=0.1): open the doors of the queue, on a free port unless told otherwise."""
-    with ExitStack() as life:
+    """Start a server with the given settings, by default on a free port: `serve(header_secs=0.1)`."""
+    with ExitStack() as stack:
 
         def start(**settings: Any) -> Server:
-            given = {"http": "127.0.0.1:0", "grace_secs": 5, "header_secs": PATIENCE_SECS, **settings}
-            return life.enter_context(Server(jobs, directory, ServerSettings(**given)))
+            options = {"http": "127.0.0.1:0", "grace_secs": 5, "header_secs": PATIENCE_SECS, **settings}
+            return stack.enter_context(Server(jobs, directory, ServerSettings(**options)))
 
         yield start
 
 
 @pytest.fixture
-def call(serve: Serve) -> Iterator[Call]:
-    """call(token): an HTTP client of a server that is started for it, or of a given one."""
-    with ExitStack() as life:
-        started: list[Server] = []
+def http_client(serve: Serve) -> Iterator[HttpClientFactory]:
+    """Create an HTTP client: `http_client(token)`. Uses a shared default server unless `server` is passed."""
+    with ExitStack() as stack:
+        servers: list[Server] = []
 
-        def client(token: str | None = None, *, server: Server | None = None, **how: Any) -> httpx2.Client:
+        def client(token: str | None = None, *, server: Server | None = None, **options: Any) -> httpx2.Client:
             if server is None:
-                server = started[0] if started else serve()
-                started.append(server)
+                server = servers[0] if servers else serve()
+                servers.append(server)
             headers = {} if token is None else {"Authorization": f"Bearer {token}"}
-            where = server.doors[-1].address
-            if where.startswith("unix:"):
-                how |= {"transport": httpx2.HTTPTransport(uds=where[5:]), "base_url": "http://localhost"}
-            made = httpx2.Client(
-                **{"base_url": where, "headers": headers, "trust_env": False, "timeout": PATIENCE_SECS, **how}
+            url = server.doors[-1].address
+            if url.startswith("unix:"):
+                options |= {"transport": httpx2.HTTPTransport(uds=url[5:]), "base_url": "http://localhost"}
+            new_client = httpx2.Client(
+                **{"base_url": url, "headers": headers, "trust_env": False, "timeout": PATIENCE_SECS, **options}
             )
-            return life.enter_context(made)
+            return stack.enter_context(new_client)
 
         yield client
 
 
 @pytest.fixture
-def token_of(tokens: Tokens) -> Callable[..., str]:
-    """token_of("bob", ACME, may=[...]): a token for scopes; without any for all."""
+def make_token(tokens: Tokens) -> Callable[..., str]:
+    """Create a token: `make_token("bob", ACME, permissions=[...])`. With no scopes, it covers all scopes."""
 
-    def make(name: str, *scopes: Scope, may: Any = (Permission.READ,)) -> str:
-        return tokens.create(name, scopes or None, may)
+    def make(name: str, *scopes: Scope, permissions: Any = (Permission.READ,)) -> str:
+        return tokens.create(name, scopes or None, permissions)
 
     return make
 
 
 @pytest.fixture
 def dial() -> Iterator[Dial]:
-    """dial(server): a bare connection."""
-    opened: list[socket.socket] = []
+    """Open a raw socket to a server's last listener: `dial(server)`."""
+    sockets: list[socket.socket] = []
 
     def connect(server: Server) -> socket.socket:
         address = server.doors[-1].address
         if address.startswith("unix:"):
-            opened.append(socket.socket(socket.AF_UNIX))
-            opened[-1].settimeout(PATIENCE_SECS)
-            opened[-1].connect(address[5:])
+            sockets.append(socket.socket(socket.AF_UNIX))
+            sockets[-1].settimeout(PATIENCE_SECS)
+            sockets[-1].connect(address[5:])
         else:
-            where = urlsplit(f"//{address.rpartition('//')[2]}")
-            opened.append(socket.create_connection((where.hostname, where.port), PATIENCE_SECS))
-        return opened[-1]
+            url = urlsplit(f"//{address.rpartition('//')[2]}")
+            sockets.append(socket.create_connection((url.hostname, url.port), PATIENCE_SECS))
+        return sockets[-1]
 
     yield connect
-    for connection in opened:
+    for connection in sockets:
         connection.close()
 
 
-def answer(connection: socket.socket) -> bytes:
-    """All that comes until the other side closes."""
-    told = b""
+def read_to_eof(connection: socket.socket) -> bytes:
+    """Read until the peer closes or resets the connection."""
+    data = b""
     try:
-        while part := connection.recv(65536):
-            told += part
+        while chunk := connection.recv(65536):
+            data += chunk
     except ConnectionResetError:
         pass
-    return told
+    return data

@@ -1,4 +1,4 @@
-"""Who may do what: every verb of a desk, against callers who lack the permission or do not reach the scope."""
+"""Authorization of every `Session` operation, by permission and by scope."""
 
 from __future__ import annotations
 
@@ -20,9 +20,9 @@ from telha_queue.server.throughput import ThroughputCounter
 from tests.server.test_access_queue_wide import QUEUE_WIDE_MEMBERS
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
-Verb = Callable[[Session, JobRecord], Any]
+Operation = Callable[[Session, JobRecord], Any]
 
-VERBS: dict[str, tuple[Permission, Verb]] = {
+OPERATIONS: dict[str, tuple[Permission, Operation]] = {
     "enqueue": (Permission.ENQUEUE, lambda session, job: session.enqueue(job.scope, "x")),
     "enqueue_many": (Permission.ENQUEUE, lambda session, job: session.enqueue_many(job.scope, [JobSpec("x")])),
     "lease_next": (Permission.LEASE, lambda session, job: session.lease_next(job.scope, worker_id="w")),
@@ -60,9 +60,9 @@ VERBS: dict[str, tuple[Permission, Verb]] = {
     "pause": (Permission.WRITE, lambda session, job: session.pause(job.scope)),
     "resume": (Permission.WRITE, lambda session, job: session.resume(job.scope)),
 }
-OPEN = {"now_us", "principal", "throughput"}
-"""What a desk has that anybody may know."""
-ON_A_LEASE = (
+UNRESTRICTED = {"now_us", "principal", "throughput"}
+"""`Session` members that require no permission."""
+LEASE_OPERATIONS = (
     *("complete_and_lease", "extend", "extend_many", "extend_any", "checkpoint", "progress", "stats"),
     *("complete", "complete_many", "fail", "fail_many", "release"),
 )
@@ -75,7 +75,7 @@ def session_of(queue: Queue, scopes: Any, *permissions: Permission) -> Session:
 
 
 @pytest.fixture
-def held(queue: Queue) -> JobRecord:
+def leased_job(queue: Queue) -> JobRecord:
     """A job of acme that bob has leased."""
     queue.enqueue(ACME, "x")
     lease = session_of(queue, None, Permission.LEASE).lease_next(ACME, worker_id="w")
@@ -83,45 +83,47 @@ def held(queue: Queue) -> JobRecord:
     return lease
 
 
-def test_every_verb_of_a_desk_is_tried_here() -> None:
+def test_every_session_member_is_covered() -> None:
     attributes = {name for name in dir(session_of(None, None)) if not name.startswith("_")}  # type: ignore[arg-type]
-    assert attributes == VERBS.keys() | OPEN | QUEUE_WIDE_MEMBERS
+    assert attributes == OPERATIONS.keys() | UNRESTRICTED | QUEUE_WIDE_MEMBERS
 
 
-@pytest.mark.parametrize("verb", VERBS)
-def test_a_verb_takes_its_permission_and_no_other(queue: Queue, held: JobRecord, refused: Any, verb: str) -> None:
-    needed, call = VERBS[verb]
-    others = [each for each in Permission if each not in (needed, Permission.ADMIN)]
-    with refused(queue, PermissionDenied, case=verb):
-        call(session_of(queue, None, *others), held)
-    if verb not in ("retry", "reschedule", "wait"):  # which such a job refuses to anybody
-        call(session_of(queue, frozenset({ACME}), needed), held)
+@pytest.mark.parametrize("operation", OPERATIONS)
+def test_operation_requires_exactly_its_permission(
+    queue: Queue, leased_job: JobRecord, refused: Any, operation: str
+) -> None:
+    permission, call = OPERATIONS[operation]
+    others = [each for each in Permission if each not in (permission, Permission.ADMIN)]
+    with refused(queue, PermissionDenied, case=operation):
+        call(session_of(queue, None, *others), leased_job)
+    if operation not in ("retry", "reschedule", "wait"):  # These fail on a leased job for any caller.
+        call(session_of(queue, frozenset({ACME}), permission), leased_job)
 
 
-@pytest.mark.parametrize("verb", [verb for verb in VERBS if verb not in FILTERED])
-def test_a_foreign_scope_is_refused_whatever_is_in_it(queue: Queue, held: JobRecord, refused: Any, verb: str) -> None:
-    call = VERBS[verb][1]
+@pytest.mark.parametrize("operation", [operation for operation in OPERATIONS if operation not in FILTERED])
+def test_operation_rejects_foreign_scope(queue: Queue, leased_job: JobRecord, refused: Any, operation: str) -> None:
+    call = OPERATIONS[operation][1]
     foreign = session_of(queue, frozenset({GLOBEX}), *(each for each in Permission if each is not Permission.ADMIN))
-    with refused(queue, JobNotFound if verb in BY_ID else PermissionDenied, case=verb):
-        call(foreign, held)
+    with refused(queue, JobNotFound if operation in BY_ID else PermissionDenied, case=operation):
+        call(foreign, leased_job)
 
 
-def test_a_foreign_job_and_an_unknown_one_cannot_be_told_apart(queue: Queue, held: JobRecord) -> None:
+def test_foreign_and_unknown_jobs_are_indistinguishable(queue: Queue, leased_job: JobRecord) -> None:
     session = session_of(queue, frozenset({GLOBEX}), Permission.READ, Permission.LEASE)
-    for ask in (
+    for lookup in (
         session.find,
         lambda job_id: session.get(GLOBEX, job_id),
         lambda job_id: session.extend_any(job_id, "w", 1),
     ):
-        told = []
-        for job_id in (held.job_id, uuid4()):
+        messages = []
+        for job_id in (leased_job.job_id, uuid4()):
             with pytest.raises(JobNotFound) as caught:
-                ask(job_id)
-            told.append(str(caught.value).replace(str(job_id), "ID"))
-        assert told[0] == told[1]
+                lookup(job_id)
+            messages.append(str(caught.value).replace(str(job_id), "ID"))
+        assert messages[0] == messages[1]
 
 
-def test_no_list_of_scopes_reaches_the_system_or_everything(queue: Queue) -> None:
+def test_scoped_token_cannot_access_system_or_all_scopes(queue: Queue) -> None:
     queue.enqueue(Scope.SYSTEM, "x")
     queue.enqueue(ACME, "x")
     session = session_of(queue, frozenset({ACME}), *Permission)
@@ -132,60 +134,61 @@ def test_no_list_of_scopes_reaches_the_system_or_everything(queue: Queue) -> Non
     assert session_of(queue, None, Permission.READ).scopes() == [Scope.SYSTEM, ACME]
 
 
-def test_pauses_of_others_are_not_told(queue: Queue) -> None:
+def test_foreign_pauses_are_hidden(queue: Queue) -> None:
     for scope, kind in ((ACME, None), (GLOBEX, None), (None, "mail")):
         queue.pause(scope, kind)
     seen = session_of(queue, frozenset({ACME}), Permission.READ).paused()
     assert [pause.scope for pause in seen] == [None, ACME]
 
 
-def test_a_lease_is_good_for_the_token_that_took_it(queue: Queue, held: JobRecord, refused: Any) -> None:
-    """Whatever id a worker of another token gives itself, and whichever verb it tries."""
-    told = Lease(ACME, held.job_id, "w", held.lease_generation)
-    packed = Token(ACME.key, held.job_id.bytes, "w", held.lease_generation)
+def test_lease_is_bound_to_its_token(queue: Queue, leased_job: JobRecord, refused: Any) -> None:
+    """Another token cannot use the lease in any operation, even with the same worker id."""
+    handle = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
+    packed = Token(ACME.key, leased_job.job_id.bytes, "w", leased_job.lease_generation)
     eve = Session(queue, Principal("eve", frozenset({ACME}), frozenset({Permission.LEASE})), ThroughputCounter())
-    for verb in ON_A_LEASE:
-        for lease in (held, told):
-            with refused(queue, LeaseConflict, case=verb):
-                raised(VERBS[verb][1](eve, lease))  # type: ignore[arg-type]
+    for operation in LEASE_OPERATIONS:
+        for lease in (leased_job, handle):
+            with refused(queue, LeaseConflict, case=operation):
+                raise_first_error(OPERATIONS[operation][1](eve, lease))  # type: ignore[arg-type]
     with refused(queue, LeaseConflict):
-        raised(eve.complete_many([packed]))  # type: ignore[list-item]
+        raise_first_error(eve.complete_many([packed]))  # type: ignore[list-item]
     bob = session_of(queue, None, Permission.LEASE)
-    assert held.worker_id == "bob/w"
-    assert bob.extend(told).worker_id == "bob/w"
-    assert raised(bob.complete_many([packed]))  # type: ignore[list-item]
+    assert leased_job.worker_id == "bob/w"
+    assert bob.extend(handle).worker_id == "bob/w"
+    assert raise_first_error(bob.complete_many([packed]))  # type: ignore[list-item]
 
 
-def raised(outcome: Any) -> Any:
-    """What a verb returned; an error that stands among its outcomes is raised."""
+def raise_first_error(outcome: Any) -> Any:
+    """Raise the first error in a batch result, or return the result unchanged."""
     for each in outcome if isinstance(outcome, list) else ():
         if isinstance(each, JobError):
             raise each
     return outcome
 
 
-def test_a_batch_with_one_foreign_lease_is_refused_whole(queue: Queue, held: JobRecord, refused: Any) -> None:
+def test_foreign_lease_rejects_whole_batch(queue: Queue, leased_job: JobRecord, refused: Any) -> None:
     queue.enqueue(GLOBEX, "x")
     own = queue.lease_next(GLOBEX, worker_id="w")
     assert own is not None
-    foreign = Lease(ACME, held.job_id, "w", held.lease_generation)
+    foreign = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
     with refused(queue, PermissionDenied):
         session_of(queue, frozenset({GLOBEX}), Permission.LEASE).complete_many([own, foreign])
 
 
-def test_a_request_without_a_scope_means_the_only_one_that_is_reached() -> None:
-    def meant(*scopes: Scope) -> Scope | None:
+def test_scope_defaults_to_only_accessible_scope() -> None:
+    def default_scope(*scopes: Scope) -> Scope | None:
         return Principal("bob", frozenset(scopes), frozenset()).scope_or_default(None)
 
-    assert meant(ACME) == ACME
+    assert default_scope(ACME) == ACME
     assert OWNER.scope_or_default(None) is None
     with pytest.raises(InvalidArgument, match="specify a scope"):
-        meant(ACME, GLOBEX)
+        default_scope(ACME, GLOBEX)
 
 
-def test_what_somebody_did_bears_the_name_of_their_token(queue: Queue, held: JobRecord) -> None:
+def test_token_name_is_recorded_as_actor(queue: Queue, leased_job: JobRecord) -> None:
     bob = session_of(queue, frozenset({ACME}), Permission.WRITE)
-    assert bob.cancel(ACME, held.job_id, "why", actor="eve").events[-1].detail == "by bob: why"
+    assert bob.cancel(ACME, leased_job.job_id, "why", actor="eve").events[-1].detail == "by bob: why"
     assert (
-        Session(queue, OWNER, ThroughputCounter()).retry(ACME, held.job_id, actor="eve").events[-1].detail == "by eve"
+        Session(queue, OWNER, ThroughputCounter()).retry(ACME, leased_job.job_id, actor="eve").events[-1].detail
+        == "by eve"
     )

@@ -1,4 +1,4 @@
-"""What a desk lets programs do that work on the queue from afar, beside the verbs on jobs."""
+"""Authorization of queue-wide operations, waits and transactions."""
 
 from __future__ import annotations
 
@@ -18,15 +18,15 @@ from telha_queue.server.throughput import ThroughputCounter
 
 ACME = Scope.named("acme")
 
-OPEN = {"config", "failure", "flush", "known_scope", "last_seen_us"}
-"""What anybody may know or ask for."""
-OF_A_SCOPE: dict[str, tuple[Permission, Callable[[Session, Scope], Any]]] = {
+UNRESTRICTED = {"config", "failure", "flush", "known_scope", "last_seen_us"}
+"""`Session` members that require no permission."""
+SCOPE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session, Scope], Any]]] = {
     "ready_ticket": (Permission.LEASE, lambda session, scope: session.ready_ticket(scope)),
     "next_due": (Permission.LEASE, lambda session, scope: session.next_due(scope, None, 0)),
     "wait_ready": (Permission.LEASE, lambda session, scope: session.wait_ready(scope, None, 0, 0)),
     "changes": (Permission.READ, lambda session, scope: session.changes(scope=scope)),
 }
-OF_THE_WHOLE: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
+QUEUE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
     "data_get": (Permission.READ, lambda session: session.data_get("notes", b"a")),
     "data_scan": (Permission.READ, lambda session: session.data_scan("notes")),
     "archived_estimate": (Permission.READ, lambda session: session.archived_estimate()),
@@ -36,17 +36,17 @@ OF_THE_WHOLE: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
     "fsck": (Permission.ADMIN, lambda session: session.fsck()),
     "snapshot": (Permission.ADMIN, lambda session: snapshot(session)),
 }
-QUEUE_WIDE_MEMBERS = OPEN | OF_A_SCOPE.keys() | OF_THE_WHOLE.keys() | {"transaction"}
+QUEUE_WIDE_MEMBERS = UNRESTRICTED | SCOPE_OPERATIONS.keys() | QUEUE_OPERATIONS.keys() | {"transaction"}
 """The `Session` members covered here. test_access.py asserts that it covers all the others."""
-GATHERED: dict[str, tuple[Permission, Callable[[SessionTransaction, JobRecord], Any]]] = {
-    "complete": (Permission.LEASE, lambda work, job: work.complete(job)),
-    "fail": (Permission.LEASE, lambda work, job: work.fail(job, "no")),
-    "release": (Permission.LEASE, lambda work, job: work.release(job)),
-    "checkpoint": (Permission.LEASE, lambda work, job: work.checkpoint(job, b"")),
-    "retry": (Permission.WRITE, lambda work, job: work.retry(job.scope, job.job_id)),
-    "cancel": (Permission.WRITE, lambda work, job: work.cancel(job.scope, job.job_id)),
-    "enqueue_many": (Permission.ENQUEUE, lambda work, job: work.enqueue_many(job.scope, [JobSpec("x")])),
-    "put": (Permission.WRITE, lambda work, job: work.put("notes", b"a", b"b")),
+TRANSACTION_OPERATIONS: dict[str, tuple[Permission, Callable[[SessionTransaction, JobRecord], Any]]] = {
+    "complete": (Permission.LEASE, lambda txn, job: txn.complete(job)),
+    "fail": (Permission.LEASE, lambda txn, job: txn.fail(job, "no")),
+    "release": (Permission.LEASE, lambda txn, job: txn.release(job)),
+    "checkpoint": (Permission.LEASE, lambda txn, job: txn.checkpoint(job, b"")),
+    "retry": (Permission.WRITE, lambda txn, job: txn.retry(job.scope, job.job_id)),
+    "cancel": (Permission.WRITE, lambda txn, job: txn.cancel(job.scope, job.job_id)),
+    "enqueue_many": (Permission.ENQUEUE, lambda txn, job: txn.enqueue_many(job.scope, [JobSpec("x")])),
+    "put": (Permission.WRITE, lambda txn, job: txn.put("notes", b"a", b"b")),
 }
 
 
@@ -55,7 +55,7 @@ def session_of(queue: Queue, scopes: frozenset[Scope] | None, *permissions: Perm
 
 
 def snapshot(session: Session) -> None:
-    """Ask for one of a desk that has no place for it."""
+    """Request a snapshot, ignoring the error that the session has no snapshot directory."""
     with suppress(UnsupportedByEngine):
         session.snapshot("monday")
 
@@ -65,12 +65,14 @@ def all_but(permission: Permission) -> list[Permission]:
 
 
 def test_every_transaction_method_is_covered() -> None:
-    assert {name for name in vars(SessionTransaction) if not name.startswith("_")} == GATHERED.keys() | {"jobs"}
+    assert {name for name in vars(SessionTransaction) if not name.startswith("_")} == TRANSACTION_OPERATIONS.keys() | {
+        "jobs"
+    }
 
 
-@pytest.mark.parametrize("verb", OF_A_SCOPE)
-def test_a_scope_takes_the_permission_in_it(queue: Queue, verb: str) -> None:
-    needed, call = OF_A_SCOPE[verb]
+@pytest.mark.parametrize("operation", SCOPE_OPERATIONS)
+def test_scoped_operation_requires_permission_in_scope(queue: Queue, operation: str) -> None:
+    needed, call = SCOPE_OPERATIONS[operation]
     queue.keep_changes()
     call(session_of(queue, frozenset({ACME}), needed), ACME)
     for session in (
@@ -81,41 +83,41 @@ def test_a_scope_takes_the_permission_in_it(queue: Queue, verb: str) -> None:
             call(session, ACME)
 
 
-@pytest.mark.parametrize("verb", OF_THE_WHOLE)
-def test_the_whole_takes_somebody_who_reaches_all_scopes(queue: Queue, verb: str) -> None:
-    needed, call = OF_THE_WHOLE[verb]
+@pytest.mark.parametrize("operation", QUEUE_OPERATIONS)
+def test_queue_wide_operation_requires_all_scopes(queue: Queue, operation: str) -> None:
+    needed, call = QUEUE_OPERATIONS[operation]
     call(session_of(queue, None, needed))
     for session in (session_of(queue, None, *all_but(needed)), session_of(queue, frozenset({ACME}), *Permission)):
         with pytest.raises(PermissionDenied):
             call(session)
 
 
-@pytest.mark.parametrize("verb", GATHERED)
-def test_a_transaction_with_something_forbidden_is_not_made(queue: Queue, refused: Any, verb: str) -> None:
-    needed, call = GATHERED[verb]
+@pytest.mark.parametrize("operation", TRANSACTION_OPERATIONS)
+def test_transaction_rejects_forbidden_operation(queue: Queue, refused: Any, operation: str) -> None:
+    needed, call = TRANSACTION_OPERATIONS[operation]
     queue.enqueue(ACME, "x")
-    held = session_of(queue, None, Permission.LEASE).lease_next(ACME, worker_id="w")
-    assert held is not None
+    lease = session_of(queue, None, Permission.LEASE).lease_next(ACME, worker_id="w")
+    assert lease is not None
     for session in (
         session_of(queue, None, *all_but(needed)),
         session_of(queue, frozenset({Scope.named("b")}), needed),
     ):
-        with refused(queue, PermissionDenied), session.transaction() as work:
-            call(work, held)
+        with refused(queue, PermissionDenied), session.transaction() as txn:
+            call(txn, lease)
 
 
-def test_a_transaction_on_the_lease_of_another_token_is_not_made(queue: Queue, refused: Any) -> None:
+def test_transaction_rejects_lease_of_other_token(queue: Queue, refused: Any) -> None:
     queue.enqueue(ACME, "x")
-    held = queue.lease_next(ACME, worker_id="w")
-    assert held is not None
-    for verb in ("complete", "fail", "release", "checkpoint"):
-        with refused(queue, LeaseConflict, case=verb), session_of(queue, None, *Permission).transaction() as work:
-            GATHERED[verb][1](work, held)
+    lease = queue.lease_next(ACME, worker_id="w")
+    assert lease is not None
+    for operation in ("complete", "fail", "release", "checkpoint"):
+        with refused(queue, LeaseConflict, case=operation), session_of(queue, None, *Permission).transaction() as txn:
+            TRANSACTION_OPERATIONS[operation][1](txn, lease)
 
 
-def test_a_transaction_tells_the_trail_whose_it_is(queue: Queue) -> None:
+def test_transaction_records_token_name_as_actor(queue: Queue) -> None:
     job = queue.enqueue(ACME, "x")
-    with session_of(queue, None, Permission.WRITE).transaction() as work:
-        work.cancel(ACME, job.job_id, "a typo", actor="alice")
-        work.retry(ACME, job.job_id)
-    assert [event.detail for event in work.jobs[-1].events[-2:]] == ["by bob: a typo", "by bob"]
+    with session_of(queue, None, Permission.WRITE).transaction() as txn:
+        txn.cancel(ACME, job.job_id, "a typo", actor="alice")
+        txn.retry(ACME, job.job_id)
+    assert [event.detail for event in txn.jobs[-1].events[-2:]] == ["by bob: a typo", "by bob"]

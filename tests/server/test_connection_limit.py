@@ -1,4 +1,4 @@
-"""However many connect, the store has descriptors left."""
+"""The connection limit reserves file descriptors for the store."""
 
 from __future__ import annotations
 
@@ -8,24 +8,24 @@ import pytest
 
 from telha_queue.server.sockets import connection_limit
 
-ALL = resource.RLIM_INFINITY
+UNLIMITED = resource.RLIM_INFINITY
 
 
 @pytest.mark.parametrize(
-    ("limits", "takes", "raised"),
+    ("limits", "expected", "new_limits"),
     [
         ((1024, 1024), 170, None),
         ((1024, 1_048_576), 1000, (65_536, 1_048_576)),
-        ((1024, ALL), 1000, (65_536, ALL)),
-        ((ALL, ALL), 1000, None),
+        ((1024, UNLIMITED), 1000, (65_536, UNLIMITED)),
+        ((UNLIMITED, UNLIMITED), 1000, None),
         ((4, 4), 1, None),
     ],
 )
-def test_half_of_them_are_for_connections(
-    monkeypatch: pytest.MonkeyPatch, limits: tuple[int, int], takes: int, raised: tuple[int, int] | None
+def test_connections_use_at_most_half_of_descriptors(
+    monkeypatch: pytest.MonkeyPatch, limits: tuple[int, int], expected: int, new_limits: tuple[int, int] | None
 ) -> None:
-    told = []
+    calls = []
     monkeypatch.setattr(resource, "getrlimit", lambda _: limits)
-    monkeypatch.setattr(resource, "setrlimit", lambda _, given: told.append(given))
-    assert connection_limit(1000, 3) == takes
-    assert told == [raised] * (raised is not None)
+    monkeypatch.setattr(resource, "setrlimit", lambda _, value: calls.append(value))
+    assert connection_limit(1000, 3) == expected
+    assert calls == [new_limits] * (new_limits is not None)

@@ -1,4 +1,4 @@
-"""Where a server may listen, and how it says that it cannot."""
+"""Listener addresses, TLS, socket files and startup errors."""
 
 from __future__ import annotations
 
@@ -22,21 +22,20 @@ from telha_queue.server.settings import ServerSettings
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.tokens import Tokens
 from tests.conftest import QUICK
-from tests.server.conftest import Call, Serve
+from tests.server.conftest import HttpClientFactory, Serve
 
 
 @pytest.fixture(scope="module")
-def authority() -> trustme.CA:
-    """Who signs certificates."""
+def ca() -> trustme.CA:
     return trustme.CA()
 
 
 @pytest.fixture
-def certificate(authority: trustme.CA, tmp_path: Path) -> str:
-    """A file with a certificate of this machine and its key."""
-    made = tmp_path / "server.pem"
-    authority.issue_cert("localhost", "127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(made))
-    return str(made)
+def certificate(ca: trustme.CA, tmp_path: Path) -> str:
+    """Path of a PEM file with a localhost certificate and its private key."""
+    path = tmp_path / "server.pem"
+    ca.issue_cert("localhost", "127.0.0.1").private_key_and_cert_chain_pem.write_to_path(str(path))
+    return str(path)
 
 
 @pytest.mark.parametrize(
@@ -52,19 +51,19 @@ def certificate(authority: trustme.CA, tmp_path: Path) -> str:
         ("queue.example:80", Exposure.NETWORK),
     ],
 )
-def test_who_reaches_an_address(text: str, exposure: Exposure) -> None:
+def test_address_exposure(text: str, exposure: Exposure) -> None:
     assert Address.parse(text, "/srv/jobs").exposure is exposure
 
 
 @pytest.mark.parametrize("text", ["", "80", ":80", "localhost", "localhost:x", "localhost:65536", "unix:", "unix:\0"])
-def test_what_is_no_address_is_refused(text: str) -> None:
+def test_invalid_address_rejected(text: str) -> None:
     with pytest.raises(ConfigError):
         Address.parse(text, "/srv/jobs")
     with pytest.raises(ConfigError):
         Address.parse("unix:" + "x" * 108, "/srv/jobs")
 
 
-def test_others_are_served_by_tls_and_tokens_only(serve: Serve, tokens: Tokens, certificate: str) -> None:
+def test_network_listener_requires_tls_and_token(serve: Serve, tokens: Tokens, certificate: str) -> None:
     with pytest.raises(ConfigError, match="certificate"):
         serve(http="0.0.0.0:0")
     with pytest.raises(ConfigError, match="token"):
@@ -73,94 +72,90 @@ def test_others_are_served_by_tls_and_tokens_only(serve: Serve, tokens: Tokens, 
     serve(http="0.0.0.0:0", tls_cert=certificate)
 
 
-def test_tls_is_spoken_with_those_who_trust_the_certificate(
-    serve: Serve, call: Call, certificate: str, authority: trustme.CA
+def test_tls_requires_trusted_certificate(
+    serve: Serve, http_client: HttpClientFactory, certificate: str, ca: trustme.CA
 ) -> None:
     server = serve(tls_cert=certificate)
-    trusting = ssl.create_default_context()
-    authority.configure_trust(trusting)
-    assert call(server=server, verify=trusting).get("/healthz").text == "ok\n"
+    context = ssl.create_default_context()
+    ca.configure_trust(context)
+    assert http_client(server=server, verify=context).get("/healthz").text == "ok\n"
     with pytest.raises(httpx2.ConnectError):
-        call(server=server).get("/healthz")
+        http_client(server=server).get("/healthz")
     with pytest.raises(httpx2.TransportError):
-        call(server=server, base_url=server.doors[-1].address.replace("https", "http")).get("/healthz")
+        http_client(server=server, base_url=server.doors[-1].address.replace("https", "http")).get("/healthz")
 
 
-def test_a_certificate_that_cannot_be_used_is_told(serve: Serve, tmp_path: Path) -> None:
+def test_unusable_certificate_reported(serve: Serve, tmp_path: Path) -> None:
     (tmp_path / "bad.pem").write_text("no certificate")
     for file in ("missing.pem", "bad.pem"):
         with pytest.raises(ConfigError, match=file):
             serve(tls_cert=str(tmp_path / file))
 
 
-def test_a_socket_is_its_owners_and_is_gone_with_the_server(jobs: Queue, call: Call, directory: Path) -> None:
+def test_socket_is_private_and_removed_on_close(jobs: Queue, http_client: HttpClientFactory, directory: Path) -> None:
     with Server(jobs, directory, ServerSettings(http="unix:http.sock")) as server:
         assert stat.S_IMODE((directory / "http.sock").stat().st_mode) == 0o600
-        assert call(server=server).get("/readyz").text == "ready\n"
+        assert http_client(server=server).get("/readyz").text == "ready\n"
     assert not (directory / "http.sock").exists()
 
 
-def test_a_dead_servers_socket_is_replaced_and_a_live_ones_is_not(serve: Serve, call: Call, directory: Path) -> None:
+def test_only_stale_socket_is_replaced(serve: Serve, http_client: HttpClientFactory, directory: Path) -> None:
     path = directory / "http.sock"
     with socket.socket(socket.AF_UNIX) as dead:
         dead.bind(str(path))
     server = serve(http="unix:http.sock")
-    assert call(server=server).get("/readyz").text == "ready\n"
+    assert http_client(server=server).get("/readyz").text == "ready\n"
     with pytest.raises(ConfigError, match="in use"):
         serve(http="unix:http.sock")
-    assert call(server=server).get("/readyz").text == "ready\n"
+    assert http_client(server=server).get("/readyz").text == "ready\n"
 
 
-def test_a_server_whose_directory_was_moved_leaves_its_successor_the_sockets(
-    jobs: Queue, call: Call, directory: Path
+def test_close_after_directory_move_keeps_successor_sockets(
+    jobs: Queue, http_client: HttpClientFactory, directory: Path
 ) -> None:
     settings = ServerSettings(http="unix:http.sock")
-    with ExitStack() as life:
+    with ExitStack() as stack:
         with Server(jobs, directory, settings):
             directory.rename(directory.with_name("moved"))
-            queue = life.enter_context(Queue.open(directory, QUICK))
-            server = life.enter_context(Server(queue, directory, settings))
-        assert call(server=server).get("/readyz").text == "ready\n"
-        with connect(server.doors[0].address) as far:
-            assert far.list() == []
+            queue = stack.enter_context(Queue.open(directory, QUICK))
+            server = stack.enter_context(Server(queue, directory, settings))
+        assert http_client(server=server).get("/readyz").text == "ready\n"
+        with connect(server.doors[0].address) as remote:
+            assert remote.list() == []
     assert not [*directory.with_name("moved").glob("*.sock")]
 
 
-def test_snapshots_are_beside_the_queue_however_its_path_is_written(
-    directory: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_snapshot_directory_is_sibling_of_queue(directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     directory.mkdir()
     monkeypatch.chdir(directory)
-    beside = str(directory.with_name("queue.snapshots"))
-    assert {Snapshots(path).path for path in (str(directory), f"{directory}/", ".", "../queue")} == {beside}
+    sibling = str(directory.with_name("queue.snapshots"))
+    assert {Snapshots(path).path for path in (str(directory), f"{directory}/", ".", "../queue")} == {sibling}
     assert Snapshots(str(directory), "../kept").path == str(directory.with_name("kept"))
 
 
-def test_a_file_in_the_way_stays(serve: Serve, directory: Path) -> None:
+def test_regular_file_at_socket_path_is_preserved(serve: Serve, directory: Path) -> None:
     (directory / "http.sock").write_text("mine")
     with pytest.raises(ConfigError):
         serve(http="unix:http.sock")
     assert (directory / "http.sock").read_text() == "mine"
 
 
-def test_a_door_that_does_not_open_leaves_nothing_behind_that_keeps_the_next_from_it(
-    serve: Serve, directory: Path
-) -> None:
-    in_the_way = directory / "telha.sock.local"
-    in_the_way.write_text("mine")
+def test_failed_start_does_not_block_next_start(serve: Serve, directory: Path) -> None:
+    obstacle = directory / "telha.sock.local"
+    obstacle.write_text("mine")
     with pytest.raises(ConfigError):
         serve(http=None)
-    in_the_way.unlink()
+    obstacle.unlink()
     assert serve(http=None).doors[0].address
 
 
-def test_a_port_in_use_is_told(serve: Serve) -> None:
-    where = serve().doors[-1].address.removeprefix("http://")
-    with pytest.raises(ConfigError, match=f"cannot listen at {where}"):
-        serve(http=where, grpc=None)
+def test_port_in_use_reported(serve: Serve) -> None:
+    address = serve().doors[-1].address.removeprefix("http://")
+    with pytest.raises(ConfigError, match=f"cannot listen at {address}"):
+        serve(http=address, grpc=None)
 
 
-def test_a_server_that_does_not_open_leaves_the_queue_as_it_was(jobs: Queue, serve: Serve, directory: Path) -> None:
+def test_failed_start_leaves_queue_usable(jobs: Queue, serve: Serve, directory: Path) -> None:
     with pytest.raises(ConfigError):
         serve(http=None, grpc=None)
     assert os.listdir(directory)
@@ -178,6 +173,6 @@ def test_a_server_that_does_not_open_leaves_the_queue_as_it_was(jobs: Queue, ser
     ],
     ids=str,
 )
-def test_settings_out_of_their_range_are_refused(wrong: dict[str, object]) -> None:
+def test_invalid_settings_rejected(wrong: dict[str, object]) -> None:
     with pytest.raises(ConfigError):
         ServerSettings(**wrong)  # type: ignore[arg-type]

@@ -1,4 +1,4 @@
-"""The gRPC door against those who take its connections, and say nothing."""
+"""The gRPC listener with excess connections, malformed requests and unresponsive clients."""
 
 from __future__ import annotations
 
@@ -10,15 +10,17 @@ import pytest
 
 from telha_queue import connect
 from telha_queue.wire.messages import CALLS
-from tests.server.conftest import ACME, Dial, Serve, answer
-from tests.torture.server_calls import by_http2
+from tests.server.conftest import ACME, Dial, Serve, read_to_eof
+from tests.torture.server.grpc_requests import raw_grpc_request
 
-GREETING = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0]) + bytes([0, 0, 0, 4, 1, 0, 0, 0, 0])
-"""What a client says first, with settings of which there are none, and that it has read those of the server."""
+HANDSHAKE = (
+    b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + bytes([0, 0, 0, 4, 0, 0, 0, 0, 0]) + bytes([0, 0, 0, 4, 1, 0, 0, 0, 0])
+)
+"""The HTTP/2 client preface, an empty SETTINGS frame and a SETTINGS acknowledgement."""
 
 
-def is_let_in(connection: socket.socket) -> bool:
-    """Whether the server tells its settings."""
+def is_accepted(connection: socket.socket) -> bool:
+    """Return whether the server sends its SETTINGS frame instead of closing the connection."""
     try:
         return connection.recv(1000) != b""
     except ConnectionError:
@@ -26,35 +28,33 @@ def is_let_in(connection: socket.socket) -> bool:
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:telha.sock"])
-def test_connections_beyond_the_bound_are_closed_and_the_others_served(serve: Serve, dial: Dial, address: str) -> None:
+def test_excess_connections_are_closed(serve: Serve, dial: Dial, address: str) -> None:
     server = serve(grpc=address, http=None, max_connections=3)
     with connect(server.doors[0].address) as queue:
         first, second = (dial(server) for _ in range(2))
-        assert is_let_in(first)
-        assert is_let_in(second)
-        assert answer(dial(server)) == b""
+        assert is_accepted(first)
+        assert is_accepted(second)
+        assert read_to_eof(dial(server)) == b""
         queue.enqueue(ACME, "mail")
         first.close()
-        while not is_let_in(dial(server)):
+        while not is_accepted(dial(server)):
             pass
         assert queue.counts(ACME)[0] == 1
 
 
-def test_what_cannot_be_read_is_refused_and_leaves_no_line_in_the_log(
-    serve: Serve, dial: Dial, caplog: pytest.LogCaptureFixture
-) -> None:
+def test_malformed_request_rejected_without_logging(serve: Serve, dial: Dial, caplog: pytest.LogCaptureFixture) -> None:
     server, path = serve(grpc="127.0.0.1:0", http=None), CALLS["Get"].path
-    with grpc.insecure_channel(server.doors[0].address) as channel, pytest.raises(grpc.RpcError) as refused:
+    with grpc.insecure_channel(server.doors[0].address) as channel, pytest.raises(grpc.RpcError) as caught:
         channel.unary_unary(path)(b"\xff")
-    assert refused.value.code() is grpc.StatusCode.INVALID_ARGUMENT
+    assert caught.value.code() is grpc.StatusCode.INVALID_ARGUMENT
     connection = dial(server)
-    connection.sendall(by_http2(path, b"", "token").replace(b"trailers", b"\x83railers"))
+    connection.sendall(raw_grpc_request(path, b"", "token").replace(b"trailers", b"\x83railers"))
     connection.shutdown(socket.SHUT_WR)
-    answer(connection)
+    read_to_eof(connection)
     assert caplog.records == []
 
 
-def test_a_client_that_does_not_answer_any_more_is_left(serve: Serve, dial: Dial) -> None:
+def test_unresponsive_client_disconnected(serve: Serve, dial: Dial) -> None:
     with closing(dial(serve(grpc="127.0.0.1:0", http=None, idle_secs=0.2))) as connection:
-        connection.sendall(GREETING)
-        assert b"ping_timeout" in answer(connection)
+        connection.sendall(HANDSHAKE)
+        assert b"ping_timeout" in read_to_eof(connection)

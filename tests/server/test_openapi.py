@@ -1,4 +1,4 @@
-"""The API keeps to what its own schema says, whatever is sent: schemathesis asks, briefly here."""
+"""A short schemathesis run that checks the API against its OpenAPI schema."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from tests.server.conftest import ACME, Serve
 
 EXAMPLES = 12
 OPERATIONS = 11
-UNTOLD = [positive_data_acceptance]
-"""That names are printable, and how a scope is written, is more than a schema can say."""
+EXCLUDED_CHECKS = [positive_data_acceptance]
+"""Schema-valid input may be rejected: the schema cannot express scope syntax or that names must be printable."""
 
 
-def test_it_does_what_its_schema_says(jobs: Queue, serve: Serve) -> None:
+def test_responses_conform_to_schema(jobs: Queue, serve: Serve) -> None:
     for _ in range(3):
         jobs.enqueue(ACME, "ingest:pdf", b"{}")
     schema = schemathesis.openapi.from_url(f"{serve().doors[-1].address}/openapi.json")
-    tried = [try_out(found.ok()) for found in schema.get_all_operations()]
-    assert len(tried) == OPERATIONS
+    results = [fuzz_operation(entry.ok()) for entry in schema.get_all_operations()]
+    assert len(results) == OPERATIONS
 
 
-def try_out(operation: Any) -> None:
-    """Send what the schema allows, and what it forbids, to one operation, and hold each answer to the schema."""
+def fuzz_operation(operation: Any) -> None:
+    """Send valid and invalid requests to one operation, and validate each response."""
 
     @settings(
         max_examples=EXAMPLES,
@@ -37,7 +37,7 @@ def try_out(operation: Any) -> None:
         suppress_health_check=list(HealthCheck),
     )
     @given(case=operation.as_strategy() | operation.as_strategy(schemathesis.GenerationMode.NEGATIVE))
-    def hold(case: Any) -> None:
-        case.call_and_validate(excluded_checks=UNTOLD)
+    def check(case: Any) -> None:
+        case.call_and_validate(excluded_checks=EXCLUDED_CHECKS)
 
-    hold()
+    check()

@@ -1,4 +1,4 @@
-"""What a server remembers of calls, so that one that is repeated is done once: replies and refusals, within bounds."""
+"""The bounded cache of replies and errors that makes a retried call run only once."""
 
 from __future__ import annotations
 
@@ -15,48 +15,48 @@ from telha_queue.server.grpc.reply_cache import ReplyCache
 
 
 class Request:
-    """What a call has in its hands."""
+    """A stand-in request that supports weak references."""
 
 
-def refuse(_: object = None) -> Never:
+def reject(_: object = None) -> Never:
     raise JobNotFound(UUID(int=7))
 
 
-def test_a_refusal_is_told_again_and_keeps_nothing_of_its_call() -> None:
-    known, request = ReplyCache(), Request()
-    gone = ref(request)
+def test_cached_error_does_not_retain_request() -> None:
+    cache, request = ReplyCache(), Request()
+    request_ref = ref(request)
     with pytest.raises(JobNotFound):
-        known.run_once(("ci", "1"), None, lambda held=request: refuse(held))  # type: ignore[misc]
+        cache.run_once(("ci", "1"), None, lambda argument=request: reject(argument))  # type: ignore[misc]
     del request
     gc.collect()
-    assert gone() is None
-    with pytest.raises(JobNotFound) as told:
-        known.run_once(("ci", "1"), 0.0, lambda: b"never done")
-    assert told.value.job_id == UUID(int=7)
+    assert request_ref() is None
+    with pytest.raises(JobNotFound) as caught:
+        cache.run_once(("ci", "1"), 0.0, lambda: b"never done")
+    assert caught.value.job_id == UUID(int=7)
 
 
-def test_a_fault_of_the_server_is_told_again_without_its_text() -> None:
-    known = ReplyCache()
+def test_internal_error_replayed_without_details() -> None:
+    cache = ReplyCache()
     with pytest.raises(ZeroDivisionError):
-        known.run_once(("ci", "1"), None, lambda: bytes(1 // 0))
+        cache.run_once(("ci", "1"), None, lambda: bytes(1 // 0))
     with pytest.raises(Exception, match="internal server error"):
-        known.run_once(("ci", "1"), 0.0, lambda: b"never done")
+        cache.run_once(("ci", "1"), 0.0, lambda: b"never done")
 
 
-def test_refusals_are_forgotten_as_replies_are_though_an_older_call_is_under_way(
+def test_errors_evicted_while_older_call_in_flight(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(reply_cache, "MAX_ENTRIES", 10)
-    known = ReplyCache()
+    cache = ReplyCache()
 
     def others() -> bytes:
         for number in range(30):
             with pytest.raises(JobNotFound):
-                known.run_once(("ci", str(number)), None, refuse)
+                cache.run_once(("ci", str(number)), None, reject)
         return b"done"
 
-    assert known.run_once(("ci", "first"), None, others) == b"done"
-    assert len(known._entries) == 10
+    assert cache.run_once(("ci", "first"), None, others) == b"done"
+    assert len(cache._entries) == 10
     with pytest.raises(StorageError):
-        known.run_once(("ci", "5"), 0.0, lambda: b"a second time")
-    assert known.run_once(("ci", "first"), 0.0, lambda: b"a second time") == b"done"
+        cache.run_once(("ci", "5"), 0.0, lambda: b"a second time")
+    assert cache.run_once(("ci", "first"), 0.0, lambda: b"a second time") == b"done"

@@ -1,4 +1,4 @@
-"""What has ended in a queue that is served, counted by scope, whoever did it."""
+"""Per-scope counts of completed and failed attempts, from both sessions and in-process workers."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from telha_queue.server.throughput import ThroughputCounter, Totals
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 
-def test_what_ended_is_counted_and_nothing_that_was_refused(queue: Queue) -> None:
-    counted = ThroughputCounter()
-    ThroughputCounter().watch(queue)  # of a server before this one
-    counted.watch(queue)
-    session = Session(queue, OWNER, counted)
+def test_counts_only_accepted_outcomes(queue: Queue) -> None:
+    counter = ThroughputCounter()
+    ThroughputCounter().watch(queue)  # Simulates an earlier server on the same queue.
+    counter.watch(queue)
+    session = Session(queue, OWNER, counter)
     session.enqueue_many(ACME, [JobSpec("mail")] * 6)
     session.enqueue(GLOBEX, "mail")
     first, second, third, fourth, fifth = session.lease_many(ACME, 5, worker_id="w")
-    queue.complete(first)  # by a worker beside the server
+    queue.complete(first)  # Simulates an in-process worker.
     sixth = session.complete_and_lease(second)
     assert sixth is not None
     session.complete_many([third, first])
@@ -32,19 +32,19 @@ def test_what_ended_is_counted_and_nothing_that_was_refused(queue: Queue) -> Non
     session.fail_many([Failure(fifth, "no"), Failure(fourth, "twice")])
     with pytest.raises(LeaseConflict):
         session.complete(first)
-    assert counted.totals(ACME) == counted.totals(None) == Totals(completed=3, failed=2)
+    assert counter.totals(ACME) == counter.totals(None) == Totals(completed=3, failed=2)
     lease = session.lease_next(GLOBEX, worker_id="w")
     assert lease is not None
-    with session.transaction() as together:
-        together.complete(lease)
-        together.fail(sixth, "no")
-    assert counted.totals(GLOBEX) == Totals(completed=1, failed=0)
-    assert counted.totals(None) == Totals(completed=4, failed=3)
+    with session.transaction() as txn:
+        txn.complete(lease)
+        txn.fail(sixth, "no")
+    assert counter.totals(GLOBEX) == Totals(completed=1, failed=0)
+    assert counter.totals(None) == Totals(completed=4, failed=3)
 
 
-def test_scopes_beyond_the_bound_count_in_the_sum(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_scopes_over_limit_count_in_total(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(throughput, "MAX_SCOPES", 1)
-    counted = ThroughputCounter()
+    counter = ThroughputCounter()
     for scopes in ([ACME], [GLOBEX], [ACME, GLOBEX]):
-        counted.completed([scope.key for scope in scopes])
-    assert [counted.totals(scope).completed for scope in (None, ACME, GLOBEX)] == [4, 2, 0]
+        counter.completed([scope.key for scope in scopes])
+    assert [counter.totals(scope).completed for scope in (None, ACME, GLOBEX)] == [4, 2, 0]

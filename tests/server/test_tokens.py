@@ -1,4 +1,4 @@
-"""Tokens: made once, known by what they are and never by what is stored, gone from the next call on."""
+"""Token creation, storage, verification, expiry and revocation."""
 
 from __future__ import annotations
 
@@ -19,21 +19,21 @@ from telha_queue.server.access import Permission
 from telha_queue.server.denial_log import DENIAL_LOG, DenialLog
 from telha_queue.server.tokens import FILE_NAME, Tokens
 from telha_queue.testing import ManualClock
-from tests.server.conftest import ACME, GLOBEX, Call, Serve
+from tests.server.conftest import ACME, GLOBEX, HttpClientFactory, Serve
 
 
-def test_a_token_stands_for_its_principal(tokens: Tokens, directory: Path) -> None:
+def test_token_resolves_to_principal(tokens: Tokens, directory: Path) -> None:
     text = tokens.create("bob", [GLOBEX, ACME], [Permission.READ, Permission.ENQUEUE])
     for reader in (tokens, Tokens(directory)):
         assert reader.principal(text) == ("bob", {ACME, GLOBEX}, {Permission.READ, Permission.ENQUEUE})
     assert tokens.principal(tokens.create("ops", None, [Permission.ADMIN])).scopes is None
 
 
-def test_the_file_is_the_owners_and_holds_no_token(tokens: Tokens, directory: Path) -> None:
+def test_token_file_is_private_and_omits_secret(tokens: Tokens, directory: Path) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ])
     file = directory / FILE_NAME
     assert stat.S_IMODE(file.stat().st_mode) == 0o600
-    secret = text.split("_", 2)[2]  # which may have such lines itself
+    secret = text.split("_", 2)[2]  # The secret may itself contain underscores.
     assert secret not in file.read_text()
     assert len(secret) * 6 >= 128
 
@@ -41,13 +41,13 @@ def test_the_file_is_the_owners_and_holds_no_token(tokens: Tokens, directory: Pa
 @pytest.mark.parametrize(
     "change", [lambda text: text[:-1], lambda text: text + "x", str.upper, lambda _: "", lambda _: "a_b_\ud800"]
 )
-def test_any_other_text_is_not_known(tokens: Tokens, change: Callable[[str], str]) -> None:
+def test_altered_token_rejected(tokens: Tokens, change: Callable[[str], str]) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ])
     with pytest.raises(Unauthenticated, match="the token is invalid, expired or revoked"):
         tokens.principal(change(text))
 
 
-def test_a_revoked_token_is_not_known_and_its_name_is_free(tokens: Tokens, directory: Path) -> None:
+def test_revoke_invalidates_token_and_frees_name(tokens: Tokens, directory: Path) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ])
     server = Tokens(directory)
     server.principal(text)
@@ -59,26 +59,26 @@ def test_a_revoked_token_is_not_known_and_its_name_is_free(tokens: Tokens, direc
     assert server.principal(tokens.create("bob", [ACME], [Permission.READ])).name == "bob"
 
 
-def test_a_token_expires(tokens: Tokens, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_token_expires(tokens: Tokens, monkeypatch: pytest.MonkeyPatch) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ], expires_secs=60)
     tokens.principal(text)
-    ends_us = tokens.listed()[0].expires_at
-    assert ends_us is not None
-    monkeypatch.setattr("time.time_ns", lambda: ends_us * 1000)
+    expires_at_us = tokens.listed()[0].expires_at
+    assert expires_at_us is not None
+    monkeypatch.setattr("time.time_ns", lambda: expires_at_us * 1000)
     with pytest.raises(Unauthenticated):
         tokens.principal(text)
 
 
-def test_tokens_that_are_made_at_once_are_all_kept(directory: Path, tokens: Tokens) -> None:
+def test_concurrent_creation_keeps_all_tokens(directory: Path, tokens: Tokens) -> None:
     def make(number: int) -> str:
         return Tokens(directory).create(f"bob-{number}", [ACME], [Permission.READ])
 
     with ThreadPoolExecutor(8) as pool:
-        made = list(pool.map(make, range(24)))
-    assert {tokens.principal(text).name for text in made} == {f"bob-{number}" for number in range(24)}
+        secrets = list(pool.map(make, range(24)))
+    assert {tokens.principal(text).name for text in secrets} == {f"bob-{number}" for number in range(24)}
 
 
-def test_what_no_token_can_be_is_refused(tokens: Tokens) -> None:
+def test_create_rejects_invalid_arguments(tokens: Tokens) -> None:
     for name, scopes, permissions, expected in [
         ("", [ACME], [Permission.READ], "name"),
         ("bob/w", [ACME], [Permission.READ], "the separator in worker ids"),
@@ -92,23 +92,23 @@ def test_what_no_token_can_be_is_refused(tokens: Tokens) -> None:
     assert not tokens.are_used
 
 
-def test_a_directory_without_a_queue_gets_no_tokens(tmp_path: Path) -> None:
+def test_create_requires_queue_directory(tmp_path: Path) -> None:
     with pytest.raises(InvalidPath):
         Tokens(tmp_path).create("bob", [ACME], [Permission.READ])
     assert os.listdir(tmp_path) == []
 
 
-def test_they_are_found_in_the_directory_that_is_served_wherever_it_is_moved(tokens: Tokens, directory: Path) -> None:
+def test_tokens_follow_moved_directory(tokens: Tokens, directory: Path) -> None:
     server, moved = Tokens(directory), directory.with_name("moved")
     directory.rename(moved)
-    directory.mkdir()  # what is there now is none of its business
+    directory.mkdir()  # The server must ignore a new directory at the old path.
     assert server.principal(Tokens(moved).create("bob", [ACME], [Permission.READ])).name == "bob"
     assert server.revoke("bob")
     assert Tokens(moved).listed() == []
 
 
 @pytest.mark.parametrize("text", ["", "{}", '{"version": 2, "tokens": []}', '{"version": 1, "tokens": [{"name": 1}]}'])
-def test_a_damaged_file_lets_nobody_in(tokens: Tokens, directory: Path, text: str) -> None:
+def test_corrupt_token_file_denies_access(tokens: Tokens, directory: Path, text: str) -> None:
     good = tokens.create("bob", [ACME], [Permission.READ])
     (directory / FILE_NAME).write_text(text)
     with pytest.raises(StorageError, match="cannot be read"):
@@ -117,49 +117,49 @@ def test_a_damaged_file_lets_nobody_in(tokens: Tokens, directory: Path, text: st
         tokens.listed()
 
 
-def test_the_loopback_is_open_until_there_is_a_token_and_never_again(jobs: Queue, tokens: Tokens, call: Call) -> None:
-    assert call().get("/v1/work-items").status_code == 200
-    text = tokens.create("bob", [ACME], [Permission.READ])
-    refused = call().get("/v1/work-items")
-    assert (refused.status_code, refused.headers["www-authenticate"]) == (401, "Bearer")
-    bare = call().get("/v1/work-items", headers={"Authorization": text})
-    assert "the header Authorization: Bearer TOKEN" in bare.json()["message"]
-    assert call(text).get("/v1/work-items").status_code == 200
-    assert call(text).post("/v1/work-items", json={"kind": "x"}).status_code == 403
-    tokens.revoke("bob")
-    assert [call(each).get("/v1/work-items").status_code for each in (None, text)] == [401, 401]
-    assert call().get("/healthz").status_code == 200
-
-
-def test_those_who_are_turned_away_fill_no_log(
-    caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+def test_first_token_permanently_ends_anonymous_access(
+    jobs: Queue, tokens: Tokens, http_client: HttpClientFactory
 ) -> None:
+    assert http_client().get("/v1/work-items").status_code == 200
+    text = tokens.create("bob", [ACME], [Permission.READ])
+    response = http_client().get("/v1/work-items")
+    assert (response.status_code, response.headers["www-authenticate"]) == (401, "Bearer")
+    bare = http_client().get("/v1/work-items", headers={"Authorization": text})
+    assert "the header Authorization: Bearer TOKEN" in bare.json()["message"]
+    assert http_client(text).get("/v1/work-items").status_code == 200
+    assert http_client(text).post("/v1/work-items", json={"kind": "x"}).status_code == 403
+    tokens.revoke("bob")
+    assert [http_client(each).get("/v1/work-items").status_code for each in (None, text)] == [401, 401]
+    assert http_client().get("/healthz").status_code == 200
+
+
+def test_denial_log_is_rate_limited(caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch) -> None:
     clock = ManualClock()
     monkeypatch.setattr("time.monotonic", lambda: clock() / 1_000_000)
-    refusals = DenialLog()
+    denial_log = DenialLog()
     for secs in (0, 1, 8, 2):
         clock.advance(secs)
-        refusals.record(Unauthenticated("no token"))
-        refusals.record(JobNotFound(UUID(int=1)))
+        denial_log.record(Unauthenticated("no token"))
+        denial_log.record(JobNotFound(UUID(int=1)))
     assert [record.args for record in caplog.records] == [(1, ANY), (3, ANY)]
 
 
-def test_each_door_tells_of_those_whom_it_turned_away(
-    serve: Serve, call: Call, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+def test_both_listeners_log_denials(
+    serve: Serve, http_client: HttpClientFactory, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve(grpc="127.0.0.1:0")
     monkeypatch.setattr("telha_queue.server.denial_log.INTERVAL_SECS", 0)
     monkeypatch.setattr(DENIAL_LOG, "_next_at", 0)
-    assert call("telha_0_0", server=server).get("/v1/counts").status_code == 401
+    assert http_client("telha_0_0", server=server).get("/v1/counts").status_code == 401
     with pytest.raises(Unauthenticated):
         connect(server.doors[0].address, token="telha_0_0")
     assert sum("the token is invalid, expired or revoked" in record.getMessage() for record in caplog.records) >= 2
 
 
-def test_a_token_of_a_scope_lists_that_scope_alone(jobs: Queue, tokens: Tokens, call: Call) -> None:
+def test_scoped_token_sees_only_its_scope(jobs: Queue, tokens: Tokens, http_client: HttpClientFactory) -> None:
     for scope in (ACME, GLOBEX):
         jobs.enqueue(scope, "x")
-    client = call(tokens.create("bob", [ACME], [Permission.READ]))
+    client = http_client(tokens.create("bob", [ACME], [Permission.READ]))
     assert [item["scope_name"] for item in client.get("/v1/work-items").json()["items"]] == ["acme"]
     assert [scope["scope_name"] for scope in client.get("/v1/counts").json()["scopes"]] == ["acme"]
     for foreign in ("globex", "system"):

@@ -1,4 +1,4 @@
-"""Calls that wait hold a thread each: nobody has them all, and there is an end to them."""
+"""Limits on blocking calls. Each occupies a thread, so no caller may take every slot."""
 
 from __future__ import annotations
 
@@ -20,38 +20,40 @@ from tests.conftest import PATIENCE_SECS
 from tests.server.conftest import ACME, GLOBEX, Serve
 
 
-def test_the_last_places_are_for_those_who_have_fewer() -> None:
+def test_last_slots_reserved_for_other_callers() -> None:
     limiter = WaitLimiter(16)
-    with ExitStack() as life:
+    with ExitStack() as stack:
         for _ in range(14):
-            life.enter_context(limiter.slot("fleet"))
+            stack.enter_context(limiter.slot("fleet"))
         with pytest.raises(TooBusy, match="14 of them yours"), limiter.slot("fleet"):
             pass
-        life.enter_context(limiter.slot("acme"))
-        life.enter_context(limiter.slot("globex"))
+        stack.enter_context(limiter.slot("acme"))
+        stack.enter_context(limiter.slot("globex"))
         with pytest.raises(TooBusy), limiter.slot("initech"):
             pass
-    for _ in range(100):  # a place that was left is free again
+    for _ in range(100):  # Released slots are reusable.
         with limiter.slot("initech"):
             pass
 
 
-def test_who_waits_with_all_their_calls_leaves_room_for_others(serve: Serve, token_of: Callable[..., str]) -> None:
+def test_one_token_cannot_take_all_slots(serve: Serve, make_token: Callable[..., str]) -> None:
     server = serve(grpc="127.0.0.1:0", http=None, max_connections=8)
-    greedy, modest = (token_of(name, scope, may=[Permission.LEASE]) for name, scope in (("a", ACME), ("g", GLOBEX)))
-    refused: SimpleQueue[grpc.Future] = SimpleQueue()
+    greedy, modest = (
+        make_token(name, scope, permissions=[Permission.LEASE]) for name, scope in (("a", ACME), ("g", GLOBEX))
+    )
+    rejections: SimpleQueue[grpc.Future] = SimpleQueue()
     with grpc.insecure_channel(server.doors[0].address) as channel:
 
         def wait_ready(token: str, scope: Scope, wait_secs: float) -> grpc.Future:
             call = CALLS["WaitReady"]
             request = messages.WaitReadyRequest(scope=messages.Scope(key=scope.key), wait_us=int(wait_secs * 1e6))
-            ask = channel.unary_unary(call.path, call.encode_request, call.decode_reply)
-            return ask.future(request, metadata=[with_token(token)])
+            stub = channel.unary_unary(call.path, call.encode_request, call.decode_reply)
+            return stub.future(request, metadata=[with_token(token)])
 
         waiting = [wait_ready(greedy, ACME, PATIENCE_SECS) for _ in range(8)]
         for call in waiting:
-            call.add_done_callback(refused.put)
-        assert refused.get(timeout=PATIENCE_SECS).code() is grpc.StatusCode.RESOURCE_EXHAUSTED
+            call.add_done_callback(rejections.put)
+        assert rejections.get(timeout=PATIENCE_SECS).code() is grpc.StatusCode.RESOURCE_EXHAUSTED
         wait_ready(modest, GLOBEX, 0.01).result(PATIENCE_SECS)
         assert [call.done() for call in waiting].count(True) == 1
         for call in waiting:

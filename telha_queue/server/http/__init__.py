@@ -1,1 +1,1 @@
-"""HTTP: the work-items API under /v1, metrics, health, and whatever else is served to browsers and agents."""
+"""HTTP server: the /v1 API, metrics and health checks. It also hosts the dashboard and the MCP endpoint."""

@@ -1,4 +1,4 @@
-"""The one application behind the HTTP door: the routes of all its parts, and how errors are answered."""
+"""The FastAPI application: routes, lifespan and exception handlers."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from telha_queue import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
 from telha_queue.server.http import health, queue, work_items
-from telha_queue.server.http.auth import Authenticator, parameters_are_known
-from telha_queue.server.http.errors import refusal, told
+from telha_queue.server.http.auth import Authenticator, check_route_parameters
+from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.pages.site import Site
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
@@ -27,50 +27,50 @@ from telha_queue.server.settings import ServerSettings
 if TYPE_CHECKING:
     from telha_queue.server.mcp.service import McpEndpoint
 
-_ABOUT = """Look into a job queue, and put its jobs right. Leasing and completing them is for gRPC.
+_DESCRIPTION = """Enqueue, inspect and manage jobs. Use gRPC to lease and complete them.
 
-A token goes in the header `Authorization: Bearer ...`. Errors have one shape, `Refusal`."""
+Send a token in the header `Authorization: Bearer ...`. All error responses use the `Refusal` schema."""
 
 
 def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSettings) -> FastAPI:
-    """All that is served by HTTP. Routes get their caller's desk by `session_of`."""
+    """Build the application. Routes obtain the caller's session from `session_of`."""
     site = Site(sessions, settings.workers)
-    agents = _agents()
+    mcp_endpoint = _load_mcp_endpoint()
     app = FastAPI(
         title="telha-queue",
         version=__version__,
-        description=_ABOUT,
+        description=_DESCRIPTION,
         docs_url=None,
         redoc_url=None,
-        lifespan=lambda _: _running(site, agents),
+        lifespan=lambda _: _lifespan(site, mcp_endpoint),
     )
     app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
-    for part in (work_items, queue):
-        app.include_router(part.router, dependencies=[Depends(parameters_are_known)])
+    for module in (work_items, queue):
+        app.include_router(module.router, dependencies=[Depends(check_route_parameters)])
     app.include_router(health.router)
-    if agents is not None:
-        app.router.routes.append(Route("/mcp", agents, methods=["POST"]))
+    if mcp_endpoint is not None:
+        app.router.routes.append(Route("/mcp", mcp_endpoint, methods=["POST"]))
     app.router.routes.extend(site.routes())
-    app.add_exception_handler(JobError, _refused)
-    app.add_exception_handler(RequestValidationError, _invalid)
-    app.add_exception_handler(HTTPException, _no_route)
-    app.add_exception_handler(Exception, _broken)  # it is logged, too
+    app.add_exception_handler(JobError, _on_job_error)
+    app.add_exception_handler(RequestValidationError, _on_validation_error)
+    app.add_exception_handler(HTTPException, _on_http_error)
+    app.add_exception_handler(Exception, _on_internal_error)  # Starlette re-raises, so the error is also logged.
     return app
 
 
 @asynccontextmanager
-async def _running(site: Site, agents: McpEndpoint | None) -> AsyncIterator[None]:
-    """What goes on beside the requests, for as long as the server runs."""
-    async with AsyncExitStack() as parts:
-        await parts.enter_async_context(site.running())
-        if agents is not None:
-            await parts.enter_async_context(agents.running())
+async def _lifespan(site: Site, mcp_endpoint: McpEndpoint | None) -> AsyncIterator[None]:
+    """Run the dashboard sampler and the MCP session manager while the server is up."""
+    async with AsyncExitStack() as stack:
+        await stack.enter_async_context(site.running())
+        if mcp_endpoint is not None:
+            await stack.enter_async_context(mcp_endpoint.running())
         yield
 
 
-def _agents() -> McpEndpoint | None:
-    """What answers agents; None without the extra `mcp`."""
+def _load_mcp_endpoint() -> McpEndpoint | None:
+    """Return the MCP endpoint, or None if the `mcp` extra is not installed."""
     try:
         from telha_queue.server.mcp.service import McpEndpoint
     except ImportError:
@@ -78,25 +78,25 @@ def _agents() -> McpEndpoint | None:
     return McpEndpoint()
 
 
-async def _refused(request: Request, error: Any) -> JSONResponse:
-    return refusal(error)
+async def _on_job_error(request: Request, error: Any) -> JSONResponse:
+    return job_error_response(error)
 
 
-async def _invalid(request: Request, error: Any) -> JSONResponse:
-    """What does not fit the schema, told without what was sent: that may be long, and a secret."""
-    found = "; ".join(f"{'.'.join(map(str, one['loc']))}: {one['msg']}" for one in error.errors()[:5])
-    if isinstance(error.body, bytes):  # one that is not said to be JSON is not read as such
-        found = "a body needs the header Content-Type: application/json"
-    return told(422, "InvalidArgument", found)
+async def _on_validation_error(request: Request, error: Any) -> JSONResponse:
+    """Report schema violations without echoing the input, which may be large or secret."""
+    message = "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in error.errors()[:5])
+    if isinstance(error.body, bytes):  # FastAPI parses a body only if its content type is JSON.
+        message = "a request body requires the header Content-Type: application/json"
+    return error_response(422, "InvalidArgument", message)
 
 
-async def _no_route(request: Request, error: Any) -> JSONResponse:
-    """What the framework refuses itself: no such route, no such method, a body that is no JSON."""
+async def _on_http_error(request: Request, error: Any) -> JSONResponse:
+    """Report framework errors: an unknown route, an unsupported method or an unparsable body."""
     if error.status_code == HTTPStatus.BAD_REQUEST:
-        return told(HTTPStatus.UNPROCESSABLE_ENTITY, "InvalidArgument", error.detail)
+        return error_response(HTTPStatus.UNPROCESSABLE_ENTITY, "InvalidArgument", error.detail)
     name = HTTPStatus(error.status_code).phrase.replace(" ", "")
-    return told(error.status_code, name, error.detail, headers=error.headers)
+    return error_response(error.status_code, name, error.detail, headers=error.headers)
 
 
-async def _broken(request: Request, error: Any) -> JSONResponse:
-    return told(500, "InternalError", "this server has a fault; its log says which", "unknown")
+async def _on_internal_error(request: Request, error: Any) -> JSONResponse:
+    return error_response(500, "InternalError", "internal server error; see the server log", "unknown")

@@ -1,4 +1,4 @@
-"""Who sends a request, and what stands in its address. Every route asks here, the pages too."""
+"""Authentication and query parameter validation for the API and the dashboard."""
 
 from __future__ import annotations
 
@@ -14,24 +14,24 @@ from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
 
 COOKIE = "telha_token"
-"""What a browser presents in place of the header, once somebody has logged in."""
+"""Cookie that replaces the Authorization header after a dashboard sign-in."""
 
 
 class Authenticator:
-    """The desks of one door. The app has it as `app.state.auth`."""
+    """Opens sessions for one listener. Available as `app.state.auth`."""
 
     def __init__(self, sessions: SessionFactory, exposure: Exposure) -> None:
         self.sessions = sessions
         self._exposure = exposure
         self.is_closing = False
-        """Whether the server stops: answers that go on for as long as somebody listens end now."""
+        """True once shutdown has begun. Streaming responses then end."""
 
     def close(self) -> None:
-        """Say that the server stops."""
+        """Reject all further requests with TooBusy."""
         self.is_closing = True
 
     def session(self, request: Request) -> Session:
-        """The desk of whoever sends this request. Raises Unauthenticated."""
+        """Return the caller's session. Raises Unauthenticated, or TooBusy during shutdown."""
         if self.is_closing:
             raise TooBusy("this server is stopping")
         token = token_of(request.headers)
@@ -39,26 +39,26 @@ class Authenticator:
 
 
 def session_of(request: Request) -> Session:
-    """The desk of whoever sends this request, for routes. Raises Unauthenticated."""
+    """Authenticate a request with its application's `Authenticator`."""
     auth: Authenticator = request.app.state.auth
     return auth.session(request)
 
 
 async def _session(request: Request) -> Session:
-    return session_of(request)  # on the event loop: it is too short for a thread
+    return session_of(request)  # Too cheap for the thread pool, where FastAPI runs synchronous dependencies.
 
 
 CurrentSession = Annotated[Session, Depends(_session)]
-"""The same as a parameter of a route."""
+"""Route parameter type that injects the caller's session."""
 
 
-def check_parameters(given: Iterable[str], known: Collection[str]) -> None:
-    """Raise InvalidArgument for one that is not known: without it the answer would be to another question."""
-    for name in given:
-        if name not in known:
-            raise InvalidArgument(f"there is no parameter {shown(name)} here, but {', '.join(known) or 'none'}")
+def check_parameters(names: Iterable[str], allowed: Collection[str]) -> None:
+    """Raise InvalidArgument for an unknown parameter. Ignoring a misspelled filter would return wrong results."""
+    for name in names:
+        if name not in allowed:
+            raise InvalidArgument(f"unknown query parameter {shown(name)}; allowed: {', '.join(allowed) or 'none'}")
 
 
-async def parameters_are_known(request: Request, session: CurrentSession) -> None:
-    """Check those of a route of the API, once it is known who asks."""
+async def check_route_parameters(request: Request, session: CurrentSession) -> None:
+    """Validate an API route's query parameters. Depends on `session` so that authentication runs first."""
     check_parameters(request.query_params, [field.alias for field in request.scope["route"].dependant.query_params])

@@ -1,4 +1,4 @@
-"""Errors as answers: which status each has, and the one shape of all their bodies."""
+"""Mapping from queue errors to HTTP status codes and JSON error bodies."""
 
 from __future__ import annotations
 
@@ -42,23 +42,23 @@ _RETRY_AFTER_SECS = "1"
 
 
 class Refusal(BaseModel):
-    """Why a request came to nothing."""
+    """The body of every error response."""
 
-    error: str = Field(description="The name of the error, as in `telha_queue.errors`.", examples=["JobNotFound"])
-    message: str = Field(description="The same in a sentence, for people.")
+    error: str = Field(description="Exception class name, as in `telha_queue.errors`.", examples=["JobNotFound"])
+    message: str = Field(description="Human-readable explanation.")
     outcome: str = Field(
         default="none",
-        description="`none`: nothing was changed. `unknown`: the store failed while it wrote; look before you repeat.",
+        description="`none`: nothing changed. `unknown`: the write may have been applied; check before retrying.",
     )
 
 
 def status_of(error: JobError) -> int:
-    """The status code that an error of the queue stands for."""
+    """Return the HTTP status code for a queue error."""
     return next((code for kind, code in _STATUS_CODES if isinstance(error, kind)), 500)
 
 
-def refusal(error: JobError) -> JSONResponse:
-    """The answer that tells of an error."""
+def job_error_response(error: JobError) -> JSONResponse:
+    """Build the response for a queue error, and pass the error to the denial log."""
     DENIAL_LOG.record(error)
     code = status_of(error)
     headers: dict[str, str] = {}
@@ -66,16 +66,16 @@ def refusal(error: JobError) -> JSONResponse:
         headers["WWW-Authenticate"] = "Bearer"
     elif code == 503:
         headers["Retry-After"] = _RETRY_AFTER_SECS
-    return told(code, type(error).__name__, str(error), getattr(error, "outcome", "none"), headers)
+    return error_response(code, type(error).__name__, str(error), getattr(error, "outcome", "none"), headers)
 
 
-def told(
+def error_response(
     code: int, name: str, message: str, outcome: str = "none", headers: dict[str, str] | None = None
 ) -> JSONResponse:
-    """An answer in the shape of all refusals."""
+    """Build a response with a `Refusal` body."""
     return JSONResponse({"error": name, "message": message, "outcome": outcome}, code, headers)
 
 
-def documented(*codes: int) -> dict[int | str, dict[str, Any]]:
-    """What OpenAPI says of the refusals that a route can give, besides those that all can."""
+def openapi_errors(*codes: int) -> dict[int | str, dict[str, Any]]:
+    """Return OpenAPI response entries for `codes` and for the errors common to all routes."""
     return {code: {"model": Refusal} for code in sorted({401, 403, 422, 503, *codes})}

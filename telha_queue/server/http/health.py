@@ -1,4 +1,4 @@
-"""What machines ask of the server itself: /healthz, /readyz and /metrics."""
+"""Monitoring endpoints: /healthz, /readyz and /metrics."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ router = APIRouter(include_in_schema=False)
 
 @router.get("/healthz")
 async def healthz() -> PlainTextResponse:
-    """200 for as long as the server answers at all."""
+    """Liveness probe: always 200."""
     return PlainTextResponse("ok\n")
 
 
 @router.get("/readyz")
 def readyz(request: Request) -> PlainTextResponse:
-    """200 while the queue takes writes; 503 when it does not, or the server stops."""
+    """Readiness probe: 200 while the queue accepts writes, 503 otherwise and during shutdown."""
     auth: Authenticator = request.app.state.auth
     if auth.is_closing or auth.sessions.failure is not None:
         return PlainTextResponse("not ready\n", 503)
@@ -34,7 +34,7 @@ def readyz(request: Request) -> PlainTextResponse:
 
 @router.get("/metrics")
 def metrics(session: CurrentSession) -> Response:
-    """The queue's figures as the text that Prometheus reads."""
+    """Return queue metrics in the Prometheus text format."""
     client = import_extra("prometheus_client", "metrics")
     registry = client.CollectorRegistry()
     registry.register(QueueCollector(session))
@@ -42,7 +42,7 @@ def metrics(session: CurrentSession) -> Response:
 
 
 class QueueCollector:
-    """A queue's figures, read when they are asked for. Names and labels are stable.
+    """Prometheus collector that reads the queue on each scrape. Metric names and labels are stable.
 
     `telha_queue_jobs{kind, state}`, `telha_queue_oldest_ready_seconds`, `telha_queue_paused`,
     `telha_queue_ended_total{ending}`.
@@ -53,24 +53,24 @@ class QueueCollector:
         self._core: Any = import_extra("prometheus_client.core", "metrics")
 
     def collect(self) -> Iterator[Any]:
-        """Read the figures."""
+        """Yield the current metrics."""
         core, session = self._core, self._session
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
         for kind, counts in session.counts_by_kind(None).items():
             for state in (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD):
                 jobs.add_metric([kind, str(state)], counts[state])
         yield jobs
-        since = session.oldest_ready(None)
-        waited_secs = 0 if since is None else max(session.now_us() - since, 0) / 1_000_000
+        ready_at_us = session.oldest_ready(None)
+        wait_secs = 0 if ready_at_us is None else max(session.now_us() - ready_at_us, 0) / 1_000_000
         yield core.GaugeMetricFamily(
             "telha_queue_oldest_ready_seconds",
-            "How long the job has been ready that has been for longest; 0 when none is.",
-            value=waited_secs,
+            "Wait time of the oldest ready job; 0 if no job is ready.",
+            value=wait_secs,
         )
-        yield core.GaugeMetricFamily("telha_queue_paused", "Pauses in force.", value=len(session.paused()))
-        ended = core.CounterMetricFamily(
-            "telha_queue_ended", "Attempts that ended through this server since it started.", labels=["ending"]
+        yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(session.paused()))
+        attempts = core.CounterMetricFamily(
+            "telha_queue_ended", "Attempts finished since this server started.", labels=["ending"]
         )
-        for ending, count in session.throughput.totals(None)._asdict().items():
-            ended.add_metric([ending], count)
-        yield ended
+        for outcome, count in session.throughput.totals(None)._asdict().items():
+            attempts.add_metric([outcome], count)
+        yield attempts

@@ -1,4 +1,4 @@
-"""The HTTP door: uvicorn on an event loop in a thread of its own."""
+"""HTTP listener: runs uvicorn on an event loop in a dedicated thread."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ import uvicorn
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.http.app import make_app
-from telha_queue.server.http.protocol import protocol_of
+from telha_queue.server.http.protocol import bounded_protocol
 from telha_queue.server.http.request_guard import RequestGuard
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.sockets import BACKLOG, SocketFile, listen
 
-MAX_HEAD_BYTES = 64 * 1024
+MAX_HEADER_BYTES = 64 * 1024
 
 
 class HttpListener:
@@ -31,29 +31,29 @@ class HttpListener:
         sessions: SessionFactory,
         address: Address,
         settings: ServerSettings,
-        for_clients: Callable[[], Iterable[str]],
+        grpc_addresses: Callable[[], Iterable[str]],
     ) -> None:
-        """The last are the addresses of the other doors."""
-        self._where = address
+        """`grpc_addresses` returns the addresses to suggest to a gRPC client that connects here by mistake."""
+        self._address = address
         self._file = None if address.path is None else SocketFile(address.path)
         self._header_secs = settings.header_secs
-        tls = None if address.path else _tls(settings)
+        tls = None if address.path else _ssl_context_factory(settings)
         self._scheme = "http" if tls is None else "https"
         self._app = make_app(sessions, address.exposure, settings)
         self._server = uvicorn.Server(
             uvicorn.Config(
-                RequestGuard(self._app, self._app.state.auth, address, settings, for_clients),
-                http=protocol_of(settings.max_connections, settings.header_secs, settings.idle_secs),
+                RequestGuard(self._app, self._app.state.auth, address, settings, grpc_addresses),
+                http=bounded_protocol(settings.max_connections, settings.header_secs, settings.idle_secs),
                 ws="none",
                 loop="asyncio",
                 lifespan="on",
                 log_config=None,
-                log_level="error",  # it warns of every request that is none: whoever sends them would fill the log
+                log_level="error",  # uvicorn warns about each malformed request, so a client could flood the log.
                 access_log=False,
                 proxy_headers=False,
                 server_header=False,
                 backlog=BACKLOG,
-                h11_max_incomplete_event_size=MAX_HEAD_BYTES,
+                h11_max_incomplete_event_size=MAX_HEADER_BYTES,
                 timeout_keep_alive=max(1, round(settings.idle_secs)),
                 timeout_graceful_shutdown=max(1, round(settings.grace_secs)),
                 ssl_context_factory=tls,
@@ -63,22 +63,22 @@ class HttpListener:
 
     @property
     def address(self) -> str:
-        """Where it listens: a URL, or `unix:PATH`."""
-        return str(self._where) if self._where.path else f"{self._scheme}://{self._where}"
+        """The listening address: a URL or `unix:PATH`."""
+        return str(self._address) if self._address.path else f"{self._scheme}://{self._address}"
 
     def open(self) -> None:
-        """Listen, and serve in a thread. Raises ConfigError when the address cannot be had."""
+        """Start serving in a thread. Raises ConfigError if the address cannot be bound."""
         try:
-            sock = listen(self._where, self._file)
+            sock = listen(self._address, self._file)
         except ConfigError as error:
-            raise ConfigError(f"{error}; give --http HOST:PORT or none") from None
-        if self._where.path is None:
-            self._where = self._where._replace(port=sock.getsockname()[1])
+            raise ConfigError(f"{error}; use --http HOST:PORT or --http none") from None
+        if self._address.path is None:
+            self._address = self._address._replace(port=sock.getsockname()[1])
         self._thread = threading.Thread(target=self._serve, args=(sock,), name="telha-http")
         self._thread.start()
 
     def close(self, grace_secs: float) -> None:
-        """Take no new connections, and return when the requests under way have been answered, or the time is over."""
+        """Stop accepting connections, and block until in-flight requests finish or the grace period ends."""
         self._app.state.auth.close()
         self._server.should_exit = True
         if self._thread is not None:
@@ -92,7 +92,7 @@ class HttpListener:
 
 
 class _Loop(asyncio.SelectorEventLoop):
-    """An event loop that has little patience with a TLS handshake: uvicorn does not pass that on."""
+    """Event loop that sets the TLS handshake timeout, which uvicorn does not expose."""
 
     def __init__(self, handshake_secs: float) -> None:
         super().__init__()
@@ -104,8 +104,8 @@ class _Loop(asyncio.SelectorEventLoop):
         return await super().create_server(*args, **options)
 
 
-def _tls(settings: ServerSettings) -> Callable[..., ssl.SSLContext] | None:
-    """Gives what the certificate of the settings makes, as uvicorn asks for it; None without one."""
+def _ssl_context_factory(settings: ServerSettings) -> Callable[..., ssl.SSLContext] | None:
+    """Return an SSL context factory for uvicorn, or None if no certificate is configured."""
     if settings.tls_cert is None:
         return None
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)

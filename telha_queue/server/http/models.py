@@ -1,4 +1,7 @@
-"""Request and response models for OpenAPI. Responses are built by `telha_queue.render`, like the JSON of the CLI."""
+"""Request and response models for OpenAPI. Responses are built by `telha_queue.render`, like the JSON of the CLI.
+
+Class names become schema names in /openapi.json, so renaming a model breaks generated clients.
+"""
 
 from __future__ import annotations
 
@@ -13,11 +16,11 @@ from telha_queue.job import MAX_DEPENDENCIES
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
 AnyStatus = Literal["runnable", "running", "done", "failed", "pending", "leased", "completed", "dead"]
-_TIME = "µs since 1970"
+_TIME = "Microseconds since the Unix epoch."
 
 
 class Event(BaseModel):
-    """A step of a job's trail. Heartbeats that follow each other are one: `count` of them, from `at` to `last_at`."""
+    """An entry in a job's event trail. Consecutive heartbeats are merged: `count` of them, from `at` to `last_at`."""
 
     at: int = Field(description=_TIME)
     transition: str
@@ -27,32 +30,32 @@ class Event(BaseModel):
 
 
 class WorkItem(BaseModel):
-    """A job. Times are µs since 1970."""
+    """A job. Timestamps are microseconds since the Unix epoch."""
 
     job_id: str = Field(description="A UUID.")
     scope: str = Field(description="`system`, a tenant's UUID, or `tenant/space`.")
-    scope_name: str | None = Field(description="The name that the scope was made of, if it was.")
+    scope_name: str | None = Field(description="The name the scope was derived from, if any.")
     kind: str
     state: State
-    status: Status = Field(description="The same in the words of work items.")
+    status: Status = Field(description="`state` under its work-item name.")
     priority: int = Field(description="0 to 255; lower is leased sooner.")
     created_at: int
-    attempts: int = Field(description="Lost ones, since it was enqueued or retried.")
+    attempts: int = Field(description="Failed attempts since the job was enqueued or manually retried.")
     crashes: int
     max_attempts: int | None
     lease_generation: int
     worker_id: str | None
     lease_deadline: int | None
-    not_before: int | None = Field(description="Not leased before that.")
+    not_before: int | None = Field(description="Earliest time at which the job can be leased.")
     expires_at: int | None
     idempotency_key: str | None
     unique_key: str | None
     unique_until: int | None
-    depends_on: list[str] = Field(description="Jobs that it was told to wait for.")
+    depends_on: list[str] = Field(description="Ids of the job's dependencies.")
     dependency_policy: str | None
-    waits_for: list[str] = Field(description="Those of them that hold it now.")
+    waits_for: list[str] = Field(description="Ids of the dependencies that still block the job.")
     dead_reason: str | None
-    last_error: str | None = Field(description="Why its latest attempt came to nothing, or why it was cancelled.")
+    last_error: str | None = Field(description="Error of the last failed attempt, or the cancellation reason.")
     payload_bytes: int
     progress: float | None = Field(description="0 to 1.")
     progress_text: str | None
@@ -61,44 +64,44 @@ class WorkItem(BaseModel):
 
 
 class WholeWorkItem(WorkItem):
-    """A job with all that belongs to it but its result."""
+    """A job with its payload, headers, checkpoints and event trail. The result is fetched separately."""
 
     payload_base64: str
     headers: dict[str, str]
     continuation_base64: str | None
     durable_continuation_base64: str | None
     events: list[Event]
-    events_dropped: int = Field(description="Steps that are left out behind the first.")
+    events_dropped: int = Field(description="Number of events omitted after the first event.")
 
 
 class WorkItems(BaseModel):
-    """A page."""
+    """One page of jobs."""
 
     items: list[WorkItem]
-    next: str | None = Field(description="Give it as `after` to get the next page; null when this is the last.")
+    next: str | None = Field(description="Cursor to pass as `after` for the next page; null on the last page.")
 
 
-class _Given(BaseModel):
+class _RequestBody(BaseModel):
     model_config = ConfigDict(strict=True, extra="forbid")
 
 
-class UniqueKey(_Given):
-    """A key that one job of a scope holds at a time."""
+class UniqueKey(_RequestBody):
+    """A key that at most one job in a scope can hold at a time."""
 
     key: str = Field(min_length=1, max_length=MAX_UNIQUE_KEY_BYTES)
     until: Literal["done", "leased"] | float = Field("done", description="`done`, `leased` or a number of seconds.")
     on_conflict: Literal["return", "raise", "replace", "coalesce"] = Field(
-        "return", description="What becomes of this job when another one holds the key."
+        "return", description="Action to take if another job holds the key."
     )
 
 
-class NewWorkItem(_Given):
-    """A job to be stored."""
+class NewWorkItem(_RequestBody):
+    """A job to enqueue."""
 
     kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES, examples=["ingest:pdf"])
-    scope: str | None = Field(None, description="Else the only one that the caller reaches, or `system`.")
-    payload: str | None = Field(None, description="Text, kept as UTF-8.")
-    payload_base64: str | None = Field(None, description="Bytes, in place of text.")
+    scope: str | None = Field(None, description="Defaults to the token's only scope, or to `system` if unrestricted.")
+    payload: str | None = Field(None, description="Text payload, stored as UTF-8.")
+    payload_base64: str | None = Field(None, description="Binary payload. Mutually exclusive with `payload`.")
     priority: int = Field(128, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS)
     idempotency_key: str | None = Field(None, min_length=1, max_length=MAX_IDEMPOTENCY_KEY_BYTES)
@@ -106,56 +109,56 @@ class NewWorkItem(_Given):
     expires_secs: float | None = Field(None, gt=0, le=MAX_SECS)
     headers: dict[str, str] | None = None
     unique: UniqueKey | None = None
-    depends_on: list[str] = Field([], max_length=MAX_DEPENDENCIES, description="Held until these jobs are completed.")
-    dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="If one of those dies.")
+    depends_on: list[str] = Field([], max_length=MAX_DEPENDENCIES, description="Ids of jobs that must complete first.")
+    dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
 
 
 class Stored(WorkItem):
-    """The job that stands for the request."""
+    """The new job, or the existing job with the same idempotency key or unique key."""
 
-    is_new: bool = Field(description="Whether this request has stored it.")
+    is_new: bool = Field(description="True if this request created the job.")
 
 
-class Cancellation(_Given):
-    """Why a job is cancelled."""
+class Cancellation(_RequestBody):
+    """The reason for cancelling a job."""
 
     reason: str = Field("", max_length=1000)
 
 
-class Rescheduling(_Given):
-    """Where a pending job is to stand; at least one of the two."""
+class Rescheduling(_RequestBody):
+    """A new priority or delay for a pending job. At least one is required."""
 
     priority: int | None = Field(None, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS, description="0 makes it due now.")
 
 
-class What(_Given):
-    """A scope, a kind in every scope, or a kind of a scope."""
+class What(_RequestBody):
+    """The target of a pause: a scope, a kind in all scopes, or a kind in one scope."""
 
     scope: str | None = None
     kind: str | None = Field(None, min_length=1, max_length=MAX_KIND_BYTES)
 
 
 class Paused(BaseModel):
-    """What is paused, since when, and by whom."""
+    """An active pause, with its start time and actor."""
 
-    scope: str | None = Field(description="Null is every scope.")
+    scope: str | None = Field(description="Null means all scopes.")
     scope_name: str | None
-    kind: str | None = Field(description="Null is every kind.")
+    kind: str | None = Field(description="Null means all kinds.")
     at: int = Field(description=_TIME)
     actor: str
 
 
 class Pauses(BaseModel):
-    """All that is paused and that the caller can see."""
+    """The active pauses visible to the caller."""
 
     paused: list[Paused]
 
 
 class Resumed(BaseModel):
-    """What came of resuming."""
+    """The result of a resume request."""
 
-    resumed: bool = Field(description="Whether it was paused.")
+    resumed: bool = Field(description="True if a matching pause existed.")
 
 
 class Counted(BaseModel):
@@ -168,23 +171,23 @@ class Counted(BaseModel):
 
 
 class KindCounts(Counted):
-    """Those of a kind."""
+    """Job counts for one kind."""
 
-    kind: str = Field(description="Empty for rows that do not decode.")
-    wait_us: int | None = Field(description="How long the job has been ready that has been for longest.")
+    kind: str = Field(description="Empty for corrupt records.")
+    wait_us: int | None = Field(description="Wait time of the oldest ready job, in microseconds.")
 
 
 class ScopeCounts(Counted):
-    """Those of a scope."""
+    """Job counts for one scope."""
 
     scope: str
     scope_name: str | None
-    wait_us: int | None = Field(description="How long the job has been ready that has been for longest.")
+    wait_us: int | None = Field(description="Wait time of the oldest ready job, in microseconds.")
     kinds: list[KindCounts] | None = None
 
 
 class Counts(BaseModel):
-    """How many jobs are where."""
+    """Job counts per scope and in total."""
 
     scopes: list[ScopeCounts]
     total: Counted

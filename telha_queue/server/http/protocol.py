@@ -1,7 +1,6 @@
-"""uvicorn's connection, with what it lacks: a bound on their number, and on the time that others may take.
+"""uvicorn's HTTP/1 protocol with a connection limit and timeouts for slow clients.
 
-Without the second, a thousand clients that send a byte a minute, or read none, are all that it takes to keep everybody
-else out.
+Without the timeouts, clients that send very slowly or never read could occupy every connection.
 """
 
 from __future__ import annotations
@@ -12,11 +11,11 @@ from typing import Any
 from uvicorn.protocols.http.h11_impl import H11Protocol
 
 
-def protocol_of(max_connections: int, header_secs: float, idle_secs: float) -> type[asyncio.Protocol]:
-    """The class of connections with these bounds."""
+def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float) -> type[asyncio.Protocol]:
+    """Return a protocol class that enforces these limits."""
 
     class BoundedProtocol(H11Protocol):
-        _head_timer: asyncio.TimerHandle | None = None
+        _header_timer: asyncio.TimerHandle | None = None
         _read_timer: asyncio.TimerHandle | None = None
 
         def connection_made(self, transport: Any) -> None:
@@ -24,23 +23,23 @@ def protocol_of(max_connections: int, header_secs: float, idle_secs: float) -> t
             if len(self.connections) > max_connections:
                 transport.abort()
             else:
-                self._expect_head()
+                self._start_header_timer()
 
         def connection_lost(self, exc: Exception | None) -> None:
-            self._stop_timer()
+            self._stop_header_timer()
             self._stop_read_timer()
             super().connection_lost(exc)
 
         def data_received(self, data: bytes) -> None:
             super().data_received(data)
             if self.cycle is not None and not self.cycle.response_complete:
-                self._stop_timer()  # the head is there
-            elif self._head_timer is None and self.timeout_keep_alive_task is None:
-                self._expect_head()  # a part of the next one
+                self._stop_header_timer()  # The headers are complete.
+            elif self._header_timer is None and self.timeout_keep_alive_task is None:
+                self._start_header_timer()  # The next request has begun to arrive.
 
         def pause_writing(self) -> None:
             super().pause_writing()
-            self._read_timer = self.loop.call_later(idle_secs, self.transport.abort)  # unless somebody reads
+            self._read_timer = self.loop.call_later(idle_secs, self.transport.abort)  # Cancelled if the client reads.
 
         def resume_writing(self) -> None:
             self._stop_read_timer()
@@ -51,12 +50,12 @@ def protocol_of(max_connections: int, header_secs: float, idle_secs: float) -> t
                 self._read_timer.cancel()
                 self._read_timer = None
 
-        def _expect_head(self) -> None:
-            self._head_timer = self.loop.call_later(header_secs, self.transport.abort)
+        def _start_header_timer(self) -> None:
+            self._header_timer = self.loop.call_later(header_secs, self.transport.abort)
 
-        def _stop_timer(self) -> None:
-            if self._head_timer is not None:
-                self._head_timer.cancel()
-                self._head_timer = None
+        def _stop_header_timer(self) -> None:
+            if self._header_timer is not None:
+                self._header_timer.cancel()
+                self._header_timer = None
 
     return BoundedProtocol

@@ -1,4 +1,4 @@
-"""/v1 beyond single jobs: how many there are, and what is paused."""
+"""Queue-level /v1 routes: counts and pauses."""
 
 from __future__ import annotations
 
@@ -10,43 +10,43 @@ from starlette.responses import JSONResponse
 from telha_queue.render import counts, pauses
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
-from telha_queue.server.http.errors import documented
+from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.work_items import ScopeName, scope_of
 
 router = APIRouter(prefix="/v1", tags=["queue"])
 
 
-@router.get("/counts", response_model=models.Counts, responses=documented())
+@router.get("/counts", response_model=models.Counts, responses=openapi_errors())
 def count(
     session: CurrentSession,
     scope: ScopeName = None,
-    by_kind: Annotated[bool, Query(description="The kinds of each scope, too.")] = False,
+    by_kind: Annotated[bool, Query(description="Include per-kind counts for each scope.")] = False,
 ) -> JSONResponse:
-    """Count jobs by scope and state: exact numbers, from memory."""
-    wanted = None if scope is None else scope_of(session, scope)
+    """Count jobs by scope and state. Counts are exact and served from memory."""
+    scope_filter = None if scope is None else scope_of(session, scope)
     now_us = session.now_us()
-    lines = counts.of_scopes(session, [each for each in session.scopes() if wanted in (None, each)], now_us)
-    told = [counts.as_json(line, counts.of_kinds(session, line.scope, now_us) if by_kind else None) for line in lines]
-    return JSONResponse({"scopes": told, "total": counts.by_state_name(counts.total_of(lines))})
+    rows = counts.of_scopes(session, [each for each in session.scopes() if scope_filter in (None, each)], now_us)
+    items = [counts.as_json(row, counts.of_kinds(session, row.scope, now_us) if by_kind else None) for row in rows]
+    return JSONResponse({"scopes": items, "total": counts.by_state_name(counts.total_of(rows))})
 
 
-@router.get("/paused", response_model=models.Pauses, responses=documented())
+@router.get("/paused", response_model=models.Pauses, responses=openapi_errors())
 def paused(session: CurrentSession) -> JSONResponse:
-    """Tell what is paused."""
+    """List active pauses."""
     return JSONResponse({"paused": [pauses.as_json_of(pause) for pause in session.paused()]})
 
 
-@router.post("/pause", response_model=models.Pauses, responses=documented())
-def pause(session: CurrentSession, given: models.What) -> JSONResponse:
-    """Lease no more jobs of a scope, of a kind, or of a kind of a scope, until it is resumed.
+@router.post("/pause", response_model=models.Pauses, responses=openapi_errors())
+def pause(session: CurrentSession, body: models.What) -> JSONResponse:
+    """Pause leasing for a scope, a kind, or a kind in one scope.
 
-    What is leased runs on.
+    Jobs that are already leased keep running.
     """
-    session.pause(scope_of(session, given.scope), given.kind, actor=session.principal.name)
+    session.pause(scope_of(session, body.scope), body.kind, actor=session.principal.name)
     return paused(session)
 
 
-@router.post("/resume", response_model=models.Resumed, responses=documented())
-def resume(session: CurrentSession, given: models.What) -> JSONResponse:
-    """End a pause of exactly that scope, kind, or kind of a scope."""
-    return JSONResponse({"resumed": session.resume(scope_of(session, given.scope), given.kind)})
+@router.post("/resume", response_model=models.Resumed, responses=openapi_errors())
+def resume(session: CurrentSession, body: models.What) -> JSONResponse:
+    """Remove the pause with exactly this scope and kind."""
+    return JSONResponse({"resumed": session.resume(scope_of(session, body.scope), body.kind)})

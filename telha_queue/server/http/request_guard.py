@@ -1,7 +1,7 @@
-"""What every request passes before any route: is it meant for this server, and is it of a size and pace to be read.
+"""ASGI middleware that checks Host, Origin, body size and body timeout before routing.
 
-A web page can make a browser call the loopback, and by a name of its own that it turns to 127.0.0.1 it can even read
-the answers. So the Host has to be a name of this server, and the Origin, which browsers send, has to be the same.
+Any web page can make a browser call a loopback address, and with DNS rebinding it can also read the response. Host must
+therefore name this server, and Origin, if present, must match Host.
 """
 
 from __future__ import annotations
@@ -17,20 +17,20 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, PermissionDenied, Unauthenticated
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.http.auth import Authenticator
-from telha_queue.server.http.errors import refusal, told
+from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.settings import ServerSettings
 
 PROBES = ("/healthz", "/readyz")
-"""What orchestrators ask, by whatever name they know: it tells nothing that would be worth a trick."""
-MAX_STRANGER_BYTES = 16 * 1024
-"""Of a request by somebody who is not known: enough to sign in."""
-_OF_HTTP2 = "PRI"
-"""The method that a client of HTTP/2 begins with, for a server that speaks HTTP/1 alone."""
+"""Exempt from the Host and Origin checks: orchestrators use arbitrary names, and the responses are not sensitive."""
+MAX_UNAUTHENTICATED_BYTES = 16 * 1024
+"""Body limit for unauthenticated requests; enough for the sign-in form."""
+_HTTP2_PREFACE_METHOD = "PRI"
+"""The HTTP/2 connection preface parses as an HTTP/1 request with this method."""
 _HEADERS = ((b"x-content-type-options", b"nosniff"), (b"referrer-policy", b"same-origin"))
 
 
 class RequestGuard:
-    """Wraps the application."""
+    """Validates requests and adds security headers to responses."""
 
     def __init__(
         self,
@@ -38,53 +38,55 @@ class RequestGuard:
         auth: Authenticator,
         address: Address,
         settings: ServerSettings,
-        for_clients: Callable[[], Iterable[str]],
+        grpc_addresses: Callable[[], Iterable[str]],
     ) -> None:
-        """The last are the addresses that `telha_queue.connect` takes."""
+        """`grpc_addresses` returns the addresses that `telha_queue.connect` accepts."""
         self._app = app
-        self._for_clients = for_clients
-        self._is_far = address.exposure is Exposure.NETWORK
+        self._grpc_addresses = grpc_addresses
+        self._is_network = address.exposure is Exposure.NETWORK
         self._auth = auth
-        self._is_checked = address.exposure is not Exposure.OWNER  # no browser gets at a unix socket
-        self._names = frozenset({"localhost", address.host.lower(), *map(str.lower, settings.hosts)})
+        self._checks_host = address.exposure is not Exposure.OWNER  # Browsers cannot reach a Unix socket.
+        self._allowed_hosts = frozenset({"localhost", address.host.lower(), *map(str.lower, settings.hosts)})
         self._max_bytes = settings.max_message_bytes
         self._body_secs = settings.idle_secs
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Refuse the request, or let it through with its body."""
+        """Reject the request, or pass it to the application with its body buffered."""
         if scope["type"] != "http":
             await self._app(scope, receive, send)
             return
-        if scope["method"] == _OF_HTTP2:
-            await told(421, "MisdirectedRequest", self._way(), headers={"Connection": "close"})(scope, receive, send)
+        if scope["method"] == _HTTP2_PREFACE_METHOD:
+            await error_response(421, "MisdirectedRequest", self._grpc_hint(), headers={"Connection": "close"})(
+                scope, receive, send
+            )
             return
         try:
             request = Request(scope)
-            if self._is_checked and scope["path"] not in PROBES:
-                self._check_names(request)
-            body = await self._body(request, receive)
+            if self._checks_host and scope["path"] not in PROBES:
+                self._check_host_and_origin(request)
+            body = await self._read_body(request, receive)
         except JobError as error:
-            await refusal(error)(scope, receive, _marked(send))
+            await job_error_response(error)(scope, receive, _with_default_headers(send))
         else:
-            await self._app(scope, _again(body, receive), _marked(send))
+            await self._app(scope, _replay_body(body, receive), _with_default_headers(send))
 
-    def _way(self) -> str:
-        """For a client that speaks gRPC here: where to. Paths of this machine are not told to others."""
-        known = [each for each in self._for_clients() if not (self._is_far and each.startswith("unix:"))]
-        where = " or ".join(known) or "another, which telha serve --grpc ADDRESS makes"
-        return f"this address is for HTTP; telha_queue.connect takes {where}"
+    def _grpc_hint(self) -> str:
+        """Direct a gRPC client to the right address. Socket paths are not disclosed over the network."""
+        addresses = [each for each in self._grpc_addresses() if not (self._is_network and each.startswith("unix:"))]
+        target = " or ".join(addresses) or "a gRPC address; add one with telha serve --grpc ADDRESS"
+        return f"this address is for HTTP; telha_queue.connect takes {target}"
 
-    def _check_names(self, request: Request) -> None:
+    def _check_host_and_origin(self, request: Request) -> None:
         host = request.headers.get("host", "")
         name = host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0].lower()
-        if name not in self._names and not _is_number(name):
-            raise PermissionDenied("this server is not called by that name; --host NAME lets it be")
+        if name not in self._allowed_hosts and not _is_ip_address(name):
+            raise PermissionDenied("the Host header does not name this server; allow a name with --host NAME")
         origin = request.headers.get("origin")
         if origin is not None and origin.partition("://")[2] != host:
-            raise PermissionDenied("another site's page asks for this")
+            raise PermissionDenied("cross-origin requests are not allowed: the Origin header must match Host")
 
-    async def _body(self, request: Request, receive: Receive) -> bytes:
-        """All of it. Raises PayloadTooLarge, if it can before reading, and InvalidArgument if it does not come."""
+    async def _read_body(self, request: Request, receive: Receive) -> bytes:
+        """Read the whole body. Raises PayloadTooLarge (before reading, if possible), or InvalidArgument on timeout."""
         length = request.headers.get("content-length", "0")
         if length == "0" and "transfer-encoding" not in request.headers:
             return b""
@@ -100,7 +102,7 @@ class RequestGuard:
                     size_bytes = max(size_bytes, len(body))
                     has_more = message.get("more_body", False)
         except TimeoutError:
-            raise InvalidArgument("the body of the request did not come in time") from None
+            raise InvalidArgument(f"the request body was not received within {self._body_secs:g} s") from None
         if size_bytes > limit_bytes:
             raise PayloadTooLarge("the request", size_bytes=size_bytes, limit_bytes=limit_bytes)
         return bytes(body)
@@ -109,38 +111,38 @@ class RequestGuard:
         try:
             self._auth.session(request)
         except Unauthenticated:
-            return min(self._max_bytes, MAX_STRANGER_BYTES)
+            return min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
         return self._max_bytes
 
 
-def _again(body: bytes, receive: Receive) -> Receive:
-    """Gives the body that was read, and then what comes after it: that the client has gone."""
-    kept: list[Message] = [{"type": "http.request", "body": body, "more_body": False}]
+def _replay_body(body: bytes, receive: Receive) -> Receive:
+    """Return a `receive` callable that yields the buffered body, then the client's disconnect message."""
+    buffer: list[Message] = [{"type": "http.request", "body": body, "more_body": False}]
 
-    async def received() -> Message:
-        return kept.pop() if kept else await receive()
+    async def replay() -> Message:
+        return buffer.pop() if buffer else await receive()
 
-    return received
+    return replay
 
 
-def _marked(send: Send) -> Send:
-    """Have every answer say how browsers are to take it."""
+def _with_default_headers(send: Send) -> Send:
+    """Wrap `send` to add the default security and cache headers where they are missing."""
 
-    async def marked(message: Message) -> None:
+    async def send_with_headers(message: Message) -> None:
         if message["type"] == "http.response.start":
             headers: list[Any] = [*message.get("headers", ())]
-            named = {name.lower() for name, _ in headers}
-            headers += [(name, value) for name, value in _HEADERS if name not in named]
-            if b"cache-control" not in named:
+            present = {name.lower() for name, _ in headers}
+            headers += [(name, value) for name, value in _HEADERS if name not in present]
+            if b"cache-control" not in present:
                 headers.append((b"cache-control", b"no-store"))
             message = {**message, "headers": headers}
         await send(message)
 
-    return marked
+    return send_with_headers
 
 
-def _is_number(name: str) -> bool:
-    """Whether it is an address: a page's own name can be turned to this machine, an address cannot."""
+def _is_ip_address(name: str) -> bool:
+    """Return whether `name` is an IP literal, which DNS rebinding cannot affect."""
     try:
         ipaddress.ip_address(name)
     except ValueError:

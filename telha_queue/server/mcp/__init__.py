@@ -1,1 +1,1 @@
-"""The queue as tools for agents, by the Model Context Protocol: over HTTP at /mcp, and over a pipe by `telha mcp`."""
+"""Model Context Protocol (MCP) tools, served over HTTP at /mcp and over stdio by `telha mcp`."""

@@ -1,4 +1,4 @@
-"""The dashboard: where is my job, and why did it fail. Made on the server, so that it works without scripts too.
+"""The web dashboard. Pages are rendered on the server and work without JavaScript.
 
-`site.py` joins it to HTTP; each page is a function from a `Visit` to a template and its facts.
+Each view takes a `PageContext` and returns a `Page`, `Redirect` or `Download`. `site.py` routes requests to the views.
 """

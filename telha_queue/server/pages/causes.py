@@ -1,4 +1,4 @@
-"""Why jobs died: dead jobs put together by their errors, whatever varies in them left out."""
+"""Failure causes: groups dead jobs by error message, ignoring variable parts such as ids and numbers."""
 
 from __future__ import annotations
 
@@ -11,39 +11,39 @@ from telha_queue.job import JobRecord
 from telha_queue.render.describe import error_line
 from telha_queue.scope import Scope
 
-GAP = "…"
-"""Stands for what varies; `error_line` ends with it too, where it cuts."""
-MAX_SHOWN = 5
-"""Jobs of a cause that are listed."""
-_FILES = (
+PLACEHOLDER = "…"
+"""Replaces a variable part. `error_line` marks truncation with the same character."""
+MAX_EXAMPLES = 5
+"""Example jobs listed per cause."""
+_EXTENSIONS = (
     "pdf|txt|md|csv|tsv|jsonl?|xml|html?|ya?ml|docx?|xlsx?|pptx?|od[pst]|rtf|epub|eml|log|png|jpe?g|gif|tiff?|webp|svg"
     "|heic|mp[34]|wav|flac|mov|avi|mkv|zip|tar|t?gz|bz2|xz|zst|7z|parquet|dat|bin|tmp"
 )
-"""How names of data end. Modules, hosts and source files have dots too, and tell errors apart."""
-_VARIES = re.compile(
+"""Data file extensions. Other dotted names (modules, hosts, source files) distinguish errors and are preserved."""
+_VARIABLE_PART = re.compile(
     r"""
-      (?<!\w)(['"`])(?![1-5][0-9]{2}\b).*?\1(?!\w)               # what is quoted: a key, a path, a host
-    | \b[a-z][a-z0-9+.-]*://\S+                                  # an address
-    | (?<![\w.])(?:/[\w.~%+-]+){2,}/?                            # a path
-    | (?<![\w./~%+-])[\w./~%+-]*\w\.(?:{FILES})\b                # the name of a file
-    | \b[0-9a-f]{8}-?(?:[0-9a-f]{4}-?){3}[0-9a-f]{12}\b          # a UUID
-    | \b(?=[a-f]*[0-9])[0-9a-f]{8,}\b | \b0x[0-9a-f]+\b          # a hash, an address in memory
-    | (?P<same>                                                  # what has a number for a name, and stays:
+      (?<!\w)(['"`])(?![1-5][0-9]{2}\b).*?\1(?!\w)               # quoted string, unless it starts with an HTTP status
+    | \b[a-z][a-z0-9+.-]*://\S+                                  # URL
+    | (?<![\w.])(?:/[\w.~%+-]+){2,}/?                            # absolute path
+    | (?<![\w./~%+-])[\w./~%+-]*\w\.(?:{FILES})\b                # data file name
+    | \b[0-9a-f]{8}-?(?:[0-9a-f]{4}-?){3}[0-9a-f]{12}\b          # UUID
+    | \b(?=[a-f]*[0-9])[0-9a-f]{8,}\b | \b0x[0-9a-f]+\b          # hash or memory address
+    | (?P<keep>                                                  # preserved: names that contain digits
           \b(?:sha|md|utf|ipv|u?int|float|base|http|errno|error|status|code)-?[0-9]+\b
-        | (?-i:(?<![\w.])[a-z]\w*(?:\.\w+)*\.[A-Z]\w*)           # a class in its module
+        | (?-i:(?<![\w.])[a-z]\w*(?:\.\w+)*\.[A-Z]\w*)           # and qualified class names
       )
-    | \b[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(?:Z\b|[+-][0-9:]+)?  # a time
-    | (?<![\w.'"`]) (?<!errno\ ) (?<!http\ ) (?<!status\ ) (?<!code\ ) [0-9][0-9.,:]*  # a number that tells no status,
-      (?=(?:[mnuµ]?s|[kmgt]?i?b)?\b)                             # maybe with its unit
-    | (?-i:(?:(?<=[a-z])|(?<=[a-z]_))[0-9][0-9_]*(?![A-Z]))      # one in a word; in capitals it is an error's code
-    """.replace("{FILES}", _FILES),
+    | \b[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+(?:Z\b|[+-][0-9:]+)?  # timestamp
+    | (?<![\w.'"`]) (?<!errno\ ) (?<!http\ ) (?<!status\ ) (?<!code\ ) [0-9][0-9.,:]*  # number, except a status code,
+      (?=(?:[mnuµ]?s|[kmgt]?i?b)?\b)                             # optionally followed by a unit
+    | (?-i:(?:(?<=[a-z])|(?<=[a-z]_))[0-9][0-9_]*(?![A-Z]))      # digits in a word, except uppercase error codes
+    """.replace("{FILES}", _EXTENSIONS),
     re.VERBOSE | re.IGNORECASE,
 )
-_LEASE_ENDED = re.compile(r"lease of .+ expired", re.DOTALL)
+_LEASE_EXPIRED = re.compile(r"lease of .+ expired", re.DOTALL)
 
 
 class Cause:
-    """Dead jobs whose errors say the same."""
+    """A group of dead jobs with the same normalized error."""
 
     def __init__(self, text: str) -> None:
         self.text = text
@@ -51,52 +51,52 @@ class Cause:
         self.kinds: Counter[str] = Counter()
         self.scopes: Counter[Scope] = Counter()
         self.last_at = 0
-        """When the latest of them died, µs."""
-        self.first: list[JobRecord] = []
+        """Time of the most recent failure, in microseconds since the epoch."""
+        self.examples: list[JobRecord] = []
 
     @property
-    def part(self) -> str:
-        """The longest text that all their errors have: what a `JobFilter` finds them by."""
-        return max((part.strip() for part in self.text.split(GAP)), key=len)
+    def search_text(self) -> str:
+        """The longest constant part of the error, for matching these jobs with a `JobFilter`."""
+        return max((piece.strip() for piece in self.text.split(PLACEHOLDER)), key=len)
 
     def add(self, job: JobRecord) -> None:
-        """Count a job in."""
+        """Add a job to the group."""
         self.jobs += 1
         self.kinds[job.kind] += 1
         self.scopes[job.scope] += 1
         self.last_at = max(self.last_at, job.events[-1].at)
-        if len(self.first) < MAX_SHOWN:
-            self.first.append(job)
+        if len(self.examples) < MAX_EXAMPLES:
+            self.examples.append(job)
 
 
 class Causes(NamedTuple):
-    """Of the dead jobs that were read."""
+    """The causes found in one page of dead jobs."""
 
-    found: list[Cause]
-    """The one with most jobs first."""
+    groups: list[Cause]
+    """Largest group first."""
     jobs: int
     last: JobRecord | None
-    """Behind which to go on."""
+    """Cursor for the next page."""
 
 
 def causes_of(dead: Iterable[JobRecord]) -> Causes:
-    """Put dead jobs together by what their errors say."""
-    found: dict[str, Cause] = {}
+    """Group dead jobs by normalized error."""
+    groups: dict[str, Cause] = {}
     jobs, last = 0, None
     for last in dead:
         jobs += 1
-        text = gist(last)
-        if text not in found:
-            found[text] = Cause(text)
-        found[text].add(last)
-    return Causes(sorted(found.values(), key=lambda cause: (-cause.jobs, cause.text)), jobs, last)
+        text = normalize_error(last)
+        if text not in groups:
+            groups[text] = Cause(text)
+        groups[text].add(last)
+    return Causes(sorted(groups.values(), key=lambda cause: (-cause.jobs, cause.text)), jobs, last)
 
 
-def gist(job: JobRecord) -> str:
-    """What its error says without what varies; why it is dead, if there is no error."""
-    said = error_line(job)
-    if not said:
+def normalize_error(job: JobRecord) -> str:
+    """Return a job's error line with variable parts masked, or its dead reason if it has no error."""
+    message = error_line(job)
+    if not message:
         return job.dead_reason or "no reason was given"
-    if _LEASE_ENDED.fullmatch(said):
-        return f"lease of {GAP} expired"
-    return _VARIES.sub(lambda found: found["same"] or GAP, said)
+    if _LEASE_EXPIRED.fullmatch(message):
+        return f"lease of {PLACEHOLDER} expired"
+    return _VARIABLE_PART.sub(lambda match: match["keep"] or PLACEHOLDER, message)

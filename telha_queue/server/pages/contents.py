@@ -1,4 +1,4 @@
-"""Bytes that came with a job, as text that a page can show: cut short, and never more than text."""
+"""Truncated plain-text previews of payloads, results and checkpoints."""
 
 from __future__ import annotations
 
@@ -10,51 +10,51 @@ from telha_queue.render.text import size
 
 MAX_CHARS = 4_000
 MAX_JSON_BYTES = 64 * 1024
-"""A longer document is not laid out anew."""
+"""Larger documents are not pretty-printed."""
 _MAX_DUMP_BYTES = 256
 _LINE_BYTES = 16
 
 
 class Contents(NamedTuple):
-    """What is shown of them."""
+    """A preview of a byte string."""
 
     size: str
-    form: str
+    format_name: str
     """JSON, text or bytes."""
     text: str
-    is_cut: bool
+    is_truncated: bool
 
 
 def contents_of(data: bytes) -> Contents:
-    """JSON is laid out line by line, other text is as it is, and all else a dump of its first bytes."""
+    """Build a preview: pretty-printed JSON, plain text, or a hex dump of the first bytes."""
     text = as_text(data, MAX_CHARS)
     if text is None:
-        return Contents(size(len(data)), "bytes", _dump(data[:_MAX_DUMP_BYTES]), len(data) > _MAX_DUMP_BYTES)
-    laid_out = _as_json(data)
-    text, form = (text, "text") if laid_out is None else (laid_out, "JSON")
-    is_cut = len(text) > MAX_CHARS or (laid_out is None and len(text.encode()) < len(data))
-    return Contents(size(len(data)), form, text[:MAX_CHARS], is_cut)
+        return Contents(size(len(data)), "bytes", _hex_dump(data[:_MAX_DUMP_BYTES]), len(data) > _MAX_DUMP_BYTES)
+    pretty = _pretty_json(data)
+    text, format_name = (text, "text") if pretty is None else (pretty, "JSON")
+    is_truncated = len(text) > MAX_CHARS or (pretty is None and len(text.encode()) < len(data))
+    return Contents(size(len(data)), format_name, text[:MAX_CHARS], is_truncated)
 
 
-def _as_json(data: bytes) -> str | None:
-    """An object or a list, in lines; None for what is none, or would not be the same any more."""
+def _pretty_json(data: bytes) -> str | None:
+    """Pretty-print a JSON object or array. Returns None for other input, or if the output would be misleading."""
     if len(data) > MAX_JSON_BYTES or not data.lstrip().startswith((b"{", b"[")):
         return None
     try:
-        text = json.dumps(json.loads(data, object_pairs_hook=_unlike), indent=2, ensure_ascii=False)
-        return as_text(text.encode(), MAX_JSON_BYTES)  # an escape may have hidden what cannot be shown
+        text = json.dumps(json.loads(data, object_pairs_hook=_reject_duplicate_keys), indent=2, ensure_ascii=False)
+        return as_text(text.encode(), MAX_JSON_BYTES)  # Decoded escapes may be unprintable.
     except (ValueError, RecursionError):
         return None
 
 
-def _unlike(pairs: list[tuple[str, object]]) -> dict[str, object]:
-    """An object, unless a name stands in it twice: only one would be shown."""
-    if len(found := dict(pairs)) < len(pairs):
-        raise ValueError("a name stands twice")
-    return found
+def _reject_duplicate_keys(pairs: list[tuple[str, object]]) -> dict[str, object]:
+    """Build an object, rejecting duplicate keys because the preview would hide all but one."""
+    if len(members := dict(pairs)) < len(pairs):
+        raise ValueError("duplicate key")
+    return members
 
 
-def _dump(data: bytes) -> str:
+def _hex_dump(data: bytes) -> str:
     lines = (data[at : at + _LINE_BYTES] for at in range(0, len(data), _LINE_BYTES))
     return "\n".join(f"{line.hex(' '):{3 * _LINE_BYTES}} {''.join(map(_char, line))}" for line in lines)
 

@@ -1,4 +1,4 @@
-"""One request as a page sees it, and what a page answers. Knows no HTTP: `site.py` turns both into it."""
+"""Input and result types of dashboard views. `site.py` converts them from and to HTTP."""
 
 from __future__ import annotations
 
@@ -14,63 +14,63 @@ from telha_queue.server.pages.history import Histories
 from telha_queue.server.session import Session
 
 ACTOR = "dashboard"
-"""Who did it, where the desk knows no name."""
+"""Actor recorded for changes made without a token."""
 
 
 class Page(NamedTuple):
-    """A template with what it is about."""
+    """A template and its variables."""
 
     template: str
-    facts: Mapping[str, Any]
+    variables: Mapping[str, Any]
     status: int = 200
 
 
 class Redirect(NamedTuple):
-    """Where to go on: what a form that has changed something answers, so that a reload does not repeat it."""
+    """A redirect. Forms respond with one so that a reload does not resubmit them."""
 
     link: str
 
 
 class Download(NamedTuple):
-    """Bytes to be saved, never to be shown by the browser."""
+    """An attachment, which the browser must save and never render."""
 
     name: str
     data: bytes
 
 
 class PageContext:
-    """Who came, which scope they look at, and what they typed."""
+    """The session, selected scope and parameters of one request."""
 
     def __init__(
-        self, session: Session, words: Mapping[str, str], histories: Histories, workers: Sequence[str]
+        self, session: Session, params: Mapping[str, str], histories: Histories, workers: Sequence[str]
     ) -> None:
         self.session = session
         self.histories = histories
         self.workers = workers
-        """Where those answer whom the server was told of."""
-        self._words = words
+        """Status addresses of the workers passed to `telha serve --worker`."""
+        self._params = params
 
-    def word(self, name: str) -> str:
-        """What was typed into a field or stands in the address; empty if nothing."""
-        return self._words.get(name, "").strip()
+    def param(self, name: str) -> str:
+        """Return a form, query or path parameter, stripped; empty if absent."""
+        return self._params.get(name, "").strip()
 
     @cached_property
     def scope(self) -> Scope | None:
-        """The scope they look at: the one they chose, or all. Who reaches only some looks at one at a time."""
-        if chosen := self.word("scope"):
-            return parse.scope_of(chosen)
-        reached = self.session.principal.scopes
-        return None if reached is None else min(reached, key=lambda scope: scope.key)
+        """The selected scope, or None for all. A scope-restricted token defaults to its first scope."""
+        if selection := self.param("scope"):
+            return parse.scope_of(selection)
+        allowed = self.session.principal.scopes
+        return None if allowed is None else min(allowed, key=lambda scope: scope.key)
 
     @property
     def may_write(self) -> bool:
-        """Whether buttons that change something make sense."""
+        """Whether to show controls that modify the queue."""
         return self.session.principal.has_permission(Permission.WRITE)
 
-    def link(self, path: str, **words: object) -> str:
-        """The address of another page that looks at the same scope; `scope=None` looks at all."""
-        scope = words.pop("scope", self.word("scope"))
+    def link(self, path: str, **params: object) -> str:
+        """Build a URL that preserves the selected scope. Pass `scope=None` to select all scopes."""
+        scope = params.pop("scope", self.param("scope"))
         if isinstance(scope, Scope):
             scope = scopes.label(scope)
-        told = {name: str(word) for name, word in {"scope": scope, **words}.items() if word not in (None, "")}
-        return f"{path}?{urlencode(told)}" if told else path
+        query = {name: str(value) for name, value in {"scope": scope, **params}.items() if value not in (None, "")}
+        return f"{path}?{urlencode(query)}" if query else path

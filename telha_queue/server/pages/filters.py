@@ -1,4 +1,4 @@
-"""What templates call things: numbers, times and states in words. Whatever a job holds is made safe to be seen here."""
+"""Jinja filters that format numbers, times and states, and escape unprintable characters in job content."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ from telha_queue.render.text import clipped, duration, printable, size, timestam
 
 
 def number(count: float) -> str:
-    """1,234 or 3.4."""
+    """Format a number, such as `1,234` or `3.4`."""
     return f"{count:,.0f}" if count >= 10 or count == int(count) else f"{count:.1f}"
 
 
 def plural(count: int, noun: str) -> str:
-    """1 job, 2 jobs."""
+    """Format a count with its noun, such as `1 job` or `2 jobs`."""
     return f"{number(count)} {noun}{'' if count == 1 else 's'}"
 
 
 def lines(text: str) -> str:
-    """Text of several lines, without characters that nobody sees: they could make it read as something else."""
+    """Escape invisible characters, which could disguise the text, while preserving line breaks."""
     return "\n".join(printable(line.expandtabs(4)) for line in text.splitlines())
 
 
@@ -29,17 +29,16 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
     "lines": lines,
-    "said": printable,
+    "printable": printable,
     "clipped": clipped,
-    "instant": timestamp,
-    "span": duration,
+    "timestamp": timestamp,
+    "duration": duration,
     "size": size,
     "scope": scopes.label,
     "pause": pauses.label,
     "state": state_of,
     "age_of": age_of,
-    "outlook": status_note,
+    "status_note": status_note,
     "error_line": error_line,
     "headline": headline,
 }
-"""Filters of the templates, by name."""

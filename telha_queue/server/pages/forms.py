@@ -1,7 +1,7 @@
-"""What people send: words in an address or a form, and the proof that a form is one of ours.
+"""Request parameter parsing and CSRF protection.
 
-A page of another site can have a browser send a form to this one, with its cookies. It cannot read our pages, and so
-never knows the token that stands in each of our forms.
+Another site can make a browser submit a form with this server's cookies. It cannot read this server's pages, so it
+cannot learn the CSRF token embedded in each form.
 """
 
 from __future__ import annotations
@@ -20,27 +20,27 @@ from telha_queue.server.http.auth import COOKIE
 FIELD = "form_token"
 
 
-async def words_of(request: Request) -> dict[str, str]:
-    """What stands in the address, or in the form that was sent."""
+async def read_params(request: Request) -> dict[str, str]:
+    """Return the path parameters, plus the form fields of a POST or the query parameters of a GET."""
     if request.method == "POST":
-        sent = parse_qsl((await request.body()).decode(errors="replace"), keep_blank_values=True)
+        pairs = parse_qsl((await request.body()).decode(errors="replace"), keep_blank_values=True)
     else:
-        sent = request.query_params.multi_items()
-    return {**dict(sent), **request.path_params}
+        pairs = request.query_params.multi_items()
+    return {**dict(pairs), **request.path_params}
 
 
-class FormTokens:
-    """A token for each browser, by its cookie. They count until the server stops."""
+class CsrfTokens:
+    """CSRF tokens derived from the sign-in cookie. They are valid until the server restarts."""
 
     def __init__(self) -> None:
         self._secret = secrets.token_bytes(32)
 
-    def of(self, request: Request) -> str:
-        """What this browser's forms hold."""
+    def token_for(self, request: Request) -> str:
+        """Return the token to embed in this browser's forms."""
         cookie = request.cookies.get(COOKIE, "")
         return hmac.new(self._secret, cookie.encode(errors="replace"), hashlib.sha256).hexdigest()
 
-    def check(self, request: Request, words: Mapping[str, str]) -> None:
-        """Raise PermissionDenied for a form that is not ours."""
-        if not hmac.compare_digest(words.get(FIELD, "").encode(errors="replace"), self.of(request).encode()):
-            raise PermissionDenied("this form was not made by this server, or before it was started: reload its page")
+    def check(self, request: Request, params: Mapping[str, str]) -> None:
+        """Raise PermissionDenied if the form's token is missing or wrong."""
+        if not hmac.compare_digest(params.get(FIELD, "").encode(errors="replace"), self.token_for(request).encode()):
+            raise PermissionDenied("the form's CSRF token is invalid or predates a server restart; reload the page")

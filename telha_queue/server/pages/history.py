@@ -1,4 +1,4 @@
-"""What a queue did lately, for the plots: samples in memory, as many as half an hour has."""
+"""In-memory time series for the plots, covering the last 30 minutes."""
 
 from __future__ import annotations
 
@@ -10,59 +10,61 @@ from typing import NamedTuple
 from telha_queue.scope import Scope
 from telha_queue.server.session import Session
 
-EVERY_SECS = 5
-KEPT_SECS = 30 * 60
+INTERVAL_SECS = 5
+RETENTION_SECS = 30 * 60
 MAX_SCOPES = 64
-"""Those that are sampled by themselves, the ones looked at most lately."""
-_KEPT = KEPT_SECS // EVERY_SECS + 1
+"""Limit on the number of series. The least recently viewed scope is evicted."""
+_MAX_SAMPLES = RETENTION_SECS // INTERVAL_SECS + 1
 
 
 class Sample(NamedTuple):
-    """A queue at one moment."""
+    """Queue metrics at one point in time."""
 
     at_us: int
     completed: int
-    """Jobs since the server began."""
+    """Jobs completed since the server started."""
     failed: int
-    """Attempts since then."""
+    """Attempts failed since the server started."""
     wait_us: int
-    """How long the job has been ready that has been for longest; 0 when none is."""
+    """Wait time of the oldest ready job; 0 if no job is ready."""
 
 
 class Histories:
-    """Of all jobs from the start, and of each scope from when it was first looked at."""
+    """One series for the whole queue, and one per scope starting at its first view. Thread-safe."""
 
     def __init__(self, session: Session) -> None:
-        """The desk is one that sees all."""
+        """`session` must have access to all scopes."""
         self._session = session
         self._lock = threading.Lock()
-        self._kept: dict[Scope | None, deque[Sample]] = {None: deque(maxlen=_KEPT)}  # the one looked at last is last
+        self._series: dict[Scope | None, deque[Sample]] = {None: deque(maxlen=_MAX_SAMPLES)}  # In LRU order.
 
-    def of(self, scope: Scope | None) -> Sequence[Sample]:
-        """The samples of a scope, or of all; at least one."""
+    def samples(self, scope: Scope | None) -> Sequence[Sample]:
+        """Return at least one sample for a scope, or for the whole queue if `scope` is None."""
         with self._lock:
-            kept = self._kept.pop(scope, None)
-            is_new = kept is None
-            self._kept[scope] = kept = deque(maxlen=_KEPT) if kept is None else kept
-            if len(self._kept) > MAX_SCOPES:
-                del self._kept[next(one for one in self._kept if one is not None)]
-        if is_new or not kept:
-            self._take(scope)
+            series = self._series.pop(scope, None)
+            is_new = series is None
+            self._series[scope] = series = deque(maxlen=_MAX_SAMPLES) if series is None else series
+            if len(self._series) > MAX_SCOPES:
+                del self._series[next(key for key in self._series if key is not None)]
+        if is_new or not series:
+            self._sample_scope(scope)
         with self._lock:
-            return tuple(kept)
+            return tuple(series)
 
     def sample(self) -> None:
-        """Note how all of them stand now."""
+        """Append a sample to every series."""
         with self._lock:
-            scopes = list(self._kept)
+            scopes = list(self._series)
         for scope in scopes:
-            self._take(scope)
+            self._sample_scope(scope)
 
-    def _take(self, scope: Scope | None) -> None:
+    def _sample_scope(self, scope: Scope | None) -> None:
         now_us = self._session.now_us()
-        since = self._session.oldest_ready(scope)
-        ended = self._session.throughput.totals(scope)
-        made = Sample(now_us, ended.completed, ended.failed, 0 if since is None else max(now_us - since, 0))
+        ready_at_us = self._session.oldest_ready(scope)
+        totals = self._session.throughput.totals(scope)
+        sample = Sample(
+            now_us, totals.completed, totals.failed, 0 if ready_at_us is None else max(now_us - ready_at_us, 0)
+        )
         with self._lock:
-            if scope in self._kept:
-                self._kept[scope].append(made)
+            if scope in self._series:
+                self._series[scope].append(sample)

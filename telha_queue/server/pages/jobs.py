@@ -1,4 +1,4 @@
-"""Where is my job: the list with its filters, and one job with its trail."""
+"""Job views: search, list, details, download, retry and cancel."""
 
 from __future__ import annotations
 
@@ -12,55 +12,55 @@ from telha_queue.server.pages.timeline import timeline_of
 
 PAGE_JOBS = 50
 ARCHIVED = "archived"
-"""Stands in the list where others have a state."""
+"""Value of the state filter that selects the archive."""
 CONTENTS = ("payload", "result", "continuation", "durable_continuation")
 
 
 def find(ctx: PageContext) -> Redirect:
-    """What was typed into the search field: the id of a job, or else the start of a kind."""
-    sought = ctx.word("q")
+    """Redirect a search to the job with that id, or otherwise to the jobs with that kind prefix."""
+    query = ctx.param("q")
     try:
-        job_id = parse.job_id_of(sought)
+        job_id = parse.job_id_of(query)
     except InvalidArgument:
-        return Redirect(ctx.link("/jobs", kind=sought))
+        return Redirect(ctx.link("/jobs", kind=query))
     return Redirect(job_link(ctx, ctx.session.find(job_id)))
 
 
 def job_list(ctx: PageContext) -> Page:
-    """Jobs of a scope, a state and a kind, a page at a time."""
-    word = ctx.word("state") or ctx.word("status")
-    is_archived = word == ARCHIVED
-    state = None if is_archived or not word else _state_of(word)
-    kind, after = ctx.word("kind"), ctx.word("after")
+    """Show one page of jobs, filtered by scope, state and kind."""
+    state_name = ctx.param("state") or ctx.param("status")
+    is_archived = state_name == ARCHIVED
+    state = None if is_archived or not state_name else _parse_state(state_name)
+    kind, after = ctx.param("kind"), ctx.param("after")
     last = ctx.session.find(parse.job_id_of(after)) if after else None
-    found = ctx.session.list(
+    matches = ctx.session.list(
         ctx.scope, state=state, kinds=kind or None, limit=PAGE_JOBS + 1, after=last, archived=is_archived
     )
-    jobs = found[:PAGE_JOBS]
-    filters = {"state": word if state is None else str(state), "kind": kind}
+    jobs = matches[:PAGE_JOBS]
+    filters = {"state": state_name if state is None else str(state), "kind": kind}
     return Page(
         "jobs.html",
         {
             **filters,
             "jobs": jobs,
             "states": ["", "pending", "leased", "completed", "dead", ARCHIVED],
-            "is_later": last is not None,
+            "has_previous": last is not None,
             "first_page": ctx.link("/jobs", **filters),
-            "next_page": ctx.link("/jobs", **filters, after=jobs[-1].job_id) if len(found) > PAGE_JOBS else None,
+            "next_page": ctx.link("/jobs", **filters, after=jobs[-1].job_id) if len(matches) > PAGE_JOBS else None,
         },
     )
 
 
 def show(ctx: PageContext) -> Page:
-    """One job: how it stands and why, its life, its trail, and what came with it."""
-    job = _named(ctx)
+    """Show a job's state, error, timeline, event trail and contents."""
+    job = _requested_job(ctx)
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
     return Page(
         "job.html",
         {
             "job": job,
             "error": last_error(job),
-            "life": timeline_of(job, ctx.session.now_us()),
+            "timeline": timeline_of(job, ctx.session.now_us()),
             "trail": describe.trail(job),
             "contents": contents,
             "may_retry": ctx.may_write and job.state == JobState.DEAD,
@@ -70,36 +70,36 @@ def show(ctx: PageContext) -> Page:
 
 
 def download(ctx: PageContext) -> Download:
-    """What came with a job, byte for byte."""
-    job, what = _named(ctx), ctx.word("what")
-    data = getattr(job, what) if what in CONTENTS else None
+    """Download a job's full payload, result or checkpoint."""
+    job, field = _requested_job(ctx), ctx.param("what")
+    data = getattr(job, field) if field in CONTENTS else None
     if data is None:
         raise JobNotFound(job.job_id)
-    return Download(f"{job.job_id}.{what}", data)
+    return Download(f"{job.job_id}.{field}", data)
 
 
 def retry(ctx: PageContext) -> Redirect:
-    """Put one dead job back in line."""
-    job = _named(ctx)
+    """Requeue a dead job."""
+    job = _requested_job(ctx)
     return Redirect(job_link(ctx, ctx.session.retry(job.scope, job.job_id, actor=ACTOR)))
 
 
 def cancel(ctx: PageContext) -> Redirect:
-    """End one job that has not ended."""
-    job = _named(ctx)
-    return Redirect(job_link(ctx, ctx.session.cancel(job.scope, job.job_id, ctx.word("reason"), actor=ACTOR)))
+    """Cancel a pending or leased job."""
+    job = _requested_job(ctx)
+    return Redirect(job_link(ctx, ctx.session.cancel(job.scope, job.job_id, ctx.param("reason"), actor=ACTOR)))
 
 
 def job_link(ctx: PageContext, job: JobRecord) -> str:
-    """The address of its page."""
+    """Return the URL of a job's page."""
     return ctx.link(f"/jobs/{job.job_id}")
 
 
-def _state_of(word: str) -> JobState:
-    if word not in parse.STATES:
-        raise InvalidArgument(f"a state is {', '.join(parse.STATES)} or {ARCHIVED}, not {shown(word)}")
-    return parse.STATES[word]
+def _parse_state(name: str) -> JobState:
+    if name not in parse.STATES:
+        raise InvalidArgument(f"state must be {', '.join(parse.STATES)} or {ARCHIVED}, not {shown(name)}")
+    return parse.STATES[name]
 
 
-def _named(ctx: PageContext) -> JobRecord:
-    return ctx.session.find(parse.job_id_of(ctx.word("job_id")))
+def _requested_job(ctx: PageContext) -> JobRecord:
+    return ctx.session.find(parse.job_id_of(ctx.param("job_id")))

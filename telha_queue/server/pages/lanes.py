@@ -1,4 +1,4 @@
-"""Lanes on the first page: what the workers say that the server was told of. The queue itself knows of none."""
+"""Lane usage for the overview. It is fetched from the workers because the queue does not track lanes."""
 
 from __future__ import annotations
 
@@ -8,29 +8,29 @@ from typing import NamedTuple
 from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
 
 TIMEOUT_SECS = 1
-"""They are on this machine, and somebody waits for the page."""
+"""Short, because the workers are local and the fetch blocks page rendering."""
 
 
 class LaneLoad(NamedTuple):
-    """How one lane of one worker is used."""
+    """Usage of one lane of one worker."""
 
     worker_id: str
-    """In its place, where it does not answer, its address."""
+    """The worker's id, or its address if it is unreachable."""
     lane: str
-    """Empty where it does not answer."""
+    """Empty if the worker is unreachable."""
     used: int = 0
     permits: int = 0
     waiting: int = 0
-    """Jobs that are leased ahead."""
+    """Prefetched jobs that have not started."""
 
 
-def lanes_at(addresses: Sequence[str]) -> Iterator[LaneLoad]:
-    """Those of each worker, in the order of the addresses."""
+def fetch_lanes(addresses: Sequence[str]) -> Iterator[LaneLoad]:
+    """Yield the lanes of each worker, in the order of `addresses`."""
     for address in addresses:
         try:
-            told = fetch_status(address, TIMEOUT_SECS)
+            status = fetch_status(address, TIMEOUT_SECS)
         except WorkerUnreachable:
             yield LaneLoad(address, "")
             continue
-        for lane, load in told["lanes"].items():
-            yield LaneLoad(told["worker"], lane, load["used"], load["permits"], load["waiting"])
+        for lane, load in status["lanes"].items():
+            yield LaneLoad(status["worker"], lane, load["used"], load["permits"], load["waiting"])

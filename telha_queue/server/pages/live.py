@@ -1,4 +1,4 @@
-"""Tells an open page when to look again, by server-sent events. It says that something has changed, and never what."""
+"""Server-sent events that prompt an open page to refresh. The events carry no job data."""
 
 from __future__ import annotations
 
@@ -11,34 +11,34 @@ from telha_queue.errors import JobError
 from telha_queue.render import parse
 from telha_queue.server.pages.context import PageContext
 
-LOOK_SECS = 1.0
-_SILENT_LOOKS = 15
-"""After so many a comment is sent: proxies cut what is silent, and only a write finds that a browser has gone."""
+POLL_SECS = 1.0
+_KEEPALIVE_POLLS = 15
+"""Idle polls between keepalives. Proxies drop idle streams, and only a write detects a disconnected browser."""
 
 
-def mark_of(ctx: PageContext) -> object:
-    """What is equal for as long as a page would be: the job itself, or the counts and the latest sample."""
-    if job_id := ctx.word("job"):
+def fingerprint(ctx: PageContext) -> object:
+    """Return a value that changes when the page would: the job record, or the counts and the latest sample."""
+    if job_id := ctx.param("job"):
         job = ctx.session.find(parse.job_id_of(job_id))
         return job.key, job.value
-    return ctx.session.counts(ctx.scope), ctx.histories.of(ctx.scope)[-1]
+    return ctx.session.counts(ctx.scope), ctx.histories.samples(ctx.scope)[-1]
 
 
 async def events(ctx: Callable[[], PageContext]) -> AsyncIterator[str]:
-    """An event at once, since the page was made a while ago, and one whenever the mark is another one.
+    """Yield an event immediately, since the page may already be stale, and then whenever the fingerprint changes.
 
-    Who looks is asked anew each time: a token may have been revoked, or the server may stop.
+    Each poll authenticates again, so the stream ends if the token is revoked or the server stops.
     """
-    before: object = None
-    silent = 0
+    previous: object = None
+    idle_polls = 0
     while True:
         try:
-            mark = await run_in_threadpool(lambda: mark_of(ctx()))
+            current = await run_in_threadpool(lambda: fingerprint(ctx()))
         except JobError:
-            return  # the browser asks again, and is told then
-        if mark != before:
+            return  # The browser reconnects, and that request is checked again.
+        if current != previous:
             yield "data: changed\n\n"
-            before, silent = mark, 0
-        elif (silent := silent + 1) % _SILENT_LOOKS == 0:
+            previous, idle_polls = current, 0
+        elif (idle_polls := idle_polls + 1) % _KEEPALIVE_POLLS == 0:
             yield ": still here\n\n"
-        await asyncio.sleep(LOOK_SECS)
+        await asyncio.sleep(POLL_SECS)

@@ -1,4 +1,4 @@
-"""The first page: how many jobs are where, whether the line moves, who works, and why jobs died."""
+"""The overview page: counts, throughput, wait time, workers and failure causes."""
 
 from __future__ import annotations
 
@@ -8,25 +8,25 @@ from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
-from telha_queue.server.pages.lanes import lanes_at
+from telha_queue.server.pages.lanes import fetch_lanes
 
 MAX_ROWS = 12
-"""Of each table; those with dead jobs first, then those with most to do."""
-_READ_JOBS = 500
-"""Leased and dead jobs that are read, of each."""
+"""Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
+_MAX_SCAN_JOBS = 500
+"""Limit on the jobs read for each of the worker and failure cause tables."""
 
 Counts = dict[JobState, int]
 
 
 def overview(ctx: PageContext) -> Page:
-    """All of it for one scope, or for all."""
+    """Show the overview for the selected scope, or for all scopes."""
     session, scope = ctx.session, ctx.scope
     counts = session.counts(scope)
-    samples = ctx.histories.of(scope)
-    kinds = sorted(session.counts_by_kind(scope).items(), key=lambda line: (_urgency(line[1]), line[0]))
+    samples = ctx.histories.samples(scope)
+    kinds = sorted(session.counts_by_kind(scope).items(), key=lambda row: (_urgency(row[1]), row[0]))
     scopes = _scopes(ctx)
-    leased = session.list(scope, state=JobState.LEASED, limit=_READ_JOBS)
-    dead = session.list(scope, state=JobState.DEAD, limit=_READ_JOBS) if counts[JobState.DEAD] else []
+    leased = session.list(scope, state=JobState.LEASED, limit=_MAX_SCAN_JOBS)
+    dead = session.list(scope, state=JobState.DEAD, limit=_MAX_SCAN_JOBS) if counts[JobState.DEAD] else []
     workers = holders_of(leased)
     return Page(
         "overview.html",
@@ -43,7 +43,7 @@ def overview(ctx: PageContext) -> Page:
             "more_workers": len(workers) - MAX_ROWS,
             "leased_read": len(leased),
             "leased_jobs": counts[JobState.LEASED],
-            "lanes": list(lanes_at(ctx.workers)) if session.principal.scopes is None and scope is None else [],
+            "lanes": list(fetch_lanes(ctx.workers)) if session.principal.scopes is None and scope is None else [],
             "causes": causes_of(dead),
             "paused": session.paused(),
         },
@@ -51,11 +51,11 @@ def overview(ctx: PageContext) -> Page:
 
 
 def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
-    """Each with its counts; none when they look at one, which the page tells already."""
-    if ctx.word("scope"):
+    """Return per-scope counts, or nothing if a scope is selected and the table would repeat the totals."""
+    if ctx.param("scope"):
         return []
-    lines = [(scope, ctx.session.counts(scope)) for scope in ctx.session.scopes()]
-    return sorted(lines, key=lambda line: (_urgency(line[1]), str(line[0])))
+    rows = [(scope, ctx.session.counts(scope)) for scope in ctx.session.scopes()]
+    return sorted(rows, key=lambda row: (_urgency(row[1]), str(row[0])))
 
 
 def _urgency(counts: Counts) -> tuple[int, int]:

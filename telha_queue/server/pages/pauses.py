@@ -1,4 +1,4 @@
-"""What is held back, and the forms that pause and resume it."""
+"""Views that list, create and remove pauses."""
 
 from __future__ import annotations
 
@@ -8,22 +8,22 @@ from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 
 
 def pauses(ctx: PageContext) -> Page:
-    """All that is paused, the latest first."""
+    """Show active pauses, newest first."""
     return Page("pauses.html", {"paused": sorted(ctx.session.paused(), key=lambda pause: -pause.at)})
 
 
 def pause(ctx: PageContext) -> Redirect:
-    """Hold back a scope, a kind, or both."""
-    ctx.session.pause(*_meant(ctx), actor=ACTOR)
+    """Pause a scope, a kind, or a kind in one scope."""
+    ctx.session.pause(*_pause_target(ctx), actor=ACTOR)
     return Redirect(ctx.link("/pauses"))
 
 
 def resume(ctx: PageContext) -> Redirect:
-    """End that."""
-    ctx.session.resume(*_meant(ctx))
+    """Remove a pause."""
+    ctx.session.resume(*_pause_target(ctx))
     return Redirect(ctx.link("/pauses"))
 
 
-def _meant(ctx: PageContext) -> tuple[Scope | None, str | None]:
-    scope, kind = ctx.word("paused_scope"), ctx.word("kind")
+def _pause_target(ctx: PageContext) -> tuple[Scope | None, str | None]:
+    scope, kind = ctx.param("paused_scope"), ctx.param("kind")
     return parse.scope_of(scope) if scope else None, kind or None

@@ -1,4 +1,4 @@
-"""A job's life as a bar: how long it waited and was worked on, in the order in which that was."""
+"""A job's timeline bar: consecutive segments for the time spent waiting, running and dead."""
 
 from __future__ import annotations
 
@@ -8,56 +8,59 @@ from typing import NamedTuple
 from telha_queue.job import JobRecord, JobState
 
 WIDTH = 1000
-_LEAST = 6
-"""A stretch is never drawn narrower than that: one that is not seen is missed."""
-_WAITS = frozenset(("enqueued", "failed", "released", "reaped", "restored", "retried"))
-_ENDS = frozenset(("completed", "dead", "cancelled", "expired"))
+_MIN_WIDTH = 6
+"""Keeps short segments visible."""
+_WAIT_EVENTS = frozenset(("enqueued", "failed", "released", "reaped", "restored", "retried"))
+_FINAL_EVENTS = frozenset(("completed", "dead", "cancelled", "expired"))
 
 
-class Stretch(NamedTuple):
-    """A time in which nothing changed."""
+class Segment(NamedTuple):
+    """A period that a job spent in one phase."""
 
-    what: str
-    """`waiting`, `at work`, or `dead` until somebody retried it."""
-    us: int
+    phase: str
+    """`waiting`, `running`, or `dead` (before a manual retry)."""
+    duration_us: int
     x: float
     width: float
 
 
 class Timeline(NamedTuple):
-    """The bar, and how long it comes to."""
+    """The segments of the bar and their total durations."""
 
-    stretches: list[Stretch]
-    sums: dict[str, int]
-    """µs, by what it was."""
+    segments: list[Segment]
+    totals_us: dict[str, int]
+    """Total duration per phase."""
 
 
 def timeline_of(job: JobRecord, now_us: int) -> Timeline:
-    """From when it was enqueued until it ended, or until now."""
-    spans = [(what, us) for what, us in _spans(job, now_us) if us > 0]
-    total = sum(us for _, us in spans)
-    widths = [max(us / total * WIDTH, _LEAST) for _, us in spans]
-    scale, x, drawn = WIDTH / (sum(widths) or 1), 0.0, []
-    for (what, us), width in zip(spans, widths, strict=True):
-        drawn.append(Stretch(what, us, round(x, 1), round(width * scale, 1)))
+    """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished."""
+    periods = [(phase, duration_us) for phase, duration_us in _periods(job, now_us) if duration_us > 0]
+    total = sum(duration_us for _, duration_us in periods)
+    widths = [max(duration_us / total * WIDTH, _MIN_WIDTH) for _, duration_us in periods]
+    scale, x, segments = WIDTH / (sum(widths) or 1), 0.0, []
+    for (phase, duration_us), width in zip(periods, widths, strict=True):
+        segments.append(Segment(phase, duration_us, round(x, 1), round(width * scale, 1)))
         x += width * scale
-    sums = {what: sum(one.us for one in drawn if one.what == what) for what in ("waiting", "at work", "dead")}
-    return Timeline(drawn, sums)
+    totals_us = {
+        phase: sum(segment.duration_us for segment in segments if segment.phase == phase)
+        for phase in ("waiting", "running", "dead")
+    }
+    return Timeline(segments, totals_us)
 
 
-def _spans(job: JobRecord, now_us: int) -> Iterator[tuple[str, int]]:
-    what, since = "", 0
+def _periods(job: JobRecord, now_us: int) -> Iterator[tuple[str, int]]:
+    phase, since = "", 0
     for event in job.events:
         if event.transition == "leased":
-            then = "at work"
-        elif event.transition in _WAITS:
-            then = "waiting"
-        elif event.transition in _ENDS:
-            then = "dead"
+            next_phase = "running"
+        elif event.transition in _WAIT_EVENTS:
+            next_phase = "waiting"
+        elif event.transition in _FINAL_EVENTS:
+            next_phase = "dead"
         else:
-            continue  # it went on as it was
-        if what:
-            yield what, event.at - since
-        what, since = then, event.at
+            continue  # This event does not change the phase.
+        if phase:
+            yield phase, event.at - since
+        phase, since = next_phase, event.at
     if job.state in (JobState.PENDING, JobState.LEASED):
-        yield what, now_us - since
+        yield phase, now_us - since

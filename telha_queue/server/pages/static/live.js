@@ -1,73 +1,73 @@
-// Keeps an open page fresh: told that something has changed, it asks for the page again and changes what differs.
-// Without it every page works as well, and is as it was when it was loaded.
+// Live updates: on each server-sent event, fetch the current page again and patch the DOM.
+// Every page also works without this script.
 "use strict";
 
 const toggle = document.querySelector("button.live");
-const address = document.body.dataset.live;
-const KEPT = "telha-live";
+const streamUrl = document.body.dataset.live;
+const STORAGE_KEY = "telha-live";
 let stream = null;
-let isAsking = false;
+let isFetching = false;
 let isStale = false;
 
-// Make one element like another, in place: whoever reads, selects or has the focus keeps it.
-function alter(from, to) {
+// Patch `from` to match `to` in place, preserving scroll position, selection and focus.
+function patch(from, to) {
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value) from.setAttribute(name, value);
-  const isOpened = from.localName === "details"; // by whoever reads it
-  for (const { name } of [...from.attributes]) if (!to.hasAttribute(name) && !(isOpened && name === "open")) from.removeAttribute(name);
-  const wanted = [...to.childNodes];
-  const there = [...from.childNodes];
-  wanted.forEach((node, at) => {
-    const old = there[at];
+  const isDetails = from.localName === "details"; // Stays open if the user expanded it.
+  for (const { name } of [...from.attributes]) if (!to.hasAttribute(name) && !(isDetails && name === "open")) from.removeAttribute(name);
+  const newNodes = [...to.childNodes];
+  const oldNodes = [...from.childNodes];
+  newNodes.forEach((node, index) => {
+    const old = oldNodes[index];
     if (!old) from.append(node);
     else if (old.nodeType !== node.nodeType || old.nodeName !== node.nodeName) old.replaceWith(node);
-    else if (old.nodeType === Node.ELEMENT_NODE) alter(old, node);
+    else if (old.nodeType === Node.ELEMENT_NODE) patch(old, node);
     else if (old.data !== node.data) old.data = node.data;
   });
-  there.slice(wanted.length).forEach((node) => node.remove());
+  oldNodes.slice(newNodes.length).forEach((node) => node.remove());
 }
 
 async function refresh() {
-  isStale = isAsking;
-  if (isAsking) return;
-  isAsking = true;
-  const began = performance.now();
+  isStale = isFetching;
+  if (isFetching) return;
+  isFetching = true;
+  const start = performance.now();
   try {
-    const answer = await fetch(location.href, { headers: { Accept: "text/html" } });
-    if (answer.redirected) return location.reload(); // to the login
-    const fresh = new DOMParser().parseFromString(await answer.text(), "text/html");
+    const response = await fetch(location.href, { headers: { Accept: "text/html" } });
+    if (response.redirected) return location.reload(); // Redirected to the sign-in page.
+    const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
     document.title = fresh.title;
-    for (const part of ["header nav", "main"]) alter(document.querySelector(part), fresh.querySelector(part));
+    for (const part of ["header nav", "main"]) patch(document.querySelector(part), fresh.querySelector(part));
   } catch {
-    // The stream finds out, and comes back when the server does.
+    // The event stream detects the outage and reconnects.
   } finally {
-    // A server that needs long for a page is not asked again at once.
+    // Back off in proportion to the response time.
     setTimeout(() => {
-      isAsking = false;
+      isFetching = false;
       if (isStale && stream) refresh();
-    }, 1000 + 10 * (performance.now() - began));
+    }, 1000 + 10 * (performance.now() - start));
   }
 }
 
-function follow() {
-  const isWanted = !document.hidden && sessionStorage.getItem(KEPT) !== "off";
-  toggle.setAttribute("aria-pressed", String(isWanted));
-  if (isWanted && !stream) {
-    stream = new EventSource(address);
+function updateStream() {
+  const isEnabled = !document.hidden && sessionStorage.getItem(STORAGE_KEY) !== "off";
+  toggle.setAttribute("aria-pressed", String(isEnabled));
+  if (isEnabled && !stream) {
+    stream = new EventSource(streamUrl);
     stream.onmessage = refresh;
     stream.onopen = () => toggle.classList.remove("lost");
     stream.onerror = () => toggle.classList.add("lost");
-  } else if (!isWanted && stream) {
-    stream.close(); // a browser has few connections to one server, and hidden tabs would use them up
+  } else if (!isEnabled && stream) {
+    stream.close(); // Browsers limit connections per host, and hidden tabs would exhaust them.
     stream = null;
   }
 }
 
-if (toggle && address) {
+if (toggle && streamUrl) {
   toggle.hidden = false;
   toggle.addEventListener("click", () => {
-    sessionStorage.setItem(KEPT, sessionStorage.getItem(KEPT) === "off" ? "on" : "off");
-    follow();
+    sessionStorage.setItem(STORAGE_KEY, sessionStorage.getItem(STORAGE_KEY) === "off" ? "on" : "off");
+    updateStream();
   });
-  document.addEventListener("visibilitychange", follow);
-  follow();
+  document.addEventListener("visibilitychange", updateStream);
+  updateStream();
 }

@@ -1,6 +1,6 @@
-"""Draws the pictures of docs/guides/dashboard.md, as `python -m tests.pages.pictures`.
+"""Regenerates docs/images/dashboard-*.png. Run `python -m tests.pages.screenshots`.
 
-Takes Pillow, to make them small, and Debian's fonts-inter, for them to come out as they are.
+Requires Pillow to reduce the palette, and Debian's fonts-inter to match the committed images.
 """
 
 from __future__ import annotations
@@ -17,18 +17,18 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
 from tests.pages.browsers import chromium
-from tests.pages.world import World
+from tests.pages.workload import Workload
 
 DOCS = Path(__file__).resolve().parents[2] / "docs" / "images"
 WIDTH = 1180
 COLOURS = 255
-PICTURES = {
+SCREENSHOTS = {
     "overview": ("/", "light", 1010),
     "job": ("/jobs/{}", "light", 900),
     "dead": ("/dead", "light", 620),
     "dark": ("/", "dark", 620),
 }
-"""Which page, in which light, and how much of it."""
+"""URL path, colour scheme and viewport height of each image."""
 
 
 def main() -> None:
@@ -37,14 +37,14 @@ def main() -> None:
         server = Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0"))
         (listener,) = server.doors
         state = listener._app.state
-        job = World(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).half_an_hour()
+        job = Workload(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).run()
         with server, sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=chromium())
-            for name, (path, scheme, height) in PICTURES.items():
+            for name, (path, scheme, height) in SCREENSHOTS.items():
                 page = browser.new_page(viewport={"width": WIDTH, "height": height}, color_scheme=scheme)
                 page.goto(listener.address + path.format(job.job_id))
-                drawn = Image.open(BytesIO(page.screenshot()))
-                small = drawn.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
+                image = Image.open(BytesIO(page.screenshot()))
+                small = image.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
                 small.save(DOCS / f"dashboard-{name}.png", optimize=True)
 
 

@@ -1,4 +1,4 @@
-"""A queue with half an hour behind it, as a small company has one: for pictures of the dashboard."""
+"""A simulated 30-minute workload for the dashboard screenshots."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ACME, GLOBEX, INITECH = (Scope.named(name) for name in ("acme", "globex", "inite
 STEP_SECS = 5
 WORKERS = ("host-a:41", "host-a:42", "host-b:7", "host-c:19")
 KINDS = {"ingest:pdf": 6, "ingest:md": 3, "embed:chunk": 14, "mail:send": 4, "report:daily": 1}
-"""How often each is enqueued."""
+"""Mean number of jobs enqueued per step."""
 _TRACEBACK = """Traceback (most recent call last):
   File "ingest/parser.py", line 84, in parse
     answer = client.post(url, body, timeout=300)
@@ -24,37 +24,37 @@ _TRACEBACK = """Traceback (most recent call last):
 TimeoutError: no answer from the parser within 300 s"""
 
 
-def error_of(kind: str, dice: random.Random) -> str:
-    """What goes wrong in a kind of work."""
+def error_of(kind: str, rng: random.Random) -> str:
+    """Return a typical error for a job kind."""
     return {
         "ingest:pdf": _TRACEBACK,
-        "ingest:md": f"FileNotFoundError: [Errno 2] No such file or directory: '/data/in/{dice.randrange(9999)}.md'",
+        "ingest:md": f"FileNotFoundError: [Errno 2] No such file or directory: '/data/in/{rng.randrange(9999)}.md'",
         "embed:chunk": "RateLimited: HTTP 429 Too Many Requests",
-        "mail:send": f"SMTPRecipientsRefused: mailbox 'u{dice.randrange(999)}@example.com' is full",
+        "mail:send": f"SMTPRecipientsRefused: mailbox 'u{rng.randrange(999)}@example.com' is full",
     }.get(kind, "KeyError: 'region'")
 
 
-class World:
-    """Turns the clock and has jobs done on the way; the same every time."""
+class Workload:
+    """Deterministically enqueues and processes jobs while advancing a manual clock."""
 
     def __init__(self, session: Session, clock: ManualClock, histories: Histories) -> None:
         self.session = session
         self._clock = clock
         self._histories = histories
-        self._dice = random.Random(7)
+        self._rng = random.Random(7)
         self._steps = 0
 
-    def half_an_hour(self) -> JobRecord:
-        """All of it; returns a dead job that is worth a look."""
-        self.live(1100)
-        job = self.kill()
-        self.live(200)
+    def run(self) -> JobRecord:
+        """Run the whole simulation and return a dead job for the details page."""
+        self.simulate(1100)
+        job = self.make_dead_job()
+        self.simulate(200)
         self.lease_some()
-        self.live(10)
+        self.simulate(10)
         return job
 
-    def live(self, secs: int) -> None:
-        """Let so much time pass."""
+    def simulate(self, secs: int) -> None:
+        """Simulate `secs` seconds of traffic."""
         for _ in range(secs // STEP_SECS):
             self._steps += 1
             is_slow = 100 < self._steps < 130
@@ -63,38 +63,38 @@ class World:
             self._clock.advance(secs=STEP_SECS)
             self._histories.sample()
 
-    def _enqueue(self, much: float) -> None:
-        for kind, often in KINDS.items():
-            for _ in range(round(often * much * self._dice.uniform(0.6, 1.4))):
-                scope = self._dice.choices((ACME, GLOBEX, INITECH), (5, 3, 1))[0]
-                payload = {"path": f"inbox/{self._dice.randrange(9999)}.{kind[-3:]}", "pages": self._dice.randrange(90)}
+    def _enqueue(self, load_factor: float) -> None:
+        for kind, rate in KINDS.items():
+            for _ in range(round(rate * load_factor * self._rng.uniform(0.6, 1.4))):
+                scope = self._rng.choices((ACME, GLOBEX, INITECH), (5, 3, 1))[0]
+                payload = {"path": f"inbox/{self._rng.randrange(9999)}.{kind[-3:]}", "pages": self._rng.randrange(90)}
                 self.session.enqueue(scope, kind, json.dumps(payload).encode(), max_attempts=2)
 
     def _work(self, jobs: int) -> None:
-        for lease in self.session.lease_many(None, jobs, worker_id=self._dice.choice(WORKERS)):
-            if self._dice.random() < 0.03:
-                self.session.fail(lease, error_of(lease.kind, self._dice), delay_secs=self._dice.randrange(60))
+        for lease in self.session.lease_many(None, jobs, worker_id=self._rng.choice(WORKERS)):
+            if self._rng.random() < 0.03:
+                self.session.fail(lease, error_of(lease.kind, self._rng), delay_secs=self._rng.randrange(60))
             else:
                 self.session.complete(lease)
 
     def lease_some(self) -> None:
-        """Leave a few jobs at work for good, and some in line."""
+        """Leave some jobs leased and some pending."""
         self._enqueue(1.5)
         for worker, jobs in zip(WORKERS, (4, 3, 2, 1), strict=True):
             self.session.lease_many(None, jobs, worker_id=worker)
             self._clock.advance(secs=1)
 
-    def kill(self, scope: Scope = ACME, kind: str = "ingest:pdf") -> JobRecord:
-        """A job that fails twice and is dead, while others go on: a trail worth reading."""
+    def make_dead_job(self, scope: Scope = ACME, kind: str = "ingest:pdf") -> JobRecord:
+        """Create a job that checkpoints, extends its lease and fails twice while other traffic continues."""
         self.session.enqueue(scope, kind, b'{"path": "reports/q3.pdf", "pages": 90}', priority=0, max_attempts=2)
         for worker in WORKERS[:2]:
             lease = self.session.lease_next(scope, Exact(kind), worker_id=worker)
             assert lease is not None
-            self.live(40)
+            self.simulate(40)
             self.session.checkpoint(lease, b"page 40 of 90")
             for _ in range(4):
-                self.live(50)
+                self.simulate(50)
                 self.session.extend(lease)
             job = self.session.fail(lease, _TRACEBACK, delay_secs=30)
-            self.live(30)
+            self.simulate(30)
         return job
