@@ -1,4 +1,4 @@
-"""Lets the tests of this folder share samples.py, which pytest's importlib mode does not by itself."""
+"""Makes this directory's helper modules importable; pytest's importlib mode does not add it to sys.path."""
 
 import sys
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Settings: checked on every way to build them, and never changed afterwards."""
+"""QueueConfig is validated however it is constructed, and is immutable."""
 
 from __future__ import annotations
 
@@ -13,12 +13,12 @@ from telha_queue.config import MAX_SECS, QueueConfig
 from telha_queue.errors import ConfigError
 
 HUGE = 10**5000
-BASES = "backoff_base_secs_by_kind"
-NUMBERS = [field for field in QueueConfig._fields if field not in (BASES, "durability")]
+BACKOFF_BASES = "backoff_base_secs_by_kind"
+NUMERIC_FIELDS = [field for field in QueueConfig._fields if field not in (BACKOFF_BASES, "durability")]
 
 
-class Text(str):
-    """A str that passes every check of its own making."""
+class DeceptiveStr(str):
+    """A str subclass that overrides the methods that validation might rely on."""
 
     def __hash__(self):
         return 0
@@ -33,8 +33,8 @@ class Text(str):
         return b"x"
 
 
-@pytest.mark.parametrize("field", NUMBERS)
-def test_a_number_too_long_to_print_is_refused_like_any_other(field):
+@pytest.mark.parametrize("field", NUMERIC_FIELDS)
+def test_numeric_fields_reject_unprintably_large_int(field):
     for bad in (HUGE, -HUGE):
         with pytest.raises(ConfigError, match=f"{field} must be an? .* not an int of {HUGE.bit_length()} bits"):
             QueueConfig(**{field: bad})
@@ -42,13 +42,18 @@ def test_a_number_too_long_to_print_is_refused_like_any_other(field):
             QueueConfig.from_env({f"TELHA_JOBS_{field.upper()}": "9" * 5000})
 
 
-def test_other_fields_refuse_it_too():
-    for settings in ({"durability": HUGE}, {BASES: HUGE}, {BASES: {"k": HUGE}}, {BASES: {HUGE: 1}}):
+def test_non_numeric_fields_reject_unprintably_large_int():
+    for settings in (
+        {"durability": HUGE},
+        {BACKOFF_BASES: HUGE},
+        {BACKOFF_BASES: {"k": HUGE}},
+        {BACKOFF_BASES: {HUGE: 1}},
+    ):
         with pytest.raises(ConfigError):
             QueueConfig(**settings)
 
 
-def test_a_job_is_purged_later_than_it_is_archived_or_never():
+def test_purge_age_must_exceed_archive_age_or_be_zero():
     for archive, purge in ((0, 1), (5, 0), (5, 5.5), (MAX_SECS - 1, MAX_SECS)):
         assert QueueConfig(archive_after_secs=archive, purge_after_secs=purge).purge_after_secs == purge
     for archive, purge in ((5, 5), (5, 4.5)):
@@ -57,20 +62,20 @@ def test_a_job_is_purged_later_than_it_is_archived_or_never():
     assert QueueConfig.from_env({"TELHA_JOBS_ARCHIVE_AFTER_SECS": "7.5"}).archive_after_secs == 7.5
 
 
-def test_no_job_is_purged_while_its_idempotency_key_is_to_stand_for_it():
+def test_idempotency_period_must_not_exceed_purge_age():
     assert QueueConfig(idempotency_secs=60, purge_after_secs=60).idempotency_secs == 60
     assert QueueConfig(idempotency_secs=60, archive_after_secs=1).purge_after_secs == 0
     with pytest.raises(ConfigError, match=r"idempotency_secs must be at most purge_after_secs \(59\), "):
         QueueConfig(idempotency_secs=60, purge_after_secs=59)
 
 
-def test_a_long_value_is_cut_in_the_message():
+def test_config_error_truncates_long_value():
     with pytest.raises(ConfigError) as caught:
         QueueConfig.from_env({"TELHA_JOBS_MAX_ATTEMPTS": "x" * 10_000})
     assert len(str(caught.value)) < 200
 
 
-def test_a_named_tuples_own_ways_check_too():
+def test_replace_and_make_validate():
     config = QueueConfig(max_attempts=3)
     assert config._replace(max_attempts=4) == config.replace(max_attempts=4) == QueueConfig(max_attempts=4)
     assert QueueConfig._make(config) == config
@@ -86,40 +91,40 @@ def test_a_named_tuples_own_ways_check_too():
 
 
 @pytest.mark.parametrize("kind", ["", "a\0b", "\ud800", "\x1b[2J", "k" * 129, "ä" * 65, b"embed", 7, None])
-def test_a_kind_that_no_job_can_have_is_refused(kind):
-    for given in (kind, Text(kind)) if isinstance(kind, str) else (kind,):
-        with pytest.raises(ConfigError, match=BASES):
-            QueueConfig(backoff_base_secs_by_kind={given: 1})
+def test_backoff_bases_reject_invalid_kind(kind):
+    for argument in (kind, DeceptiveStr(kind)) if isinstance(kind, str) else (kind,):
+        with pytest.raises(ConfigError, match=BACKOFF_BASES):
+            QueueConfig(backoff_base_secs_by_kind={argument: 1})
 
 
 @pytest.mark.parametrize("base", [-1, MAX_SECS + 1, 1.5, True, "1", None])
-def test_a_base_is_whole_seconds(base):
+def test_backoff_bases_reject_invalid_seconds(base):
     with pytest.raises(ConfigError, match="embed"):
         QueueConfig(backoff_base_secs_by_kind={"embed": base})
 
 
-def test_the_bases_are_the_callers_no_longer():
-    given = {"embed": 1, Text("ocr"): 2}
-    config = QueueConfig(backoff_base_secs_by_kind=given)
-    given["embed"] = "later"
-    given.clear()
-    kept = config.backoff_base_secs_by_kind
-    assert dict(kept) == {"embed": 1, "ocr": 2}
-    assert {type(kind) for kind in kept} == {str}
+def test_backoff_bases_are_copied_and_immutable():
+    argument = {"embed": 1, DeceptiveStr("ocr"): 2}
+    config = QueueConfig(backoff_base_secs_by_kind=argument)
+    argument["embed"] = "later"
+    argument.clear()
+    stored = config.backoff_base_secs_by_kind
+    assert dict(stored) == {"embed": 1, "ocr": 2}
+    assert {type(kind) for kind in stored} == {str}
     with pytest.raises(TypeError):
-        kept["embed"] = 3
-    assert config.replace(max_attempts=1).backoff_base_secs_by_kind == kept
+        stored["embed"] = 3
+    assert config.replace(max_attempts=1).backoff_base_secs_by_kind == stored
 
 
-def test_durability_is_one_of_its_words():
-    assert type(QueueConfig(durability=str.__new__(Text, "os")).durability) is str
-    for bad in (Text("fast"), "", None, 0):
+def test_durability_must_be_known_level():
+    assert type(QueueConfig(durability=str.__new__(DeceptiveStr, "os")).durability) is str
+    for bad in (DeceptiveStr("fast"), "", None, 0):
         with pytest.raises(ConfigError):
             QueueConfig(durability=bad)
 
 
 @pytest.mark.parametrize("config", [QueueConfig(), QueueConfig(max_attempts=3, backoff_base_secs_by_kind={"ocr": 2})])
-def test_it_can_be_copied_and_pickled(config):
+def test_config_survives_copy_and_pickle(config):
     pickled = [pickle.loads(pickle.dumps(config, protocol)) for protocol in range(pickle.HIGHEST_PROTOCOL + 1)]
     for other in (copy.copy(config), copy.deepcopy(config), *pickled):
         assert (type(other), other) == (QueueConfig, config)

@@ -1,4 +1,4 @@
-"""Errors and the values that travel with them outlive copying, pickling and a trip to another process."""
+"""Errors and related values survive copying and pickling, so they can cross process boundaries."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from uuid import UUID
 import pytest
 
 from telha_queue import errors
-from telha_queue.errors import JobError, StorageError, StoreForked, shown
+from telha_queue.errors import JobError, StorageError, StoreForked, short_repr
 from telha_queue.job import JobSpec, Lease
 from telha_queue.scope import Scope
 
-JOB = UUID(int=7)
-BY_HAND = [
+JOB_ID = UUID(int=7)
+STRUCTURED_ERRORS = [
     errors.PayloadTooLarge("payload", size_bytes=2, limit_bytes=1),
-    errors.JobNotFound(JOB),
-    errors.LeaseConflict(JOB, held=2, presented=1, state=1),
-    errors.InvalidTransition(JOB, verb="retry", state=2),
-    errors.IdempotencyConflict(JOB),
-    errors.UniqueConflict(JOB, state=0),
-    errors.NotEnded(JOB, state=1, waited_secs=0.5),
+    errors.JobNotFound(JOB_ID),
+    errors.LeaseConflict(JOB_ID, held=2, presented=1, state=1),
+    errors.InvalidTransition(JOB_ID, verb="retry", state=2),
+    errors.IdempotencyConflict(JOB_ID),
+    errors.UniqueConflict(JOB_ID, state=0),
+    errors.NotEnded(JOB_ID, state=1, waited_secs=0.5),
     errors.StorageError("the disk is gone", outcome="unknown"),
     errors.StorageFull("the disk is full", outcome="unknown"),
     errors.StoreLocked("/queue", 4711),
@@ -30,72 +30,72 @@ BY_HAND = [
     errors.StoreClosed(),
     errors.StoreForked(),
 ]
-KINDS = [kind for kind in vars(errors).values() if isinstance(kind, type) and issubclass(kind, JobError)]
-PLAIN = [kind("text") for kind in KINDS if kind not in {type(error) for error in BY_HAND}]
-WAYS = [copy.copy, copy.deepcopy] + [
+ERROR_TYPES = [cls for cls in vars(errors).values() if isinstance(cls, type) and issubclass(cls, JobError)]
+SIMPLE_ERRORS = [cls("text") for cls in ERROR_TYPES if cls not in {type(error) for error in STRUCTURED_ERRORS}]
+CLONERS = [copy.copy, copy.deepcopy] + [
     lambda value, protocol=protocol: pickle.loads(pickle.dumps(value, protocol))
     for protocol in range(pickle.HIGHEST_PROTOCOL + 1)
 ]
 
 
-@pytest.mark.parametrize("way", WAYS)
-@pytest.mark.parametrize("error", BY_HAND + PLAIN, ids=lambda error: type(error).__name__)
-def test_an_error_is_the_same_error_elsewhere(error, way):
-    error.args = (f"job 1: {error.args[0]}",)  # as a batch names its items
-    other = way(error)
+@pytest.mark.parametrize("clone", CLONERS)
+@pytest.mark.parametrize("error", STRUCTURED_ERRORS + SIMPLE_ERRORS, ids=lambda error: type(error).__name__)
+def test_error_survives_copy_and_pickle(error, clone):
+    error.args = (f"job 1: {error.args[0]}",)  # Batch operations add this prefix.
+    other = clone(error)
     assert other is not error
     assert (type(other), str(other), other.args, vars(other)) == (type(error), str(error), error.args, vars(error))
 
 
-def test_notes_go_along():
-    error = errors.JobNotFound(JOB)
+def test_error_notes_survive_pickle():
+    error = errors.JobNotFound(JOB_ID)
     error.add_note("in the nightly run")
     assert pickle.loads(pickle.dumps(error)).__notes__ == ["in the nightly run"]
 
 
-def test_an_error_of_a_user_goes_along():
-    error = Mine(3)
+def test_error_subclass_survives_pickle():
+    error = CustomError(3)
     other = pickle.loads(pickle.dumps(error))
-    assert (type(other), str(other), other.outcome, other.disk) == (Mine, "disk 3 is gone", "unknown", 3)
+    assert (type(other), str(other), other.outcome, other.disk) == (CustomError, "disk 3 is gone", "unknown", 3)
 
 
-class Mine(StorageError):
+class CustomError(StorageError):
     def __init__(self, disk):
         super().__init__(f"disk {disk} is gone", outcome="unknown")
         self.disk = disk
 
 
-@pytest.mark.parametrize("way", WAYS)
-def test_scopes_specs_and_leases_go_along(way):
+@pytest.mark.parametrize("clone", CLONERS)
+def test_scope_spec_and_lease_survive_copy_and_pickle(clone):
     for scope in (Scope.SYSTEM, Scope.named("acme"), Scope.tenant(UUID(int=1), UUID(int=2))):
-        other = way(scope)
+        other = clone(scope)
         assert (other, other.name, str(other), hash(other)) == (scope, scope.name, str(scope), hash(scope))
         with pytest.raises(AttributeError):
             other.key = bytes(32)
-        lease = Lease(scope, JOB, "w", 3)
-        assert way(lease) == lease
-    assert way(JobSpec("embed", b"x")) == JobSpec("embed", b"x")
+        lease = Lease(scope, JOB_ID, "w", 3)
+        assert clone(lease) == lease
+    assert clone(JobSpec("embed", b"x")) == JobSpec("embed", b"x")
 
 
-def test_a_fork_is_told_what_to_do_instead():
+def test_store_forked_message_gives_remedy():
     assert str(StoreForked()).endswith(
         "; a queue belongs to one process: run workers as threads of it, or open another queue in a process started "
         "with spawn"
     )
 
 
-class Silent:
+class BrokenRepr:
     def __repr__(self):
         raise RuntimeError
 
 
-def test_any_value_can_be_shown():
-    for value, text in (  # not parametrized: pytest prints the values that it makes names of
+def test_short_repr_handles_any_value():
+    for value, text in (  # Not parametrized: pytest would fail to format some of these values as test IDs.
         (7, "7"),
         (2**64, "18446744073709551616"),
         (-(10**5000), f"an int of {(10**5000).bit_length()} bits"),
         ([10**5000], "a list"),
         ("x" * 100, f"'{'x' * 76}..."),
-        (Silent(), "a Silent"),
+        (BrokenRepr(), "a BrokenRepr"),
     ):
-        assert shown(value) == text
+        assert short_repr(value) == text

@@ -1,9 +1,14 @@
-"""Stored bytes that must stay readable for as long as the version stands; those of today are written byte for byte.
+"""Golden records: all must stay readable, and the current encoder must reproduce the current ones byte for byte.
 
-Each file of golden/ was made once: record_v1.json by a writer that knew no headers, record_v1_headers.json by one that
-knew no tail, record_v1_tail.json by one whose tail ended sooner, record_v1_links.json by the one of today. When one of
-these tests fails, the format has changed: docs/internals/format.md says what that takes. Never regenerate a file
-to make a test pass.
+Each file in golden/ was generated once, as format version 1 gained fields:
+
+- record_v1.json: before headers.
+- record_v1_headers.json: with headers, before the optional trailing fields (the tail).
+- record_v1_tail.json: with the tail, before the uniqueness and dependency fields.
+- record_v1_links.json: all current fields.
+
+A failure here means that the format has changed; see docs/internals/format.md. Never regenerate a file to make a test
+pass. The keys of JOBS must match the names in those files.
 """
 
 from __future__ import annotations
@@ -16,19 +21,20 @@ from samples import NOW, fresh, leased
 
 from telha_queue._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model import record as twin
+from telha_queue.model import record as reference
 from telha_queue.model.record import WiderEvent
 from telha_queue.scope import Scope
 
-FOLDER = Path(__file__).parent / "golden"
-EARLIER = json.loads((FOLDER / "record_v1.json").read_text())
-HEADERS = json.loads((FOLDER / "record_v1_headers.json").read_text())
-TAIL = json.loads((FOLDER / "record_v1_tail.json").read_text())
-LINKS = json.loads((FOLDER / "record_v1_links.json").read_text())
-del HEADERS["later fields"], TAIL["later fields"]  # made up for fields that no writer had, where the tail stands now
-TODAY = HEADERS | TAIL | LINKS
+GOLDEN_DIR = Path(__file__).parent / "golden"
+ORIGINAL = json.loads((GOLDEN_DIR / "record_v1.json").read_text())
+HEADERS = json.loads((GOLDEN_DIR / "record_v1_headers.json").read_text())
+TAIL = json.loads((GOLDEN_DIR / "record_v1_tail.json").read_text())
+LINKS = json.loads((GOLDEN_DIR / "record_v1_links.json").read_text())
+# These samples put placeholder future fields at positions that the tail has since taken.
+del HEADERS["later fields"], TAIL["later fields"]
+CURRENT = HEADERS | TAIL | LINKS
 
-LINES = tuple(JobEvent(NOW + at, "stats", f"page {at}") for at in range(256))
+STATS_EVENTS = tuple(JobEvent(NOW + at, "stats", f"page {at}") for at in range(256))
 
 JOBS = {
     "fresh": (Scope.SYSTEM, fresh()),
@@ -48,7 +54,7 @@ JOBS = {
     ),
     "full trail": (
         Scope.named("acme"),
-        leased(events=(JobEvent(NOW, "enqueued"), *LINES), events_dropped=2**32),
+        leased(events=(JobEvent(NOW, "enqueued"), *STATS_EVENTS), events_dropped=2**32),
     ),
     "payload aside": (Scope.named("acme"), fresh(payload=None, payload_bytes=1_048_576, kind="k" * 128)),
     "dead": (
@@ -103,22 +109,22 @@ JOBS = {
 
 
 def test_every_golden_job_is_tested():
-    assert list(TODAY) == list(JOBS)
-    assert set(EARLIER) == set(HEADERS) - {"headers"}
+    assert list(CURRENT) == list(JOBS)
+    assert set(ORIGINAL) == set(HEADERS) - {"headers"}
 
 
 @pytest.mark.parametrize("name", JOBS)
-def test_a_golden_job_is_written_byte_for_byte(name):
+def test_encoding_matches_golden_bytes(name):
     scope, fields = JOBS[name]
     key = encode_key(scope.key, fields.state, fields.priority, fields.created_at, fields.job_id)
-    for encode in (encode_record, twin.encode):
-        assert {"key": key.hex(), "value": encode(fields).hex()} == TODAY[name]
+    for encode in (encode_record, reference.encode):
+        assert {"key": key.hex(), "value": encode(fields).hex()} == CURRENT[name]
 
 
-@pytest.mark.parametrize(("name", "golden"), [*EARLIER.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items()])
-def test_a_golden_job_is_read(name, golden):
+@pytest.mark.parametrize(("name", "golden"), [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items()])
+def test_golden_bytes_decode(name, golden):
     scope, fields = JOBS[name]
     key, value = bytes.fromhex(golden["key"]), bytes.fromhex(golden["value"])
-    assert decode_record(value) == twin.decode(value) == fields
+    assert decode_record(value) == reference.decode(value) == fields
     assert decode_key(key) == (scope.key, fields.state, fields.priority, fields.created_at, fields.job_id)
     assert JobRecord(key, value).scope == scope

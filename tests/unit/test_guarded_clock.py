@@ -1,4 +1,4 @@
-"""The guard on a queue's clock: it never steps back, whoever asks, and from wherever."""
+"""GuardedClock never goes backwards and is safe to read from a signal handler."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from telha_queue.testing import START_US, ManualClock, memory_queue
 ACME = Scope.named("acme")
 
 
-class Interrupted:
-    """A lock in whose holder a signal arrives, once after it was taken."""
+class SignallingLock:
+    """A lock wrapper that raises SIGUSR1 just after the first acquisition."""
 
     def __init__(self, lock):
         self._lock = lock
@@ -34,106 +34,106 @@ class Interrupted:
 
 @pytest.fixture
 def on_signal():
-    """on_signal(number, call): run a call in the handler of a signal."""
-    before = {}
+    """on_signal(number, call): install `call` as a signal handler for the duration of the test."""
+    previous_handlers = {}
 
-    def handle(number, call):
-        before[number] = signal.signal(number, lambda *_: call())
+    def install(number, call):
+        previous_handlers[number] = signal.signal(number, lambda *_: call())
 
-    yield handle
-    for number, handler in before.items():
+    yield install
+    for number, handler in previous_handlers.items():
         signal.signal(number, handler)
 
 
-def test_a_handler_that_asks_the_time_of_the_clock_it_interrupts_is_answered(on_signal):
-    def interrupted():
-        read = manual()
-        if not told:
+def test_clock_is_reentrant_from_signal_handler(on_signal):
+    def signalling_clock():
+        reading = manual()
+        if not readings:
             signal.raise_signal(signal.SIGUSR1)
-        return read
+        return reading
 
-    told = []
+    readings = []
     manual = ManualClock()
-    guarded = GuardedClock(interrupted)
-    on_signal(signal.SIGUSR1, lambda: (told.append(None), manual.advance(secs=1), told.append(guarded())))
-    told.append(guarded())
-    assert told[1:] == [START_US + 1_000_000] * 2  # the reading of the one who was interrupted is the older one
+    guarded = GuardedClock(signalling_clock)
+    on_signal(signal.SIGUSR1, lambda: (readings.append(None), manual.advance(secs=1), readings.append(guarded())))
+    readings.append(guarded())
+    assert readings[1:] == [START_US + 1_000_000] * 2  # The interrupted call's older reading is discarded.
 
 
-def test_it_is_moved_on_and_never_back():
+def test_advance_to_never_goes_backwards():
     guarded = GuardedClock(ManualClock())
     assert guarded.advance_to(START_US + 9) == START_US + 9
     assert guarded.advance_to(START_US + 5) == START_US + 9
 
 
-def test_a_handler_that_calls_a_verb_is_answered_while_the_clock_is_read(on_signal):
-    def interrupted():
+def test_signal_handler_can_enqueue_during_clock_read(on_signal):
+    def signalling_clock():
         if not jobs:
             signal.raise_signal(signal.SIGUSR1)
         return START_US
 
     jobs = []
-    queue = memory_queue(clock=interrupted)
+    queue = memory_queue(clock=signalling_clock)
     on_signal(signal.SIGUSR1, lambda: jobs.append(None) or jobs.append(queue.enqueue(ACME, "from the handler")))
     queue.enqueue(ACME, "embed")
     assert sorted(job.kind for job in queue.list(ACME)) == ["embed", "from the handler"]
 
 
-def test_a_handler_may_close_the_queue_that_starts_its_reaper(on_signal):
+def test_signal_handler_can_close_queue_during_start_reaper(on_signal):
     queue = memory_queue()
-    queue._reaper_lock = Interrupted(queue._reaper_lock)
+    queue._reaper_lock = SignallingLock(queue._reaper_lock)
     on_signal(signal.SIGUSR1, queue.close)
     reaper = queue.start_reaper()
     assert not reaper.wait_pass(beyond=0, timeout_secs=20)
     queue.close()
 
 
-def test_time_does_not_step_back_in_a_storm_of_signals(on_signal):
+def test_clock_is_monotonic_under_frequent_signals(on_signal):
     guarded = GuardedClock()
-    told = []
-    on_signal(signal.SIGALRM, lambda: told.append(guarded()))
+    readings = []
+    on_signal(signal.SIGALRM, lambda: readings.append(guarded()))
     signal.setitimer(signal.ITIMER_REAL, 1e-4, 1e-4)
     try:
         until_ns = time.monotonic_ns() + 200_000_000
         while time.monotonic_ns() < until_ns:
-            asked = guarded()  # stored by its own statement: a handler may run between a call and an append
-            told.append(asked)
-            assert told[-1] <= guarded()
+            reading = guarded()  # A handler may run between this call and the append.
+            readings.append(reading)
+            assert readings[-1] <= guarded()
     finally:
         signal.setitimer(signal.ITIMER_REAL, 0)
-    assert guarded() >= max(told)
+    assert guarded() >= max(readings)
 
 
-def test_time_goes_on_however_often_one_asks():
+def test_sub_microsecond_intervals_accumulate():
     now_ns = time.monotonic_ns()
     guarded = GuardedClock(start_us=START_US)
-    started_us = guarded.at(0, now_ns + 10**9)  # whatever passed since it was made
+    started_us = guarded.at(0, now_ns + 10**9)  # The offset covers the time elapsed since construction.
     for _ in range(10_000):
         now_ns += 500
         guarded.at(0, now_ns + 10**9)
     assert guarded.at(0, now_ns + 10**9) == started_us + 5_000
 
 
-def test_no_time_is_later_than_the_last():
+def test_clock_saturates_at_max_time():
     guarded = GuardedClock(start_us=2**63 - 5)
     assert guarded.at(0, time.monotonic_ns() + 2**62) == 2**63 - 1
     assert guarded.at(0, 2**63 - 1) == 2**63 - 1
 
 
 @pytest.mark.parametrize("bad", [5, "clock", START_US])
-def test_a_clock_is_refused_when_the_queue_is_built(bad):
+def test_queue_rejects_non_callable_clock(bad):
     with pytest.raises(TypeError, match="clock must be a callable that returns microseconds, not"):
         memory_queue(clock=bad)
     with pytest.raises(TypeError, match="clock must be a callable"):
         Queue.open("/nowhere", clock=bad)
 
 
-def test_a_queue_is_built_on_an_engine_and_settings(tmp_path):
+def test_queue_rejects_wrong_engine_or_config_type(tmp_path):
     for path in ("queue", b"queue", tmp_path):
         with pytest.raises(TypeError, match=r"use Queue.open\(path\)"):
             Queue(path)
     for config in ({"durability": "os"}, "os", 5):
-        where = tmp_path / "queue"
+        directory = tmp_path / "queue"
         with pytest.raises(TypeError, match=f"config must be a QueueConfig, not {type(config).__name__}"):
-            Queue.open(where, config)
-        assert not where.exists()
+            Queue.open(directory, config)
+        assert not directory.exists()

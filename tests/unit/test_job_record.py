@@ -1,4 +1,4 @@
-"""JobRecord: what a verb returns. Every field reads as it was stored, and nothing about the object can change."""
+"""JobRecord, the immutable view of a stored job that queue operations return."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from telha_queue.model.record import RecordFields
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
-IN_ANOTHER_FORM = {"job_id", "payload", "headers", "progress", "result", "depends_on", "waits_for", "extra"}
-IN_ANOTHER_FORM |= {"not_before", "held_not_before", "dependency_policy", "has_dependents"}
-PLAIN_FIELDS = set(RecordFields._fields) - IN_ANOTHER_FORM
+CONVERTED_FIELDS = {"job_id", "payload", "headers", "progress", "result", "depends_on", "waits_for", "extra"}
+CONVERTED_FIELDS |= {"not_before", "held_not_before", "dependency_policy", "has_dependents"}
+PLAIN_FIELDS = set(RecordFields._fields) - CONVERTED_FIELDS
 
 
-class Source:
-    """What a record asks for a payload or a result that stands aside."""
+class StubSource:
+    """Loads payloads and results that are stored out of line, that is, outside the job record."""
 
     def __init__(self, load):
         self.load_payload = self.load_result = load
@@ -34,15 +34,15 @@ class Source:
 
 def record_of(fields: RecordFields, load=None) -> JobRecord:
     key = encode_key(ACME.key, fields.state, fields.priority, fields.created_at, fields.job_id)
-    return JobRecord(key, encode_record(fields), load and Source(load))
+    return JobRecord(key, encode_record(fields), load and StubSource(load))
 
 
-ASIDE = [("payload", fresh(payload=None, payload_bytes=5)), ("result", fresh(result_bytes=5))]
-aside = pytest.mark.parametrize(("name", "fields"), ASIDE)
+OUT_OF_LINE = [("payload", fresh(payload=None, payload_bytes=5)), ("result", fresh(result_bytes=5))]
+out_of_line = pytest.mark.parametrize(("name", "fields"), OUT_OF_LINE)
 
 
 @given(records())
-def test_every_field_reads_as_it_was_stored(fields):
+def test_record_fields_match_stored_values(fields):
     job = record_of(fields, lambda _: b"aside")
     assert {name: getattr(job, name) for name in PLAIN_FIELDS} == {name: getattr(fields, name) for name in PLAIN_FIELDS}
     assert dict(job.headers) == dict(zip(*[iter(fields.headers or ())] * 2, strict=True))
@@ -52,34 +52,34 @@ def test_every_field_reads_as_it_was_stored(fields):
     is_held = fields.state == JobState.PENDING and fields.waits_for is not None
     assert (job.is_held, job.has_dependents) == (is_held, fields.has_dependents is not None)
     assert job.not_before == (fields.held_not_before if is_held else fields.not_before)
-    words = {None: None, 0: "hold", 1: "cancel", 2: "proceed"}
-    assert job.dependency_policy == words.get(fields.dependency_policy, str(fields.dependency_policy))
+    policy_names = {None: None, 0: "hold", 1: "cancel", 2: "proceed"}
+    assert job.dependency_policy == policy_names.get(fields.dependency_policy, str(fields.dependency_policy))
     for name in ("depends_on", "waits_for"):
         assert b"".join(job_id.bytes for job_id in getattr(job, name)) == (getattr(fields, name) or b"")
-    kept = b"aside" if fields.result is None else fields.result
-    assert job.result == (None if fields.result_bytes is None else kept)
+    expected_result = b"aside" if fields.result is None else fields.result
+    assert job.result == (None if fields.result_bytes is None else expected_result)
     assert type(job.state) is JobState
 
 
-@aside
-def test_what_stands_aside_is_loaded_once_by_id(name, fields):
-    asked = []
-    job = record_of(fields, lambda job_id: asked.append(job_id) or b"aside")
-    assert asked == []
+@out_of_line
+def test_out_of_line_value_is_loaded_lazily_once(name, fields):
+    loaded_ids = []
+    job = record_of(fields, lambda job_id: loaded_ids.append(job_id) or b"aside")
+    assert loaded_ids == []
     assert getattr(job, f"{name}_bytes") == 5
     assert getattr(job, name) == getattr(job, name) == b"aside"
-    assert asked == [JOB_ID]
+    assert loaded_ids == [JOB_ID]
 
 
-@aside
-def test_an_error_while_loading_reaches_the_caller_and_is_not_kept(name, fields):
-    answers = iter([StorageError("closed"), b"aside"])
+@out_of_line
+def test_load_error_propagates_and_is_not_cached(name, fields):
+    responses = iter([StorageError("closed"), b"aside"])
 
     def load(_: bytes) -> bytes:
-        answer = next(answers)
-        if isinstance(answer, Exception):
-            raise answer
-        return answer
+        response = next(responses)
+        if isinstance(response, Exception):
+            raise response
+        return response
 
     job = record_of(fields, load)
     with pytest.raises(StorageError, match="closed"):
@@ -87,44 +87,44 @@ def test_an_error_while_loading_reaches_the_caller_and_is_not_kept(name, fields)
     assert getattr(job, name) == b"aside"
 
 
-@aside
-def test_what_is_out_of_reach_says_so(name, fields):
+@out_of_line
+def test_out_of_line_value_without_source_raises(name, fields):
     with pytest.raises(StorageError, match=name):
         getattr(record_of(fields), name)
 
 
-def test_what_stands_in_the_record_never_asks_the_store():
-    job = record_of(fresh(payload=b"", result=b"", result_bytes=0), lambda _: pytest.fail("asked"))
+def test_inline_value_is_not_loaded_from_store():
+    job = record_of(fresh(payload=b"", result=b"", result_bytes=0), lambda _: pytest.fail("unexpected load"))
     assert (job.payload, job.result) == (b"", b"")
-    assert record_of(fresh(), lambda _: pytest.fail("asked")).result is None
+    assert record_of(fresh(), lambda _: pytest.fail("unexpected load")).result is None
 
 
 @pytest.mark.parametrize(
     "change", [{"state": JobState.COMPLETED}, {"priority": 1}, {"created_at": NOW + 1}, {"job_id": bytes(16)}], ids=repr
 )
-def test_a_record_under_a_foreign_key_is_refused(change):
+def test_record_rejects_mismatched_key(change):
     with pytest.raises(CorruptRecord):
         JobRecord(record_of(fresh(**change)).key, encode_record(fresh()))
 
 
 @pytest.mark.parametrize("size", [0, 57, 59])
-def test_a_key_of_another_length_is_refused(size):
+def test_record_rejects_wrong_key_length(size):
     with pytest.raises(CorruptRecord):
         JobRecord(record_of(fresh()).key.ljust(59, b"x")[:size], encode_record(fresh()))
 
 
-def test_a_newer_version_is_told_apart():
+def test_record_rejects_newer_version():
     with pytest.raises(UnsupportedVersion):
         JobRecord(record_of(fresh()).key, b"\x02" + encode_record(fresh())[1:])
 
 
 @pytest.mark.parametrize("arguments", [(), (b"",), (None, b""), (b"", None), (bytearray(58), b""), ("", "")])
-def test_arguments_of_another_type_are_refused(arguments):
+def test_record_rejects_wrong_argument_types(arguments):
     with pytest.raises(TypeError):
         JobRecord(*arguments)
 
 
-def test_records_are_equal_when_key_and_bytes_are():
+def test_record_equality_compares_key_and_value():
     job = record_of(fresh())
     assert job == record_of(fresh())
     assert hash(job) == hash(record_of(fresh()))
@@ -138,30 +138,36 @@ def _key_parts() -> tuple[int, int, int, bytes]:
     return fresh().state, fresh().priority, fresh().created_at, fresh().job_id
 
 
-FIELDS = [*sorted(PLAIN_FIELDS | IN_ANOTHER_FORM - {"held_not_before", "extra"}), "scope", "key", "value", "last_error"]
+FIELDS = [
+    *sorted(PLAIN_FIELDS | CONVERTED_FIELDS - {"held_not_before", "extra"}),
+    "scope",
+    "key",
+    "value",
+    "last_error",
+]
 
 
 @pytest.mark.parametrize("name", [*FIELDS, "new"])
-def test_nothing_can_be_set(name):
+def test_record_attributes_are_read_only(name):
     with pytest.raises(AttributeError):
         setattr(record_of(fresh()), name, 1)
 
 
-def test_calling_init_again_is_refused_and_changes_nothing():
+def test_record_rejects_second_init():
     job = record_of(fresh())
     for arguments in ((b"other", b"bytes"), (job.key, encode_record(fresh(payload=b"other")))):
-        with pytest.raises(TypeError, match="made once"):
+        with pytest.raises(TypeError, match="already initialized"):
             job.__init__(*arguments)
     assert job == record_of(fresh())
 
 
 @pytest.mark.parametrize("name", FIELDS)
-def test_one_that_was_never_filled_has_no_field(name):
-    with pytest.raises(TypeError, match="comes from a queue"):
+def test_uninitialized_record_rejects_field_access(name):
+    with pytest.raises(TypeError, match="not initialized; use a record returned by a queue"):
         getattr(JobRecord.__new__(JobRecord), name)
 
 
-def test_one_that_was_refused_may_be_filled_after_all():
+def test_init_can_be_retried_after_failure():
     job = JobRecord.__new__(JobRecord)
     with pytest.raises(CorruptRecord):
         job.__init__(record_of(fresh()).key, b"\x01")
@@ -169,7 +175,7 @@ def test_one_that_was_refused_may_be_filled_after_all():
     assert job == record_of(fresh())
 
 
-def test_it_is_not_pickled_copied_or_subclassed():
+def test_record_cannot_be_pickled_copied_or_subclassed():
     for attempt in (pickle.dumps, copy.copy, copy.deepcopy):
         with pytest.raises(TypeError):
             attempt(record_of(fresh()))
@@ -177,7 +183,7 @@ def test_it_is_not_pickled_copied_or_subclassed():
         type("Other", (JobRecord,), {})
 
 
-def test_the_repr_is_short_and_shows_no_payload():
+def test_record_repr_is_short_and_omits_payload():
     job = record_of(leased(attempts=2, payload=b"secret"))
     assert repr(job) == f"<JobRecord {UUID(bytes=JOB_ID)} embed leased attempts=2>"
     assert "\x1b" not in repr(record_of(fresh(kind="\x1b[2J")))
@@ -194,11 +200,11 @@ def test_the_repr_is_short_and_shows_no_payload():
         ((JobEvent(1, "failed"),), None),
     ],
 )
-def test_the_last_error_is_what_the_newest_failure_said(events, error):
+def test_last_error_comes_from_latest_failure(events, error):
     assert record_of(fresh(events=events)).last_error == error
 
 
-def test_importing_the_codec_imports_nothing_else():
+def test_codec_imports_no_other_modules():
     program = (
         "import sys, importlib.util as u\n"
         "before = set(sys.modules)\n"

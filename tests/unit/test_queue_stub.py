@@ -1,4 +1,4 @@
-"""What editors show of the compiled verbs of a queue is what `help` shows."""
+"""The compiled methods of Queue match their type stub, so editors and `help` show the same thing."""
 
 import ast
 import inspect
@@ -8,29 +8,29 @@ import telha_queue
 from telha_queue import Queue, Scope
 
 STUB = ast.parse(Path(telha_queue.__file__).with_name("_facade.pyi").read_text())
-VERBS = {
-    verb.name: verb
+METHODS = {
+    method.name: method
     for node in STUB.body
     if isinstance(node, ast.ClassDef) and node.name == "QueueBase"
-    for verb in node.body
-    if isinstance(verb, ast.FunctionDef)
+    for method in node.body
+    if isinstance(method, ast.FunctionDef)
 }
 
 
-def test_docstrings_and_types_are_those_of_the_stub():
-    assert VERBS.keys() == {"enqueue", "lease_next", "lease_next_any", "complete"}
-    for name, stub in VERBS.items():
-        verb = getattr(Queue, name)
-        assert inspect.getdoc(verb) == ast.get_docstring(stub)
+def test_docstrings_and_annotations_match_stub():
+    assert METHODS.keys() == {"enqueue", "lease_next", "lease_next_any", "complete"}
+    for name, stub in METHODS.items():
+        method = getattr(Queue, name)
+        assert inspect.getdoc(method) == ast.get_docstring(stub)
         arguments = [*stub.args.args[1:], *stub.args.kwonlyargs]
-        told = {argument.arg: ast.unparse(argument.annotation) for argument in arguments}
-        assert verb.__annotations__ == told | {"return": ast.unparse(stub.returns)}
+        annotations = {argument.arg: ast.unparse(argument.annotation) for argument in arguments}
+        assert method.__annotations__ == annotations | {"return": ast.unparse(stub.returns)}
 
 
-def test_a_subclass_can_wrap_a_compiled_verb(engine, clock):
-    class Shouting(Queue):
+def test_subclass_can_override_compiled_method(engine, clock):
+    class UppercaseQueue(Queue):
         def enqueue(self, scope, kind, *arguments, **options):
             return super().enqueue(scope, kind.upper(), *arguments, **options)
 
-    with Shouting(engine, clock=clock) as queue:
+    with UppercaseQueue(engine, clock=clock) as queue:
         assert queue.enqueue(Scope.SYSTEM, "kind", b"x", priority=3).kind == "KIND"

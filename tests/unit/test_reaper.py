@@ -1,4 +1,4 @@
-"""The thread of the reaper: what goes wrong around it neither ends it silently nor leaves anybody waiting."""
+"""Failures in or around the reaper thread neither stop it silently nor leave waiters blocked."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from telha_queue.job import ReapReport
 from telha_queue.reaper import BUSY_JOBS, Reaper
 from telha_queue.testing import memory_queue
 
-PATIENCE_SECS = 20
+TIMEOUT_SECS = 20
 
 
-class Empty:
+class EmptyQueue:
     """A queue in which nothing expires."""
 
     def reap_expired(self, now_us=None):
@@ -24,7 +24,7 @@ class Empty:
 
 @pytest.fixture
 def start():
-    """start(...): a reaper that is stopped after the test."""
+    """start(queue, on_pass): start a reaper and stop it at teardown."""
     reapers = []
 
     def build(queue, on_pass=None):
@@ -37,23 +37,23 @@ def start():
         reaper.stop()
 
 
-def no_room(self):
+def fail_to_start(self):
     raise RuntimeError("can't start new thread")
 
 
-def test_a_queue_whose_reaper_could_not_start_has_none_and_may_try_again(monkeypatch):
+def test_start_reaper_can_be_retried_after_failure(monkeypatch):
     with memory_queue() as queue:
         with monkeypatch.context() as patched:
-            patched.setattr(threading.Thread, "start", no_room)
+            patched.setattr(threading.Thread, "start", fail_to_start)
             with pytest.raises(RuntimeError):
                 queue.start_reaper()
         assert queue._reaper is None
-        assert queue.start_reaper().wait_pass(beyond=0, timeout_secs=PATIENCE_SECS)
+        assert queue.start_reaper().wait_pass(beyond=0, timeout_secs=TIMEOUT_SECS)
 
 
-def test_nobody_waits_for_a_reaper_that_does_not_run(monkeypatch):
-    monkeypatch.setattr(threading.Thread, "start", no_room)
-    reaper = Reaper(Empty(), 3600)
+def test_wait_pass_returns_if_reaper_is_not_running(monkeypatch):
+    monkeypatch.setattr(threading.Thread, "start", fail_to_start)
+    reaper = Reaper(EmptyQueue(), 3600)
     assert not reaper.wait_pass(beyond=0)
     with pytest.raises(RuntimeError):
         reaper.start()
@@ -61,55 +61,55 @@ def test_nobody_waits_for_a_reaper_that_does_not_run(monkeypatch):
     reaper.stop()
 
 
-def test_a_callback_that_raises_is_logged_and_the_reaper_goes_on(start, caplog):
+def test_reaper_logs_callback_error_and_continues(start, caplog):
     def on_pass(outcome):
-        raise ValueError("not mine")
+        raise ValueError("callback bug")
 
     with caplog.at_level(logging.ERROR, "telha_queue.reaper"):
-        reaper = start(Empty(), on_pass)
-        assert reaper.wait_pass(beyond=0, timeout_secs=PATIENCE_SECS)
-        assert reaper.wait_pass(reaper.run_now(), timeout_secs=PATIENCE_SECS)
+        reaper = start(EmptyQueue(), on_pass)
+        assert reaper.wait_pass(beyond=0, timeout_secs=TIMEOUT_SECS)
+        assert reaper.wait_pass(reaper.run_now(), timeout_secs=TIMEOUT_SECS)
     assert "on_pass failed; the reaper continues" in caplog.messages
-    assert "not mine" in caplog.text
+    assert "callback bug" in caplog.text
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnhandledThreadExceptionWarning")
-def test_a_waiter_is_told_when_the_thread_ends(start):
-    leave = threading.Event()
+def test_wait_pass_returns_when_thread_exits(start):
+    may_exit = threading.Event()
 
     def on_pass(outcome):
-        leave.wait(PATIENCE_SECS)
+        may_exit.wait(TIMEOUT_SECS)
         raise SystemExit
 
-    reaper = start(Empty(), on_pass)
-    leave.set()
+    reaper = start(EmptyQueue(), on_pass)
+    may_exit.set()
     assert not reaper.wait_pass(beyond=0)
     assert not reaper.wait_pass(reaper.run_now())
 
 
-def test_a_failing_pass_is_told_and_counted(start):
-    class Full:
+def test_failed_pass_is_reported_and_counted(start):
+    class FullDiskQueue:
         def reap_expired(self, now_us=None):
             raise StorageError("full")
 
-    told = []
-    reaper = start(Full(), told.append)
-    assert reaper.wait_pass(beyond=0, timeout_secs=PATIENCE_SECS)
-    assert (reaper.passes, str(told[0])) == (1, "full")
+    outcomes = []
+    reaper = start(FullDiskQueue(), outcomes.append)
+    assert reaper.wait_pass(beyond=0, timeout_secs=TIMEOUT_SECS)
+    assert (reaper.passes, str(outcomes[0])) == (1, "full")
 
 
-class Behind:
-    """A queue with more to archive than one pass does."""
+class BackloggedQueue:
+    """A queue with more jobs to archive than one pass can handle."""
 
-    left = 3 * BUSY_JOBS
+    remaining = 3 * BUSY_JOBS
 
     def reap_expired(self, now_us=None):
-        done = min(self.left, BUSY_JOBS)
-        self.left -= done
+        done = min(self.remaining, BUSY_JOBS)
+        self.remaining -= done
         return ReapReport(0, 0, archived=done)
 
 
-def test_a_pass_that_left_something_to_archive_is_followed_by_another_before_its_time(start):
-    queue = Behind()
-    assert start(queue).wait_pass(beyond=3, timeout_secs=PATIENCE_SECS)
-    assert queue.left == 0
+def test_archive_backlog_triggers_early_pass(start):
+    queue = BackloggedQueue()
+    assert start(queue).wait_pass(beyond=3, timeout_secs=TIMEOUT_SECS)
+    assert queue.remaining == 0

@@ -1,4 +1,4 @@
-"""Records: the compiled codec and its readable twin write the same bytes and read the same fields."""
+"""The compiled record codec and the reference implementation write the same bytes and read the same fields."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from samples import NOW, fresh, leased, records
 from telha_queue._codec import decode_record, encode_record
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model import record as twin
+from telha_queue.model import record as reference
 from telha_queue.model.record import RecordFields, WiderEvent
 
 CODECS = [
     pytest.param((encode_record, decode_record), id="compiled"),
-    pytest.param((twin.encode, twin.decode), id="twin"),
+    pytest.param((reference.encode, reference.decode), id="reference"),
 ]
 
 
@@ -25,19 +25,19 @@ def codec(request):
 
 
 def values_of(fields: RecordFields) -> list:
-    """The record's array as msgpack has it, to be bent out of shape."""
-    return msgpack.unpackb(twin.encode(fields)[1:])
+    """Return the record's MessagePack array as a list that a test can modify."""
+    return msgpack.unpackb(reference.encode(fields)[1:])
 
 
-def stored(values: list, version: int = 1) -> bytes:
+def pack_record(values: list, version: int = 1) -> bytes:
     return bytes([version]) + msgpack.packb(values)
 
 
 @given(records())
-def test_any_record_comes_back_as_it_was(fields):
+def test_record_round_trip(fields):
     value = encode_record(fields)
-    assert value == twin.encode(fields)
-    for decoded in (decode_record(value), twin.decode(value)):
+    assert value == reference.encode(fields)
+    for decoded in (decode_record(value), reference.decode(value)):
         assert decoded == fields
         assert [getattr(event, "extra", ()) for event in decoded.events] == [
             getattr(event, "extra", ()) for event in fields.events
@@ -45,12 +45,12 @@ def test_any_record_comes_back_as_it_was(fields):
 
 
 @given(records())
-def test_there_is_one_encoding_of_a_record(fields):
+def test_record_encoding_is_canonical(fields):
     value = encode_record(fields)
-    assert encode_record(decode_record(value)) == twin.encode(twin.decode(value)) == value
+    assert encode_record(decode_record(value)) == reference.encode(reference.decode(value)) == value
 
 
-def test_a_record_is_its_version_and_an_array(codec):
+def test_record_is_version_byte_and_array(codec):
     encode, _ = codec
     value = encode(fresh())
     assert value[0] == 1
@@ -60,7 +60,7 @@ def test_a_record_is_its_version_and_an_array(codec):
     ]  # fmt: skip
 
 
-def test_only_a_merged_heartbeat_has_a_count(codec):
+def test_only_merged_heartbeat_stores_count(codec):
     encode, decode = codec
     events = (JobEvent(1, "leased", "w1"), JobEvent(2, "extended", None, 3, 9))
     value = encode(leased(events=events))
@@ -76,61 +76,61 @@ WITH_TAIL = fresh(
 
 
 @pytest.mark.parametrize("field_count", range(15, 35))
-def test_fields_that_an_older_writer_did_not_know_read_as_empty(codec, field_count):
+def test_missing_trailing_fields_decode_as_defaults(codec, field_count):
     _, decode = codec
-    whole = WITH_TAIL._replace(
+    complete = WITH_TAIL._replace(
         payload_bytes=7, reaped_worker_id="w0", events_dropped=4, crashes=2, lease_ttl_us=9, headers=("a", "b")
     )
-    decoded = decode(stored(values_of(whole)[:field_count]))
+    decoded = decode(pack_record(values_of(complete)[:field_count]))
     absent = {name: RecordFields._field_defaults[name] for name in RecordFields._fields[field_count:]}
-    assert decoded == whole._replace(**absent)
+    assert decoded == complete._replace(**absent)
 
 
-def test_the_tail_is_written_as_far_as_its_last_value(codec):
+def test_trailing_null_fields_are_omitted(codec):
     encode, decode = codec
     names = RecordFields._fields[22:-1]
     for count, name in enumerate(names, 1):
-        alone = fresh(**{name: getattr(WITH_TAIL, name)})
-        assert values_of(alone)[22:] == [None] * (count - 1) + [getattr(WITH_TAIL, name)]
-        assert decode(encode(alone)) == alone
-        assert encode(decode(stored([*values_of(alone), *[None] * (len(names) - count)]))) == encode(alone)
+        record = fresh(**{name: getattr(WITH_TAIL, name)})
+        assert values_of(record)[22:] == [None] * (count - 1) + [getattr(WITH_TAIL, name)]
+        assert decode(encode(record)) == record
+        assert encode(decode(pack_record([*values_of(record), *[None] * (len(names) - count)]))) == encode(record)
     assert values_of(fresh(extra=("tag",)))[22:] == [None] * len(names) + ["tag"]
 
 
 @pytest.mark.parametrize(
-    ("name", "wrong"),
+    ("name", "invalid"),
     [("expires_at", 2**63), ("progress", 1_000_001), ("progress_text", b"a"), ("durable_continuation", "b"),
      ("result", "c"), ("result_bytes", 2**63), ("expires_at", "soon"), ("progress", -1),
      ("unique_key", b"d"), ("unique_until", 2**63), ("depends_on", b"e" * 15), ("dependency_policy", "hold"),
      ("waits_for", "f" * 16), ("held_not_before", -1), ("has_dependents", True)],
 )  # fmt: skip
-def test_a_tail_of_another_shape_is_refused(codec, name, wrong):
+def test_decode_rejects_invalid_trailing_field(codec, name, invalid):
     _, decode = codec
     values = values_of(WITH_TAIL)
-    values[RecordFields._fields.index(name)] = wrong
+    values[RecordFields._fields.index(name)] = invalid
     with pytest.raises(CorruptRecord, match=name):
-        decode(stored(values))
+        decode(pack_record(values))
 
 
-def test_fields_of_a_newer_writer_are_kept(codec):
+def test_unknown_record_fields_are_preserved(codec):
     encode, decode = codec
     values = [*values_of(WITH_TAIL), "tag", None, -7, [True, [b"deep", 2**64 - 1]]]
-    decoded = decode(stored(values))
+    decoded = decode(pack_record(values))
     assert decoded.extra == ("tag", None, -7, (True, (b"deep", 2**64 - 1)))
-    assert encode(decoded) == stored(values)
+    assert encode(decoded) == pack_record(values)
 
 
-def test_fields_that_a_newer_writer_gave_an_event_are_kept(codec):
+def test_unknown_event_fields_are_preserved(codec):
     encode, decode = codec
     values = values_of(fresh())
     values[14] = [[NOW, "enqueued", None, 1, NOW, "host-7", [1, 2]]]
-    (event,) = decode(stored(values)).events
+    (event,) = decode(pack_record(values)).events
     assert isinstance(event, WiderEvent)
     assert event.extra == ("host-7", (1, 2))
-    assert encode(decode(stored(values))) == stored(values)
+    assert encode(decode(pack_record(values))) == pack_record(values)
 
 
-def test_longer_forms_of_another_writer_are_read(codec):
+def test_decode_accepts_non_minimal_encodings(codec):
     _, decode = codec
     value = encode_record(fresh())
     longer = value.replace(b"\xa5embed", b"\xdb\x00\x00\x00\x05embed").replace(
@@ -141,26 +141,26 @@ def test_longer_forms_of_another_writer_are_read(codec):
 
 
 @pytest.mark.parametrize("version", [0, 2, 255])
-def test_another_version_is_told_apart_from_damage(codec, version):
+def test_unknown_version_is_distinguished_from_corruption(codec, version):
     _, decode = codec
     with pytest.raises(UnsupportedVersion):
-        decode(stored(values_of(fresh()), version))
+        decode(pack_record(values_of(fresh()), version))
     with pytest.raises(UnsupportedVersion):
         decode(bytes([version]) + b"whatever a newer release may write")
 
 
 @pytest.mark.parametrize("state", JobState)
-def test_a_lease_is_there_exactly_when_the_state_is_leased(codec, state):
+def test_lease_fields_must_match_state(codec, state):
     _, decode = codec
     index = RecordFields._fields.index
     for worker_id, deadline in [(None, None), ("w1", None), (None, NOW), ("w1", NOW)]:
         values = values_of(fresh())
         values[index("state")], values[index("worker_id")], values[index("lease_deadline")] = state, worker_id, deadline
         if (worker_id is not None, deadline is not None) == (state == JobState.LEASED,) * 2:
-            assert decode(stored(values)).state == state
+            assert decode(pack_record(values)).state == state
         else:
             with pytest.raises(CorruptRecord):
-                decode(stored(values))
+                decode(pack_record(values))
 
 
 @pytest.mark.parametrize(
@@ -194,16 +194,16 @@ def test_a_lease_is_there_exactly_when_the_state_is_leased(codec, state):
     ],
     ids=repr,
 )
-def test_a_record_that_no_reader_would_accept_is_not_written(codec, change):
+def test_encode_rejects_invalid_record(codec, change):
     encode, _ = codec
     with pytest.raises(InvalidArgument):
         encode(fresh(**change))
 
 
-def test_the_message_names_the_field_and_quotes_nothing(codec):
+def test_corruption_error_names_field_without_its_value(codec):
     _, decode = codec
     values = values_of(fresh(payload=b"secret"))
     values[1] = "secret" * 40
     with pytest.raises(CorruptRecord) as caught:
-        decode(stored(values))
+        decode(pack_record(values))
     assert str(caught.value) == "record: kind"

@@ -1,4 +1,4 @@
-"""The users' test kit: what `drain` runs, and what `assert_enqueued` finds and says."""
+"""The `drain` and `assert_enqueued` helpers of telha_queue.testing."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def queue() -> Queue:
     return queue
 
 
-def test_both_take_the_same_filter_of_kinds(queue: Queue) -> None:
+def test_drain_and_assert_enqueued_filter_by_kind(queue: Queue) -> None:
     assert [job.kind for job in assert_enqueued(queue, kinds="embed", count=2)] == ["embed", "embed:big"]
     assert_enqueued(queue, kinds=Exact("embed"), count=1)
     assert_enqueued(queue, kinds=("ocr", "embed"), count=3)
@@ -26,17 +26,17 @@ def test_both_take_the_same_filter_of_kinds(queue: Queue) -> None:
     assert_enqueued(queue, kinds="embed", state=JobState.PENDING, count=0)
 
 
-def test_what_is_missing_is_said_beside_what_is_there(queue: Queue) -> None:
+def test_assert_enqueued_failure_lists_existing_jobs(queue: Queue) -> None:
     with pytest.raises(AssertionError, match=r"expected at least one job with kinds=tidy, found 0; .* 1 ocr"):
         assert_enqueued(queue, kinds="tidy")
 
 
-def test_a_handler_that_raises_fails_its_job(queue: Queue) -> None:
+def test_drain_fails_job_when_handler_raises(queue: Queue) -> None:
     done: Outcomes = [*drain(queue, lambda job: 1 // 0, scope=ACME)]
     assert [job.last_error for job in done] == ["ZeroDivisionError: integer division or modulo by zero"] * 3
 
 
-def test_help_lists_nothing_internal() -> None:
+def test_queue_hides_internal_methods() -> None:
     public = {name for name in dir(Queue) if not name.startswith("_")}
     assert "abandon" not in public
     assert {"ready_ticket", "wait_ready", "wake"} <= public

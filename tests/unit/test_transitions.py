@@ -1,4 +1,4 @@
-"""The compiled state machine writes the very bytes that the readable one says, whatever the job and the command."""
+"""The compiled state machine produces the same bytes as the reference implementation for every job and command."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from itertools import product
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from machines import PLAIN, held, job, outcome
-from samples import NOW, ids, records, uint32, uint64, words
+from samples import NOW, ids, records, strings, uint32, uint64
+from state_machines import BASE_EVENTS, holder_command, job, step_both
 
 from telha_queue import _codec
 from telha_queue._clock import MAX_TIME_US
@@ -20,45 +20,63 @@ from telha_queue.model.transitions import MAX_ATTEMPTS, MAX_GENERATION, Command,
 
 GRACE_US = 10
 TTL_US = 60_000_000
-MERGED = (*PLAIN, JobEvent(3, "extended", None, 4, 5))
-GATES = [None, NOW, NOW + 1]
-ENDS = [None, NOW, NOW + 1, NOW + TTL_US]
-"""When a job expires: each against the gates, and against what a failed attempt or a release waits for."""
+MERGED_EVENTS = (*BASE_EVENTS, JobEvent(3, "extended", None, 4, 5))
+NOT_BEFORE_TIMES = [None, NOW, NOW + 1]
+EXPIRY_TIMES = [None, NOW, NOW + 1, NOW + TTL_US]
+"""Chosen to fall on both sides of the not_before times and of the delay after a failure or release."""
 DEADLINES = [NOW - GRACE_US - 1, NOW - GRACE_US, NOW - GRACE_US + 1, NOW + TTL_US + 1]
 DELAYS = [None, 0, 5]
-HOW = {Operation.RELEASE: list(product(DELAYS, [Cause.ERROR])), Operation.FAIL: list(product(DELAYS, Cause))}
-"""Delays and causes of the verbs that look at them."""
-EXPIRING = {Operation.LEASE, Operation.RELEASE, Operation.REAP, Operation.RETRY, Operation.EXPIRE}
-BUDGETS = dict.fromkeys(Operation, (0,)) | {Operation.FAIL: (0, 2), Operation.REAP: (0, 1, 2)}
-COUNTS = [(0, 0), (3, 3), (4, 1), (MAX_ATTEMPTS, MAX_ATTEMPTS)]
+DELAYS_AND_CAUSES = {
+    Operation.RELEASE: list(product(DELAYS, [Cause.ERROR])),
+    Operation.FAIL: list(product(DELAYS, Cause)),
+}
+"""Listed only for the operations that use a delay or a cause."""
+CHECKS_EXPIRY = {Operation.LEASE, Operation.RELEASE, Operation.REAP, Operation.RETRY, Operation.EXPIRE}
+CRASH_LIMITS = dict.fromkeys(Operation, (0,)) | {Operation.FAIL: (0, 2), Operation.REAP: (0, 1, 2)}
+ATTEMPTS_AND_CRASHES = [(0, 0), (3, 3), (4, 1), (MAX_ATTEMPTS, MAX_ATTEMPTS)]
 
 
 @pytest.mark.parametrize("state", JobState)
-@pytest.mark.parametrize("verb", Operation)
-def test_every_guard_of_every_verb_in_every_state(state, verb):
+@pytest.mark.parametrize("operation", Operation)
+def test_transition_guards_match_reference(state, operation):
     deadlines = DEADLINES if state == JobState.LEASED else [None]
-    ends = ENDS if verb in EXPIRING else [None]
+    expiry_times = EXPIRY_TIMES if operation in CHECKS_EXPIRY else [None]
     records = [
-        job(state, not_before=gate, lease_deadline=deadline, attempts=attempts, crashes=crashes, max_attempts=ceiling,
-            reaped_worker_id=reaped, events=events, expires_at=end)
-        for gate, deadline, (attempts, crashes), ceiling, reaped, events, end in product(
-            GATES, deadlines, COUNTS, [None, 1, 5], [None, "w1", "w2"], [PLAIN, MERGED], ends
+        job(
+            state,
+            not_before=not_before,
+            lease_deadline=deadline,
+            attempts=attempts,
+            crashes=crashes,
+            max_attempts=max_attempts,
+            reaped_worker_id=reaped,
+            events=events,
+            expires_at=expires_at,
         )
-    ]  # fmt: skip
-    commands = [
-        Command(verb, worker, generation, TTL_US, "it broke", b"so far", retryable, accept_late, *how)
-        for worker, generation, retryable, accept_late in product(["w1", "w2"], [7, 6], [True, False], [True, False])
-        for how in HOW.get(verb, [(None, Cause.ERROR)])
+        for not_before, deadline, (attempts, crashes), max_attempts, reaped, events, expires_at in product(
+            NOT_BEFORE_TIMES,
+            deadlines,
+            ATTEMPTS_AND_CRASHES,
+            [None, 1, 5],
+            [None, "w1", "w2"],
+            [BASE_EVENTS, MERGED_EVENTS],
+            expiry_times,
+        )
     ]
-    policies = [Policy(max_attempts=5, lease_grace_us=GRACE_US, max_crashes=budget) for budget in BUDGETS[verb]]
+    commands = [
+        Command(operation, worker, generation, TTL_US, "it broke", b"so far", retryable, accept_late, *delay_and_cause)
+        for worker, generation, retryable, accept_late in product(["w1", "w2"], [7, 6], [True, False], [True, False])
+        for delay_and_cause in DELAYS_AND_CAUSES.get(operation, [(None, Cause.ERROR)])
+    ]
+    policies = [Policy(max_attempts=5, lease_grace_us=GRACE_US, max_crashes=limit) for limit in CRASH_LIMITS[operation]]
     for record, command, policy in product(records, commands, policies):
-        outcome(record, command, policy=policy)
+        step_both(record, command, policy=policy)
 
 
 @given(
     records(),
     st.sampled_from(Operation),
-    st.tuples(words, uint64, st.none() | words, st.binary(max_size=300), st.booleans(), st.booleans()),
+    st.tuples(strings, uint64, st.none() | strings, st.binary(max_size=300), st.booleans(), st.booleans()),
     st.booleans(),
     st.tuples(st.integers(0, MAX_TIME_US), st.integers(0, MAX_TIME_US), st.none() | st.integers(0, MAX_TIME_US)),
     st.sampled_from(Cause),
@@ -76,100 +94,114 @@ def test_every_guard_of_every_verb_in_every_state(state, verb):
         }
     ),
 )
-def test_any_record_under_any_command(record, verb, arguments, holds, times, cause, policy, further):
+def test_random_transitions_match_reference(record, operation, arguments, is_holder, times, cause, policy, options):
     worker_id, generation, detail, continuation, retryable, accept_late = arguments
-    if holds:
+    if is_holder:
         worker_id, generation = record.worker_id or record.reaped_worker_id or worker_id, record.lease_generation
     now_us, ttl_us, delay_us = times
     command = Command(
-        verb, worker_id, generation, ttl_us, detail, continuation, retryable, accept_late, delay_us, cause, **further
+        operation,
+        worker_id,
+        generation,
+        ttl_us,
+        detail,
+        continuation,
+        retryable,
+        accept_late,
+        delay_us,
+        cause,
+        **options,
     )
-    outcome(record, command, now_us, policy)
+    step_both(record, command, now_us, policy)
 
 
 @pytest.mark.parametrize("floor", [0, 7, 8, 9, 10**15, MAX_GENERATION])
-def test_a_lease_starts_at_the_floor_and_what_was_reaped_below_it_is_not_finished_late(floor):
+def test_generation_floor_applies_to_lease_and_late_completion(floor):
     policy = Policy(generation_floor=floor)
-    leased = outcome(job(JobState.PENDING), Command(Operation.LEASE, "w2", ttl_us=1), policy=policy)
+    leased = step_both(job(JobState.PENDING), Command(Operation.LEASE, "w2", ttl_us=1), policy=policy)
     assert leased.lease_generation == max(8, floor)
     for state in (JobState.PENDING, JobState.DEAD):
-        late = outcome(job(state, reaped_worker_id="w1"), held(Operation.COMPLETE, accept_late=True), policy=policy)
+        late = step_both(
+            job(state, reaped_worker_id="w1"), holder_command(Operation.COMPLETE, accept_late=True), policy=policy
+        )
         assert late is Rejection.LEASE_CONFLICT if floor > 7 else late.state == JobState.COMPLETED
 
 
-def test_a_restore_ends_a_lease_whoever_has_it_and_counts_no_attempt():
+def test_restore_ends_lease_without_using_attempt():
     before = job(JobState.LEASED, attempts=2)
-    moved = outcome(before, Command(Operation.RESTORE))
-    assert (moved.state, moved.worker_id, moved.not_before) == (JobState.PENDING, None, None)
-    assert (moved.attempts, moved.crashes, moved.lease_generation) == (2, 0, before.lease_generation)
-    assert moved.events[-1][:3] == (NOW, "restored", "w1")
+    after = step_both(before, Command(Operation.RESTORE))
+    assert (after.state, after.worker_id, after.not_before) == (JobState.PENDING, None, None)
+    assert (after.attempts, after.crashes, after.lease_generation) == (2, 0, before.lease_generation)
+    assert after.events[-1][:3] == (NOW, "restored", "w1")
 
 
-def test_the_last_generation_is_never_leased_past():
+def test_lease_generation_cannot_overflow():
     lease = Command(Operation.LEASE, "w2", ttl_us=1)
-    assert outcome(job(JobState.PENDING, lease_generation=MAX_GENERATION), lease) is Rejection.INVALID_TRANSITION
-    last = outcome(job(JobState.PENDING, lease_generation=MAX_GENERATION - 1), lease)
+    assert step_both(job(JobState.PENDING, lease_generation=MAX_GENERATION), lease) is Rejection.INVALID_TRANSITION
+    last = step_both(job(JobState.PENDING, lease_generation=MAX_GENERATION - 1), lease)
     assert last.lease_generation == MAX_GENERATION
 
 
-@pytest.mark.parametrize("verb", [Operation.EXTEND, Operation.CHECKPOINT, Operation.RELEASE, Operation.FAIL])
-def test_times_saturate_at_the_end_of_time(verb):
-    command = held(verb, ttl_us=MAX_TIME_US, delay_us=MAX_TIME_US)
-    moved = outcome(job(JobState.LEASED), command, MAX_TIME_US)
-    assert MAX_TIME_US in (moved.lease_deadline, moved.not_before)
+@pytest.mark.parametrize("operation", [Operation.EXTEND, Operation.CHECKPOINT, Operation.RELEASE, Operation.FAIL])
+def test_timestamps_saturate_at_max_time(operation):
+    command = holder_command(operation, ttl_us=MAX_TIME_US, delay_us=MAX_TIME_US)
+    after = step_both(job(JobState.LEASED), command, MAX_TIME_US)
+    assert MAX_TIME_US in (after.lease_deadline, after.not_before)
 
 
-def test_a_grace_without_end_is_never_over():
+def test_lease_grace_saturates_at_max_time():
     policy = Policy(lease_grace_us=MAX_TIME_US)
-    assert outcome(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US - 1, policy) is Rejection.NOT_DUE
-    assert outcome(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US, policy).state == JobState.PENDING
+    assert step_both(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US - 1, policy) is Rejection.NOT_DUE
+    assert step_both(job(JobState.LEASED), Command(Operation.REAP), MAX_TIME_US, policy).state == JobState.PENDING
 
 
 @pytest.mark.parametrize("size", [0, 1, 9, 10, 255, 256, 65_536])
-def test_a_checkpoint_tells_its_length(size):
-    moved = outcome(job(JobState.LEASED), held(Operation.CHECKPOINT, continuation=bytes(size)))
-    assert moved.events[-1].detail == f"{size} bytes"
+def test_checkpoint_event_records_size(size):
+    after = step_both(job(JobState.LEASED), holder_command(Operation.CHECKPOINT, continuation=bytes(size)))
+    assert after.events[-1].detail == f"{size} bytes"
 
 
-def test_a_buried_job_tells_whose_lease_it_was():
+def test_final_reap_event_names_worker():
     for worker_id in ("", "w1", "wörker" * 40, "x" * 70_000):
         record = job(JobState.LEASED, worker_id=worker_id, attempts=9)
-        assert outcome(record, Command(Operation.REAP)).events[-1].detail == f"lease of {worker_id} expired"
+        assert step_both(record, Command(Operation.REAP)).events[-1].detail == f"lease of {worker_id} expired"
 
 
-def test_nobody_is_not_the_worker_with_no_name():
+def test_empty_worker_id_does_not_match_absent_worker():
     late = Command(Operation.COMPLETE, "", 7, accept_late=True)
-    assert outcome(job(JobState.PENDING), late) is Rejection.LEASE_CONFLICT
-    assert outcome(job(JobState.PENDING, reaped_worker_id=""), late).state == JobState.COMPLETED
+    assert step_both(job(JobState.PENDING), late) is Rejection.LEASE_CONFLICT
+    assert step_both(job(JobState.PENDING, reaped_worker_id=""), late).state == JobState.COMPLETED
 
 
-def test_a_merged_heartbeat_counts_up_to_its_limit():
+def test_merged_heartbeat_count_at_limit():
     for count in (1, 2, MAX_ATTEMPTS - 1, MAX_ATTEMPTS, MAX_GENERATION):
-        events = (*PLAIN, JobEvent(3, "extended", "why", count, 5))
-        assert outcome(job(JobState.LEASED, events=events), held(Operation.EXTEND)).events[-1].detail == "why"
+        events = (*BASE_EVENTS, JobEvent(3, "extended", "why", count, 5))
+        assert (
+            step_both(job(JobState.LEASED, events=events), holder_command(Operation.EXTEND)).events[-1].detail == "why"
+        )
 
 
 @pytest.mark.parametrize("count", [0, 1, 2, 15, 16, 255, 256, 257, 258, 400])
-def test_a_trail_keeps_its_first_event_and_the_newest(count):
+def test_event_trail_keeps_first_and_newest_events(count):
     events = tuple(JobEvent(at, "stats", f"line {at}") for at in range(count))
-    moved = outcome(job(JobState.LEASED, events=events), held(Operation.STATS, detail="newest"))
-    assert len(moved.events) == min(count + 1, 257)
-    assert len(moved.events) + moved.events_dropped == count + 1
-    assert moved.events[0] == (*events, moved.events[-1])[0]
+    after = step_both(job(JobState.LEASED, events=events), holder_command(Operation.STATS, detail="newest"))
+    assert len(after.events) == min(count + 1, 257)
+    assert len(after.events) + after.events_dropped == count + 1
+    assert after.events[0] == (*events, after.events[-1])[0]
 
 
 @pytest.mark.parametrize("size", [1, 1000, 16_384, 32_767, 32_768, 65_535, 65_536, 65_537, 200_000])
 @pytest.mark.parametrize("count", [0, 1, 2, 3, 70])
-def test_a_trail_keeps_at_most_64_kib_of_text(count, size):
+def test_event_trail_size_limit_keeps_newest_event(count, size):
     events = tuple(JobEvent(at, "stats", "é" * (size // 2)) for at in range(count))
-    moved = outcome(job(JobState.LEASED, events=events), held(Operation.STATS, detail="x" * size))
-    assert moved.events[-1].detail == "x" * size
+    after = step_both(job(JobState.LEASED, events=events), holder_command(Operation.STATS, detail="x" * size))
+    assert after.events[-1].detail == "x" * size
 
 
-def test_a_trail_grown_by_many_steps_stays_equal_to_the_readable_one():
+def test_long_event_trail_matches_reference():
     record = job(JobState.PENDING, lease_generation=0, events=(JobEvent(0, "enqueued"),))
     value, now_us = encode(record), 1
-    verbs = [
+    operations = [
         Operation.LEASE,
         Operation.EXTEND,
         Operation.EXTEND,
@@ -179,8 +211,8 @@ def test_a_trail_grown_by_many_steps_stays_equal_to_the_readable_one():
         Operation.RELEASE,
     ]
     for _ in range(120):
-        for verb in verbs:
-            command = Command(verb, "w1", record.lease_generation, TTL_US, "a line of text", b"continuation")
+        for operation in operations:
+            command = Command(operation, "w1", record.lease_generation, TTL_US, "a line of text", b"continuation")
             record = transitions.step(record, command, now_us, Policy())
             value = _codec.step(value, command, now_us, Policy())
             now_us += 1
@@ -189,24 +221,24 @@ def test_a_trail_grown_by_many_steps_stays_equal_to_the_readable_one():
 
 
 @pytest.mark.parametrize("name", ["lease_generation", "ttl_us", "delay_us", "cause"])
-def test_arguments_of_another_type_or_range_are_refused(name):
+def test_step_rejects_invalid_numbers(name):
     value = encode(job(JobState.LEASED))
     for bad in (True, 1.0, "1", *([None] if name != "delay_us" else [])):
         with pytest.raises(InvalidType):
-            _codec.step(value, held(Operation.EXTEND, **{name: bad}), NOW, Policy())
+            _codec.step(value, holder_command(Operation.EXTEND, **{name: bad}), NOW, Policy())
     for bad in (-1, 2**64):
         with pytest.raises(InvalidArgument):
-            _codec.step(value, held(Operation.EXTEND, **{name: bad}), NOW, Policy())
+            _codec.step(value, holder_command(Operation.EXTEND, **{name: bad}), NOW, Policy())
 
 
-def test_text_that_is_no_text_is_refused():
+def test_step_rejects_invalid_detail_and_continuation():
     value = encode(job(JobState.LEASED))
     with pytest.raises(InvalidArgument):
-        _codec.step(value, held(Operation.STATS, detail="\udc80"), NOW, Policy())
+        _codec.step(value, holder_command(Operation.STATS, detail="\udc80"), NOW, Policy())
     with pytest.raises(InvalidType):
-        _codec.step(value, held(Operation.CHECKPOINT, continuation="text"), NOW, Policy())
+        _codec.step(value, holder_command(Operation.CHECKPOINT, continuation="text"), NOW, Policy())
 
 
-def test_a_corrupt_record_is_never_moved():
+def test_step_rejects_corrupt_record():
     with pytest.raises(CorruptRecord):
-        _codec.step(encode(job(JobState.LEASED))[:-1], held(Operation.EXTEND), NOW, Policy())
+        _codec.step(encode(job(JobState.LEASED))[:-1], holder_command(Operation.EXTEND), NOW, Policy())

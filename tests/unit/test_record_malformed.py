@@ -1,4 +1,4 @@
-"""Bytes that no writer of ours made: compiled codec and twin refuse the same ones, with the same errors, cheaply."""
+"""The compiled and reference codecs reject the same malformed records, with the same error types and little memory."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from samples import fresh, leased
 from telha_queue._codec import JobRecord, decode_record, encode_key
 from telha_queue.errors import CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobEvent
-from telha_queue.model import record as twin
+from telha_queue.model import record as reference
 from telha_queue.model.record import RecordFields
 from tests.seed import SEED
 
 MUTANTS = int(os.environ.get("TELHA_MUTANTS", "20000"))
 
-WHOLE = twin.encode(fresh(extra=("later",)))
-RICH = twin.encode(
+SIMPLE = reference.encode(fresh(extra=("later",)))
+RICH = reference.encode(
     leased(
         idempotency_key="kéy",
         max_attempts=70_000,
@@ -45,34 +45,34 @@ RICH = twin.encode(
 
 
 def with_tail(raw: bytes, count: int = 1) -> bytes:
-    """A record whose fields behind the known ones are these raw bytes."""
-    packed = twin.encode(fresh(has_dependents=1))[1:]
+    """Return a record with `raw` appended after the known fields and declared as `count` more fields."""
+    packed = reference.encode(fresh(has_dependents=1))[1:]
     assert packed[:3] == b"\xdc\x00\x23"
     return b"\x01\xdc" + (35 + count).to_bytes(2) + packed[3:] + raw
 
 
 def with_field(name: str, raw: bytes) -> bytes:
-    """A record with the raw bytes of one field exchanged."""
-    packed = [msgpack.packb(value) for value in msgpack.unpackb(twin.encode(leased(has_dependents=1))[1:])]
+    """Return a record with the encoding of one field replaced by `raw`."""
+    packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(has_dependents=1))[1:])]
     packed[RecordFields._fields.index(name)] = raw
     return b"\x01\xdc\x00\x23" + b"".join(packed)
 
 
-def verdict(decode, value: bytes):
+def try_decode(decode, value: bytes):
     try:
         return decode(value)
     except CorruptRecord as error:
         return type(error)
 
 
-def assert_refused(value: bytes, error: type[CorruptRecord] = CorruptRecord) -> None:
-    assert verdict(decode_record, value) is error
-    assert verdict(twin.decode, value) is error
+def assert_both_reject(value: bytes, error: type[CorruptRecord] = CorruptRecord) -> None:
+    assert try_decode(decode_record, value) is error
+    assert try_decode(reference.decode, value) is error
 
 
-TAILS = {
+MALFORMED_TAILS = {
     "100,000 nested arrays": (b"\x91" * 100_000, 1),
-    "eight levels below the record": (b"\x91" * 8 + b"\xc0", 1),
+    "arrays nested eight deep": (b"\x91" * 8 + b"\xc0", 1),
     "array32 of 4 G": (b"\xdd\xff\xff\xff\xff", 1),
     "array16 of 64 K": (b"\xdc\xff\xff", 1),
     "bin32 of 4 G": (b"\xc6\xff\xff\xff\xff", 1),
@@ -95,36 +95,36 @@ TAILS = {
     "an overlong NUL": (b"\xa2\xc0\x80", 1),
     "an overlong slash": (b"\xa3\xe0\x80\xaf", 1),
     "past U+10FFFF": (b"\xa4\xf4\x90\x80\x80", 1),
-    "a character cut in two": (b"\xa2\xc3", 1),
-    "bad text behind good": (b"\xac12345678901\xff", 1),
-    "one field fewer than counted": (b"\xc0", 2),
-    "one field more than counted": (b"\xc0\xc0", 1),
+    "truncated UTF-8 sequence": (b"\xa2\xc3", 1),
+    "invalid UTF-8 after a valid prefix": (b"\xac12345678901\xff", 1),
+    "one field fewer than declared": (b"\xc0", 2),
+    "one field more than declared": (b"\xc0\xc0", 1),
 }
 
 
-@pytest.mark.parametrize(("raw", "count"), TAILS.values(), ids=TAILS)
-def test_a_hostile_later_field_is_refused(raw, count):
-    assert_refused(with_tail(raw, count))
+@pytest.mark.parametrize(("raw", "count"), MALFORMED_TAILS.values(), ids=MALFORMED_TAILS)
+def test_malformed_unknown_field_is_rejected(raw, count):
+    assert_both_reject(with_tail(raw, count))
 
 
-@pytest.mark.parametrize(("raw", "count"), TAILS.values(), ids=TAILS)
-def test_refusing_allocates_next_to_nothing(raw, count):
+@pytest.mark.parametrize(("raw", "count"), MALFORMED_TAILS.values(), ids=MALFORMED_TAILS)
+def test_rejection_allocates_little_memory(raw, count):
     value = with_tail(raw, count)
-    verdict(decode_record, value)
+    try_decode(decode_record, value)
     tracemalloc.start()
     try:
-        verdict(decode_record, value)
+        try_decode(decode_record, value)
         assert tracemalloc.get_traced_memory()[1] < 4096
     finally:
         tracemalloc.stop()
 
 
-def test_seven_levels_below_the_record_are_accepted():
+def test_maximum_nesting_depth_is_accepted():
     value = with_tail(b"\x91" * 7 + b"\xc0")
-    assert decode_record(value) == twin.decode(value)
+    assert decode_record(value) == reference.decode(value)
 
 
-FIELDS = [
+MALFORMED_FIELDS = [
     ("job_id", b"\xc4\x0f" + bytes(15)),
     ("job_id", b"\xb0" + b"i" * 16),
     ("job_id", b"\xc0"),
@@ -163,70 +163,70 @@ FIELDS = [
 ]
 
 
-@pytest.mark.parametrize(("name", "raw"), FIELDS, ids=lambda value: str(value)[:40])
-def test_a_known_field_of_another_shape_is_refused(name, raw):
-    assert_refused(with_field(name, raw))
+@pytest.mark.parametrize(("name", "raw"), MALFORMED_FIELDS, ids=lambda value: str(value)[:40])
+def test_malformed_known_field_is_rejected(name, raw):
+    assert_both_reject(with_field(name, raw))
 
 
-def test_an_event_may_nest_as_deep_as_the_record_may():
+def test_maximum_nesting_depth_is_accepted_in_event():
     value = with_field("events", b"\x91\x96\x01\xa1t\xc0\x01\x02" + b"\x91" * 5 + b"\xc0")
-    assert decode_record(value) == twin.decode(value)
+    assert decode_record(value) == reference.decode(value)
 
 
 @pytest.mark.parametrize("raw", [b"", b"\x01", b"\x01\xc0", b"\x01\x90", b"\x01\x9e" + b"\xc0" * 14, b"\x01\x80"])
-def test_what_is_no_array_of_fields_is_refused(raw):
-    assert_refused(raw)
+def test_missing_or_short_field_array_is_rejected(raw):
+    assert_both_reject(raw)
 
 
-def test_another_version_is_never_looked_into():
+def test_unknown_version_is_rejected_before_parsing():
     for version in {*range(256)} - {1}:
-        assert_refused(bytes([version]) + b"\xc1", UnsupportedVersion)
+        assert_both_reject(bytes([version]) + b"\xc1", UnsupportedVersion)
 
 
-@pytest.mark.parametrize("value", [WHOLE, RICH], ids=["whole", "rich"])
-def test_every_truncation_and_any_trailing_byte_is_refused(value):
+@pytest.mark.parametrize("value", [SIMPLE, RICH], ids=["simple", "rich"])
+def test_truncation_and_trailing_bytes_are_rejected(value):
     for end in range(len(value)):
-        assert_refused(value[:end])
+        assert_both_reject(value[:end])
     for byte in range(256):
-        assert_refused(value + bytes([byte]))
+        assert_both_reject(value + bytes([byte]))
 
 
-def mutant(rng: random.Random, value: bytes) -> bytes:
-    """The value with a few bytes flipped, exchanged, dropped, doubled or spliced in."""
-    bent = bytearray(value)
+def mutate(rng: random.Random, value: bytes) -> bytes:
+    """Return `value` with a few bytes flipped, replaced, deleted, duplicated or inserted."""
+    mutated = bytearray(value)
     for _ in range(rng.randint(1, 3)):
-        at = rng.randrange(1, len(bent))
+        offset = rng.randrange(1, len(mutated))
         match rng.randrange(5):
             case 0:
-                bent[at] ^= 1 << rng.randrange(8)
+                mutated[offset] ^= 1 << rng.randrange(8)
             case 1:
-                bent[at] = rng.choice(
+                mutated[offset] = rng.choice(
                     b"\x00\x7f\x80\x8f\x90\x9f\xa0\xbf\xc0\xc1\xc3\xc4\xc6\xca\xcf\xd3\xd9\xdc\xdd\xff"
                 )
             case 2:
-                del bent[at : at + rng.randint(1, 9)]
+                del mutated[offset : offset + rng.randint(1, 9)]
             case 3:
-                bent[at:at] = bent[at : at + rng.randint(1, 9)]
+                mutated[offset:offset] = mutated[offset : offset + rng.randint(1, 9)]
             case _:
-                bent[at:at] = rng.randbytes(rng.randint(1, 4))
-        if len(bent) < 2:
+                mutated[offset:offset] = rng.randbytes(rng.randint(1, 4))
+        if len(mutated) < 2:
             break
-    return bytes(bent)
+    return bytes(mutated)
 
 
-def test_codec_and_twin_agree_on_mutants():
+def test_codec_matches_reference_on_mutated_records():
     rng = random.Random(SEED)
     accepted = 0
     for _ in range(MUTANTS):
-        value = mutant(rng, rng.choice([WHOLE, RICH]))
-        compiled = verdict(decode_record, value)
-        assert compiled == verdict(twin.decode, value), value.hex()
+        value = mutate(rng, rng.choice([SIMPLE, RICH]))
+        compiled = try_decode(decode_record, value)
+        assert compiled == try_decode(reference.decode, value), value.hex()
         accepted += isinstance(compiled, RecordFields)
     assert 0 < accepted < MUTANTS
 
 
-def test_a_job_record_refuses_what_the_codec_refuses():
+def test_job_record_rejects_malformed_value():
     key = encode_key(bytes(32), 0, 128, fresh().created_at, fresh().job_id)
-    for value in (WHOLE[:-1], WHOLE + b"\xc0", b""):
+    for value in (SIMPLE[:-1], SIMPLE + b"\xc0", b""):
         with pytest.raises(CorruptRecord):
             JobRecord(key, value)

@@ -1,4 +1,4 @@
-"""Both state machines, asked together: a job, what is asked of it, and what they agree comes of it."""
+"""Helpers for differential tests of the compiled state machine against the Python reference implementation."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from telha_queue.model import transitions
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, Policy, Rejection
 
-DEFAULTS = Policy()
-PLAIN = (JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"))
+DEFAULT_POLICY = Policy()
+BASE_EVENTS = (JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"))
 
 
 def job(state: JobState, **changes: object) -> RecordFields:
@@ -27,22 +27,26 @@ def job(state: JobState, **changes: object) -> RecordFields:
         worker_id="w1" if is_leased else None,
         lease_deadline=NOW if is_leased else None,
         continuation=b"half way" if is_leased else None,
-        events=PLAIN,
+        events=BASE_EVENTS,
         payload_bytes=7,
         dead_reason="attempts" if state == JobState.DEAD else None,
     )
     return record._replace(**changes)
 
 
-def outcome(
-    record: RecordFields, command: Command, now_us: int = NOW, policy: Policy = DEFAULTS
+def step_both(
+    record: RecordFields, command: Command, now_us: int = NOW, policy: Policy = DEFAULT_POLICY
 ) -> RecordFields | Rejection:
-    """Ask both machines; return what they agree on."""
-    said = transitions.step(record, command, now_us, policy)
-    done = _codec.step(_codec.encode_record(record), command, now_us, policy)
-    assert done == (said if isinstance(said, Rejection) else _codec.encode_record(said)), (record, command, policy)
-    return said
+    """Apply a command with both implementations, assert that they agree and return the result."""
+    expected = transitions.step(record, command, now_us, policy)
+    actual = _codec.step(_codec.encode_record(record), command, now_us, policy)
+    assert actual == (expected if isinstance(expected, Rejection) else _codec.encode_record(expected)), (
+        record,
+        command,
+        policy,
+    )
+    return expected
 
 
-def held(verb: Operation, **arguments: object) -> Command:
-    return Command(verb, worker_id="w1", lease_generation=7)._replace(**arguments)
+def holder_command(operation: Operation, **arguments: object) -> Command:
+    return Command(operation, worker_id="w1", lease_generation=7)._replace(**arguments)
