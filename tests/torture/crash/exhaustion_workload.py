@@ -16,7 +16,7 @@ import telha_queue.data
 import telha_queue.transaction  # noqa: F401  # a lazy import would fail once descriptors run out
 from telha_queue import Queue, QueueConfig
 from telha_queue.errors import JobError
-from tests.rocks.kill_worker import SCOPES, tell
+from tests.rocks.kill_worker import SCOPES, emit
 from tests.torture.crash.workload import Worker
 
 MAX_JOBS = 12_000
@@ -53,9 +53,9 @@ class Workload:
         restore: Callable[[], None] | None = None,
     ) -> None:
         try:
-            tell("opening", name)
+            emit("opening", name)
             queue = Queue.open(self.path, self.config)
-            tell("open", name)
+            emit("open", name)
             worker = Worker(queue, name, f"{self.seed}.{name}")
             if exhaust is not None:
                 exhaust()
@@ -70,11 +70,11 @@ class Workload:
             if jobs == 0:
                 worker.steps(STEPS_AFTER_RESTORE)
             queue.close()
-            tell("closed", name)
+            emit("closed", name)
         except JobError as error:
-            tell("failed", name, type(error).__name__, str(error).replace("\n", " "))
+            emit("failed", name, type(error).__name__, str(error).replace("\n", " "))
         except BaseException as error:  # noqa: BLE001  # report every exception to the parent
-            tell("violation", "untyped", repr(error).replace("\n", " "))
+            emit("violation", "untyped", repr(error).replace("\n", " "))
 
     def _write(self, worker: Worker, jobs: int) -> None:
         for n in range(jobs):
@@ -83,7 +83,7 @@ class Workload:
                 return
             if n % 4 == 0:
                 worker.work_once()
-        tell("never", "failed", worker.name)
+        emit("never", "failed", worker.name)
 
 
 def disk(
@@ -105,7 +105,7 @@ def disk(
             os.unlink(ballast)
 
     Workload(path, config, int(payload_bytes), "d").run(phase, exhaust, restore)
-    tell("done")
+    emit("done")
 
 
 def descriptors(path: str, phase: str, spare: str, payload_bytes: str, mode: str) -> None:
@@ -121,7 +121,7 @@ def descriptors(path: str, phase: str, spare: str, payload_bytes: str, mode: str
         resource.setrlimit(resource.RLIMIT_NOFILE, (min(4096, hard), hard))
 
     Workload(path, config, int(payload_bytes), "f").run(phase, exhaust, restore)
-    tell("done")
+    emit("done")
 
 
 if __name__ == "__main__":

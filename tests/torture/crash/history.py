@@ -11,7 +11,7 @@ from typing import NamedTuple
 from uuid import UUID
 
 from telha_queue import JobRecord
-from tests.rocks.kill_ledger import TOLD_TO_NOBODY, steps_told, trail
+from tests.rocks.kill_ledger import UNREPORTED_EVENTS, trail, trail_with_replacements
 from tests.torture.crash.inspector import Inspection
 
 NEVER = 2**62
@@ -105,13 +105,15 @@ class History:
                 start, record = records[len(steps)]
                 if record != job or start > cut:
                     violations.append(f"phantom: {job!r} is stored, but the call returned {record!r}")
-            elif not may_be_unreported(steps_told(job)[max((n for n in records if n < len(steps)), default=0) :]):
+            elif not may_be_unreported(
+                trail_with_replacements(job)[max((n for n in records if n < len(steps)), default=0) :]
+            ):
                 violations.append(f"phantom: no call explains {steps} of job {UUID(bytes=job_id)}")
         return violations
 
 
 def may_be_unreported(steps: list[str]) -> bool:
     """Whether a job can make these transitions in order without any call returning its record."""
-    return TOLD_TO_NOBODY.issuperset(steps) and all(
+    return UNREPORTED_EVENTS.issuperset(steps) and all(
         after in UNREPORTED_SUCCESSORS.get(before, ()) for before, after in pairwise(steps)
     )

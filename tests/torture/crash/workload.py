@@ -18,7 +18,7 @@ from uuid import UUID
 
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
-from tests.rocks.kill_worker import SCOPES, Caller, tell
+from tests.rocks.kill_worker import SCOPES, Caller, emit
 
 
 class Worker(Caller):
@@ -30,18 +30,18 @@ class Worker(Caller):
         """The number of events in the newest acknowledged record, by job id."""
 
     def told(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
-        tell(self.name, "try", operation, detail)
+        emit(self.name, "try", operation, detail)
         try:
             result = function()
         except (LeaseConflict, InvalidTransition):
-            tell(self.name, "no", operation)
+            emit(self.name, "no", operation)
             return None
         except StorageError as error:
-            tell(self.name, "err", operation, type(error).__name__, error.outcome, str(error).replace("\n", " "))
+            emit(self.name, "err", operation, type(error).__name__, error.outcome, str(error).replace("\n", " "))
             return None
         items = result if isinstance(result, list) else [result]
         jobs = [job for job in items if isinstance(job, JobRecord)]
-        tell(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
+        emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         self.acknowledged.update((job.job_id.bytes, len(job.events)) for job in jobs)
         return result
 
@@ -51,9 +51,9 @@ class Worker(Caller):
             for _ in range(count):
                 self.step()
         except StorageError as error:  # from a read; writes report their own errors
-            tell("failed", "read", type(error).__name__)
+            emit("failed", "read", type(error).__name__)
         except BaseException as error:  # noqa: BLE001  # report every exception to the parent
-            tell("violation", "untyped", repr(error).replace("\n", " "))
+            emit("violation", "untyped", repr(error).replace("\n", " "))
 
     def step(self) -> None:
         roll = self.random.random()
@@ -98,24 +98,24 @@ class Worker(Caller):
             try:
                 found = self.queue.find(UUID(bytes=job_id))
             except StorageError as error:
-                tell("failed", "find", type(error).__name__)
+                emit("failed", "find", type(error).__name__)
                 return
             if len(found.events) < events:
-                tell("violation", "read", f"{job_id.hex()} has lost events")
+                emit("violation", "read", f"{job_id.hex()} has lost events")
         try:
             total = sum(self.queue.counts().values())
         except StorageError as error:
-            tell("failed", "counts", type(error).__name__)
+            emit("failed", "counts", type(error).__name__)
             return
         if total < len(self.acknowledged):
-            tell("violation", "counts", total, "of", len(self.acknowledged))
+            emit("violation", "counts", total, "of", len(self.acknowledged))
 
 
 def session(path: str, config: QueueConfig, seed: str, threads: int, steps: int) -> None:
     """Open the queue, run the workers, check their reads and close it."""
-    tell("opening")
+    emit("opening")
     queue = Queue.open(path, config)
-    tell("open")
+    emit("open")
     workers = [Worker(queue, f"t{n}", f"{seed}.{n}") for n in range(threads)]
     running = [threading.Thread(target=worker.steps, args=(steps,)) for worker in workers[1:]]
     for thread in running:
@@ -125,9 +125,9 @@ def session(path: str, config: QueueConfig, seed: str, threads: int, steps: int)
         thread.join()
     for worker in workers:
         worker.check_reads()
-    tell("closing")
+    emit("closing")
     queue.close()
-    tell("closed")
+    emit("closed")
 
 
 def main(path: str, durability: str, memtable_bytes: str, seed: str, threads: str, steps: str, sessions: str) -> None:
@@ -142,10 +142,10 @@ def main(path: str, durability: str, memtable_bytes: str, seed: str, threads: st
         try:
             session(path, config, f"{seed}.{n}", int(threads), int(steps))
         except JobError as error:
-            tell("failed", "session", type(error).__name__)
+            emit("failed", "session", type(error).__name__)
         except BaseException as error:  # noqa: BLE001  # report every exception to the parent
-            tell("violation", "untyped", repr(error).replace("\n", " "))
-    tell("done")
+            emit("violation", "untyped", repr(error).replace("\n", " "))
+    emit("done")
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from telha_queue._wire import pack_jobs
 from telha_queue.errors import LeaseConflict
 from telha_queue.wire import headers, messages
 from telha_queue.wire.messages import CALLS, SERVICE
-from telha_queue.wire.problems import told_by
+from telha_queue.wire.status_codes import queue_error_of
 
 TIMEOUT_SECS = 60
 MUTATED_TIMEOUT_SECS = 2
@@ -92,7 +92,7 @@ class GrpcFuzzer:
         try:
             reply = call(message, metadata=(headers.with_token(token),), timeout=wait_secs)
         except grpc.RpcError as rpc_error:
-            code, error = rpc_error.code(), told_by(rpc_error)
+            code, error = rpc_error.code(), queue_error_of(rpc_error)
             text = f"{rpc_error.details()} {rpc_error.trailing_metadata()}".encode()
             if code in INTERNAL_ERRORS:
                 return Response(
@@ -125,7 +125,7 @@ class GrpcFuzzer:
                     invoke(token, "Complete", lease=job.lease)
                     outcomes.append("done")
                 except grpc.RpcError as rpc_error:
-                    outcomes.append("lost" if isinstance(told_by(rpc_error), LeaseConflict) else str(rpc_error))
+                    outcomes.append("lost" if isinstance(queue_error_of(rpc_error), LeaseConflict) else str(rpc_error))
         correct = not leased or outcomes == ["lost", "done", "lost", "lost"]
         return Response(
             "replays", b"", "" if correct else f"completing one lease twice with each token gave {outcomes}"
