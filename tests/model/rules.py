@@ -270,6 +270,14 @@ def fail_many(machine, draw):
     machine.call("fail_many", draw.several(lambda: Failure(draw.lease(), "error", **draw.failure_options()), 5))
 
 
+@rule(2, max_transitions=None)
+def fail_repeatedly(machine, draw):
+    """Fail the first ready job without backoff, to reach the attempt and crash limits that single steps rarely do."""
+    for _ in range(draw.randint(2, 3)):
+        if lease := machine.call("lease_next_any", worker_id=draw.choice(WORKERS)):
+            machine.call("fail", lease, "error", delay_secs=0, cause=draw.choice(("error", "crash", "crash")))
+
+
 @rule(3)
 def release(machine, draw):
     machine.call("release", draw.lease(), delay_secs=draw.choice((0, 0, 3)))

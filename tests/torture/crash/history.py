@@ -101,13 +101,12 @@ class History:
         for job_id, job in inspection.jobs.items():
             steps = trail(job)
             records = self._records.get(job_id, {})
+            reported = max((n for n in records if n < len(steps)), default=0)
             if len(steps) in records:
                 start, record = records[len(steps)]
                 if record != job or start > cut:
                     violations.append(f"phantom: {job!r} is stored, but the call returned {record!r}")
-            elif not may_be_unreported(
-                trail_with_replacements(job)[max((n for n in records if n < len(steps)), default=0) :]
-            ):
+            elif not may_be_unreported(trail_with_replacements(job)[reported:]):
                 violations.append(f"phantom: no call explains {steps} of job {UUID(bytes=job_id)}")
         return violations
 

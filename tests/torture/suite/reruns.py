@@ -19,9 +19,9 @@ from tests.torture.harness import Harness, Request, Result, total
 
 ROCKS = "tests/rocks"
 SHUTDOWN_TESTS = tuple(f"{ROCKS}/test_{name}.py" for name in ("fork", "exit", "close"))
-BACKUP_TESTS = tuple(f"{ROCKS}/test_{name}.py" for name in ("snapshot", "snapshot_ends", "restore_fence"))
+BACKUP_TESTS = tuple(f"{ROCKS}/test_{name}.py" for name in ("snapshot", "restore"))
 SANITIZED_TESTS = ("tests/unit", "tests/engine", "tests/model", ROCKS)
-MEMORY_USAGE_TEST = f"{ROCKS}/test_fairness.py::test_windows_stay_within_their_bound_while_nobody_leases"
+MEMORY_USAGE_TEST = f"{ROCKS}/test_fairness.py::test_ready_window_memory_is_bounded_without_leasing"
 """Deselected because AddressSanitizer quarantines freed memory."""
 SANITIZERS = (
     "address,alignment,bool,bounds,builtin,enum,integer-divide-by-zero,nonnull-attribute,null,object-size,"
