@@ -114,7 +114,7 @@ check-types:
 check-stubs: compile
 	@python -m mypy.stubtest telha_queue._codec telha_queue._keeper telha_queue._rocks telha_queue._facade telha_queue._wire
 check-nogil:
-	@python scripts/annotate_gate.py
+	@python scripts/check_nogil.py
 check-layers:
 	@lint-imports --no-cache
 

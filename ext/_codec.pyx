@@ -497,7 +497,7 @@ cdef tuple _events(const RecordView* view):
     types = _types()
     cdef list events = []
     for values in read_values(view.events, 0 if is_nil(view.events) else 1)[0]:
-        events.append(types.JobEvent(*values) if len(values) <= EVENT_FIELDS else types.WiderEvent.of(values))
+        events.append(types.JobEvent(*values) if len(values) <= EVENT_FIELDS else types.ExtendedEvent.of(values))
     return tuple(events)
 
 
@@ -508,7 +508,7 @@ cdef class _Types:
     cdef readonly object UUID
     cdef readonly object Scope
     cdef readonly object JobEvent
-    cdef readonly object WiderEvent
+    cdef readonly object ExtendedEvent
     cdef readonly tuple states
 
 
@@ -521,11 +521,11 @@ cdef _Types _types():
         from uuid import UUID
 
         from telha_queue.job import JobEvent, JobState
-        from telha_queue.model.record import WiderEvent
+        from telha_queue.model.record import ExtendedEvent
         from telha_queue.scope import Scope
 
         types = _Types()
-        types.UUID, types.Scope, types.JobEvent, types.WiderEvent = UUID, Scope, JobEvent, WiderEvent
+        types.UUID, types.Scope, types.JobEvent, types.ExtendedEvent = UUID, Scope, JobEvent, ExtendedEvent
         types.states = tuple(JobState)
         _cached_types = types
     return _cached_types

@@ -278,7 +278,7 @@ cdef class QueueBase:
     cdef public object _now_us
     cdef public object _lease_ttl_us
     cdef public int64_t _max_payload_bytes
-    cdef public set _named
+    cdef public set _named_scopes
 
     def enqueue(
         self,
@@ -327,18 +327,18 @@ cdef class QueueBase:
             JobNotFound: A job in `depends_on` does not exist in this scope.
 
         """
-        cdef bint needs_fsync = durability is not None and _checks().stronger(durability)
+        cdef bint needs_fsync = durability is not None and _checks().requires_sync(durability)
         key = scope_key(scope)
         now_us = self._time_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
             expires_secs, unique, depends_on, dependency_policy, self._max_payload_bytes, now_us
         )
-        if key not in self._named and _scope_name(scope) is not None:
-            self._keep_name(key, scope.name)
+        if key not in self._named_scopes and _scope_name(scope) is not None:
+            self._store_scope_name(key, scope.name)
         record = self._engine.enqueue(key, job, now_us)
         if needs_fsync:
-            self._take_to_disk()
+            self._fsync()
         return record
 
     def lease_next(
@@ -403,16 +403,16 @@ cdef class QueueBase:
         """
         cdef bint needs_fsync
         if type(then) is not tuple or <tuple>then:
-            follow_ups = _checks().listed_specs("then", then, MAX_BATCH_JOBS - 1)  # the completed job takes one slot
+            follow_ups = _checks().spec_list("then", then, MAX_BATCH_JOBS - 1)  # the completed job takes one slot
             if follow_ups:
                 return self._chain(lease, result, late, follow_ups, durability)[0]
-        needs_fsync = durability is not None and _checks().stronger(durability)
+        needs_fsync = durability is not None and _checks().requires_sync(durability)
         result_data = None if result is None else _checks().blob("result", result, self._max_payload_bytes)
         lease_token = token(lease)
         accept_late = late != REFUSE and _checks().late(late)
         record = self._engine.complete(lease_token, accept_late, result_data, self._time_us())
         if needs_fsync:
-            self._take_to_disk()
+            self._fsync()
         return record
 
     cdef object _lease_one(self, scope, kinds, worker_id, ttl_secs, wait_secs):

@@ -97,7 +97,7 @@ cdef class Store:
 
     def __init__(self, bytes path not None, config not None, bint recovers=False):
         """Lock and open an existing directory. `config` is a QueueConfig."""
-        refuse_in_child()
+        raise_if_forked()
         cdef const char* c_path = path
         cdef int error
         cdef Status status
@@ -189,7 +189,7 @@ cdef class Store:
 
     # Enqueueing and leasing.
 
-    def name_scope(self, bytes scope not None, str name not None):
+    def set_scope_name(self, bytes scope not None, str name not None):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef Bytes c_name = borrow_utf8(name)
         cdef Status status
@@ -643,7 +643,7 @@ cdef class Store:
         raise_for(&status)
         return kind_counts_of(&counts)
 
-    def knows_counts(self):
+    def has_cached_counts(self):
         """Return whether the job counts are cached, so that counting needs no scan. For tests."""
         return self._c.observers.counts.is_known()
 
@@ -738,7 +738,7 @@ cdef class Store:
         waiter.kinds = &c_kinds
         _wait(self._c, &waiter, ticket, timeout_us, _in_main_thread())
 
-    def ended_ticket(self, bytes job_id not None):
+    def finished_ticket(self, bytes job_id not None):
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
         cdef uint64_t ticket = 0
         cdef Status status
@@ -747,7 +747,7 @@ cdef class Store:
         raise_for(&status)
         return ticket
 
-    def wait_ended(self, bytes job_id not None, uint64_t ticket, int64_t timeout_us):
+    def wait_finished(self, bytes job_id not None, uint64_t ticket, int64_t timeout_us):
         cdef Waiter waiter
         waiter.job_id = bytes_or_null(job_id, JOB_ID_BYTES)
         _wait(self._c, &waiter, ticket, timeout_us, _in_main_thread())
@@ -790,7 +790,7 @@ cdef class Store:
         listed = [finding_of(&audit.findings.at(i), kinds) for i in range(audit.findings.listed())]
         return FsckReport(audit.jobs, nonzero_counts(counts), nonzero_counts(repaired), tuple(listed), audit.is_partial)
 
-    def list_notes(self, bytes prefix not None, bytes after not None, size_t limit):
+    def list_meta_rows(self, bytes prefix not None, bytes after not None, size_t limit):
         """Return (key, value) pairs of the metadata rows (scope names or pauses) under `prefix` that follow `after`."""
         cdef List[MetaRow] rows
         cdef Bytes c_prefix = borrow_bytes(prefix)
@@ -808,7 +808,7 @@ cdef class Store:
             for i in range(rows.size())
         ]
 
-    def drop_name(self, bytes key not None, bytes expected not None):
+    def delete_scope_name(self, bytes key not None, bytes expected not None):
         """Delete an invalid scope name row if its value is still `expected`."""
         cdef Bytes c_key = borrow_bytes(key)
         cdef Bytes c_expected = borrow_bytes(expected)
@@ -918,7 +918,7 @@ def _close_all():
         print(f"telha_queue: {failure_count} queues could not be closed cleanly at exit", file=sys.stderr)
 
 
-def refuse_in_child():
+def raise_if_forked():
     """Raise StoreForked in a process that was forked from one that had a store open."""
     if is_forked_child():
         raise forked_error()

@@ -625,10 +625,3 @@ def audit_detail(actor: str, reason: str = "") -> str:
 def optional_audit_detail(actor: str, reason: str = "") -> str | None:
     """Like `audit_detail`, but `actor` may be empty. Returns None if `reason` is empty too."""
     return audit_detail(actor, reason) if actor else error_text(reason, "reason") or None
-
-
-whole = integer  # TEMPORARY
-span_us = duration_us  # TEMPORARY
-stronger = requires_sync  # TEMPORARY
-listed_specs = spec_list  # TEMPORARY
-told = progress  # TEMPORARY

@@ -91,7 +91,7 @@ class QueueBase:
     _now_us: GuardedClock | ForkedClock
     _lease_ttl_us: int
     _max_payload_bytes: int
-    _named: set[bytes]
+    _named_scopes: set[bytes]
 
     def enqueue(
         self,

@@ -59,7 +59,7 @@ class Check(Enum):
 
 
 @dataclass(frozen=True)
-class Operation(Generic[P, R]):
+class Declaration(Generic[P, R]):
     """A `Queue` method, with the rules for calling it through a server."""
 
     method: Callable[Concatenate[Queue, P], R]
@@ -88,73 +88,73 @@ class Operations:
     """The declarations. `Session` and `AsyncQueue` inherit from this class so that type checkers see their methods."""
 
     # Producing.
-    enqueue = Operation(Queue.enqueue, Permission.ENQUEUE, Check.SCOPE, "Enqueue")
-    enqueue_many = Operation(Queue.enqueue_many, Permission.ENQUEUE, Check.SCOPE, "EnqueueMany", ("scope", "jobs"))
+    enqueue = Declaration(Queue.enqueue, Permission.ENQUEUE, Check.SCOPE, "Enqueue")
+    enqueue_many = Declaration(Queue.enqueue_many, Permission.ENQUEUE, Check.SCOPE, "EnqueueMany", ("scope", "jobs"))
 
     # Leasing and waiting for jobs.
-    lease_next = Operation(Queue.lease_next, Permission.LEASE, Check.SCOPE_AND_WORKER)
-    lease_many = Operation(Queue.lease_many, Permission.LEASE, Check.SCOPE_AND_WORKER, "LeaseMany")
-    ready_ticket = Operation(Queue.ready_ticket, Permission.LEASE, Check.CUSTOM, "ReadyTicket")
-    next_due = Operation(Queue.next_due, Permission.LEASE, Check.CUSTOM, "NextDue", ("scope", "kinds", "at"))
-    wait_ready = Operation(Queue.wait_ready, Permission.LEASE, Check.CUSTOM, "WaitReady")
+    lease_next = Declaration(Queue.lease_next, Permission.LEASE, Check.SCOPE_AND_WORKER)
+    lease_many = Declaration(Queue.lease_many, Permission.LEASE, Check.SCOPE_AND_WORKER, "LeaseMany")
+    ready_ticket = Declaration(Queue.ready_ticket, Permission.LEASE, Check.CUSTOM, "ReadyTicket")
+    next_due = Declaration(Queue.next_due, Permission.LEASE, Check.CUSTOM, "NextDue", ("scope", "kinds", "at"))
+    wait_ready = Declaration(Queue.wait_ready, Permission.LEASE, Check.CUSTOM, "WaitReady")
 
     # Using a lease.
-    complete = Operation(Queue.complete, Permission.LEASE, Check.LEASE, "Complete", ("lease",))
-    complete_many = Operation(Queue.complete_many, Permission.LEASE, Check.LEASES, "CompleteMany", ("leases",))
-    complete_and_lease = Operation(Queue.complete_and_lease, Permission.LEASE, Check.LEASE, "CompleteAndLease")
-    fail = Operation(Queue.fail, Permission.LEASE, Check.LEASE, "Fail", ("lease", "error"))
-    fail_many = Operation(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
-    release = Operation(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
-    extend = Operation(Queue.extend, Permission.LEASE, Check.LEASE, "Extend")
-    extend_any = Operation(Queue.extend_any, Permission.LEASE, Check.CUSTOM)
-    extend_many = Operation(Queue.extend_many, Permission.LEASE, Check.LEASES, "ExtendMany", ("leases",))
-    checkpoint = Operation(Queue.checkpoint, Permission.LEASE, Check.LEASE, "Checkpoint", ("lease", "continuation"))
-    progress = Operation(Queue.progress, Permission.LEASE, Check.LEASE, "Progress", ("lease", "fraction"))
-    stats = Operation(Queue.stats, Permission.LEASE, Check.LEASE, "Stats", ("lease", "detail"))
+    complete = Declaration(Queue.complete, Permission.LEASE, Check.LEASE, "Complete", ("lease",))
+    complete_many = Declaration(Queue.complete_many, Permission.LEASE, Check.LEASES, "CompleteMany", ("leases",))
+    complete_and_lease = Declaration(Queue.complete_and_lease, Permission.LEASE, Check.LEASE, "CompleteAndLease")
+    fail = Declaration(Queue.fail, Permission.LEASE, Check.LEASE, "Fail", ("lease", "error"))
+    fail_many = Declaration(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
+    release = Declaration(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
+    extend = Declaration(Queue.extend, Permission.LEASE, Check.LEASE, "Extend")
+    extend_any = Declaration(Queue.extend_any, Permission.LEASE, Check.CUSTOM)
+    extend_many = Declaration(Queue.extend_many, Permission.LEASE, Check.LEASES, "ExtendMany", ("leases",))
+    checkpoint = Declaration(Queue.checkpoint, Permission.LEASE, Check.LEASE, "Checkpoint", ("lease", "continuation"))
+    progress = Declaration(Queue.progress, Permission.LEASE, Check.LEASE, "Progress", ("lease", "fraction"))
+    stats = Declaration(Queue.stats, Permission.LEASE, Check.LEASE, "Stats", ("lease", "detail"))
 
     # Managing jobs.
-    retry = Operation(Queue.retry, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Retry", ("scope", "job_id"))
-    cancel = Operation(Queue.cancel, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Cancel", ("scope", "job_id"))
-    reschedule = Operation(Queue.reschedule, Permission.WRITE, Check.SCOPE, "Reschedule", ("scope", "job_id"))
-    archive = Operation(Queue.archive, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Archive", ("scope", "job_ids"))
-    purge = Operation(Queue.purge, Permission.WRITE, Check.SCOPE, "Purge", ("scope", "job_ids"))
-    operate_many = Operation(Queue.operate_many, Permission.WRITE, Check.CUSTOM, "OperateMany", ("action", "jobs"))
-    bulk = Operation(Queue.bulk, Permission.WRITE, Check.CUSTOM)
-    pause = Operation(Queue.pause, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Pause")
-    resume = Operation(Queue.resume, Permission.WRITE, Check.SCOPE, "Resume", ("scope",))
+    retry = Declaration(Queue.retry, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Retry", ("scope", "job_id"))
+    cancel = Declaration(Queue.cancel, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Cancel", ("scope", "job_id"))
+    reschedule = Declaration(Queue.reschedule, Permission.WRITE, Check.SCOPE, "Reschedule", ("scope", "job_id"))
+    archive = Declaration(Queue.archive, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Archive", ("scope", "job_ids"))
+    purge = Declaration(Queue.purge, Permission.WRITE, Check.SCOPE, "Purge", ("scope", "job_ids"))
+    operate_many = Declaration(Queue.operate_many, Permission.WRITE, Check.CUSTOM, "OperateMany", ("action", "jobs"))
+    bulk = Declaration(Queue.bulk, Permission.WRITE, Check.CUSTOM)
+    pause = Declaration(Queue.pause, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Pause")
+    resume = Declaration(Queue.resume, Permission.WRITE, Check.SCOPE, "Resume", ("scope",))
 
     # Reading.
-    get = Operation(Queue.get, Permission.READ, Check.SCOPE, "Get", preload=True)
-    find = Operation(Queue.find, Permission.READ, Check.CUSTOM, preload=True)
-    wait = Operation(Queue.wait, Permission.READ, Check.SCOPE, "Wait", preload=True)
-    list = Operation(Queue.list, Permission.READ, Check.SCOPE, "List", ("scope",))
-    dependents = Operation(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
-    counts = Operation(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
-    counts_by_kind = Operation(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")
-    oldest_ready = Operation(Queue.oldest_ready, Permission.READ, Check.SCOPE, "OldestReady", ("scope", "kinds"))
-    changes = Operation(Queue.changes, Permission.READ, Check.CUSTOM, "Changes")
-    paused = Operation(Queue.paused, Permission.READ, Check.CUSTOM, "Paused")
-    scopes = Operation(Queue.scopes, Permission.READ, Check.CUSTOM, "Scopes")
-    archived_estimate = Operation(Queue.archived_estimate, Permission.READ, Check.ALL_SCOPES, "ArchivedEstimate")
+    get = Declaration(Queue.get, Permission.READ, Check.SCOPE, "Get", preload=True)
+    find = Declaration(Queue.find, Permission.READ, Check.CUSTOM, preload=True)
+    wait = Declaration(Queue.wait, Permission.READ, Check.SCOPE, "Wait", preload=True)
+    list = Declaration(Queue.list, Permission.READ, Check.SCOPE, "List", ("scope",))
+    dependents = Declaration(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
+    counts = Declaration(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
+    counts_by_kind = Declaration(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")
+    oldest_ready = Declaration(Queue.oldest_ready, Permission.READ, Check.SCOPE, "OldestReady", ("scope", "kinds"))
+    changes = Declaration(Queue.changes, Permission.READ, Check.CUSTOM, "Changes")
+    paused = Declaration(Queue.paused, Permission.READ, Check.CUSTOM, "Paused")
+    scopes = Declaration(Queue.scopes, Permission.READ, Check.CUSTOM, "Scopes")
+    archived_estimate = Declaration(Queue.archived_estimate, Permission.READ, Check.ALL_SCOPES, "ArchivedEstimate")
 
     # Maintenance.
-    keep_changes = Operation(Queue.keep_changes, Permission.ADMIN, Check.ALL_SCOPES, "KeepChanges")
-    reap_expired = Operation(Queue.reap_expired, Permission.ADMIN, Check.ALL_SCOPES, "ReapExpired")
-    reopen = Operation(Queue.reopen, Permission.ADMIN, Check.ALL_SCOPES, "Reopen")
-    fsck = Operation(Queue.fsck, Permission.ADMIN, Check.ALL_SCOPES, "Fsck")
-    snapshot = Operation(Queue.snapshot, Permission.ADMIN, Check.CUSTOM, "Snapshot", ("name",))
+    keep_changes = Declaration(Queue.keep_changes, Permission.ADMIN, Check.ALL_SCOPES, "KeepChanges")
+    reap_expired = Declaration(Queue.reap_expired, Permission.ADMIN, Check.ALL_SCOPES, "ReapExpired")
+    reopen = Declaration(Queue.reopen, Permission.ADMIN, Check.ALL_SCOPES, "Reopen")
+    fsck = Declaration(Queue.fsck, Permission.ADMIN, Check.ALL_SCOPES, "Fsck")
+    snapshot = Declaration(Queue.snapshot, Permission.ADMIN, Check.CUSTOM, "Snapshot", ("name",))
 
     # Open to every authenticated caller. `flush` is here so that any client can make its own writes durable.
-    flush = Operation(Queue.flush, None, Check.NONE, "Flush")
-    now_us = Operation(Queue.now_us, None, Check.NONE)
-    last_seen_us = Operation(Queue.last_seen_us, None, Check.NONE)
-    known_scope = Operation(Queue.known_scope, None, Check.CUSTOM, "KnownScope")
+    flush = Declaration(Queue.flush, None, Check.NONE, "Flush")
+    now_us = Declaration(Queue.now_us, None, Check.NONE)
+    last_seen_us = Declaration(Queue.last_seen_us, None, Check.NONE)
+    known_scope = Declaration(Queue.known_scope, None, Check.CUSTOM, "KnownScope")
 
 
 class AsyncOperations(Operations):
     """Marks a subclass whose operations are coroutines."""
 
 
-OPERATIONS: dict[str, Operation[..., Any]] = {
-    name: value for name, value in vars(Operations).items() if isinstance(value, Operation)
+OPERATIONS: dict[str, Declaration[..., Any]] = {
+    name: value for name, value in vars(Operations).items() if isinstance(value, Declaration)
 }

@@ -58,7 +58,7 @@ def ready_ticket(scope: bytes | None, engine: Engine, now_us: Clock) -> int:
 
 def wait_ready(scope: bytes | None, kinds: Kinds, ticket: int, wait_us: int, engine: Engine, now_us: Clock) -> None:
     """Sleep until a matching job may have become ready since the ticket was issued, or for at most `wait_us`."""
-    if not engine.capabilities.sees_gates_open:
+    if not engine.capabilities.wakes_when_due:
         due_us = engine.next_due_us(scope, kinds, ticket_time_us(ticket))
         if due_us is not None:
             wait_us = min(wait_us, max(due_us - now_us(), 0))
@@ -70,24 +70,24 @@ def wait_until_finished(wait_us: int, scope: bytes, job_id: bytes, engine: Engin
     """Return the job once it is completed or dead. Raises NotEnded on timeout, JobNotFound or StoreClosed."""
     deadline_ns = time.monotonic_ns() + 1000 * wait_us
     while True:
-        ticket = engine.ended_ticket(job_id)
+        ticket = engine.finished_ticket(job_id)
         record = engine.get(scope, job_id)
         if record.state in FINISHED_STATES:
             return record
         remaining_us = (deadline_ns - time.monotonic_ns()) // 1000
         if remaining_us <= 0:
             raise NotEnded(record.job_id, state=record.state, waited_secs=wait_us / 1_000_000)
-        engine.wait_ended(job_id, ticket, remaining_us)
+        engine.wait_finished(job_id, ticket, remaining_us)
 
 
 def sleep_until(at_us: int, engine: Engine, now_us: Clock) -> None:
     """Sleep until the queue's clock reaches `at_us`. Raises StoreClosed if the queue is closed meanwhile."""
     while True:
-        ticket = engine.ended_ticket(_NO_JOB)
+        ticket = engine.finished_ticket(_NO_JOB)
         remaining_us = at_us - now_us()
         if remaining_us <= 0:
             return
-        engine.wait_ended(_NO_JOB, ticket, remaining_us)
+        engine.wait_finished(_NO_JOB, ticket, remaining_us)
 
 
 def ticket_time_us(ticket: int) -> int:
@@ -101,6 +101,3 @@ def _lease_now(request: LeaseRequest, engine: Engine, now_us: int) -> JobRecords
         return engine.lease_many(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
     record = engine.lease_next(scope, kinds, worker_id, ttl_us, now_us)
     return [] if record is None else [record]
-
-
-looked_at = ticket_time_us  # TEMPORARY

@@ -280,6 +280,3 @@ def _state_name(state: int) -> str:
 
 def _unpickle(error_type: type[JobError], args: tuple[Any, ...]) -> JobError:
     return error_type.__new__(error_type, *args)  # sets `args` without running __init__
-
-
-shown = short_repr  # TEMPORARY

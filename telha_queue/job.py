@@ -236,7 +236,3 @@ def has_error(job: JobRecord, substring: str) -> bool:
     """Whether `substring` occurs in the job's last error, its `dead_reason` or that reason's label."""
     texts = last_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
     return any(substring in text for text in texts)
-
-
-EARLIER = BATCH_REFERENCE_PREFIX  # TEMPORARY
-one_by_one = unpack_ids  # TEMPORARY

@@ -46,7 +46,7 @@ class LeaseKeeper:
     """
 
     def __init__(self, backend: KeeperBackend, on_close: Callable[[LeaseKeeper], object]) -> None:
-        self._renewals = backend
+        self._backend = backend
         self._on_close = on_close
 
     def hold(
@@ -60,7 +60,7 @@ class LeaseKeeper:
         items = leases if type(leases) is list or type(leases) is tuple else check.bounded_list("leases", leases)
         timeout_us = check.duration_us("timeout_secs", timeout_secs)
         progress_us = None if progress_secs is None else check.duration_us("progress_secs", progress_secs)
-        return self._renewals.hold(items, timeout_us, progress_us)
+        return self._backend.hold(items, timeout_us, progress_us)
 
     def end(self, holds: Iterable[Held]) -> None:
         """Stop renewing these holds. After this returns, no renewal starts for them and `wait` does not report them.
@@ -69,7 +69,7 @@ class LeaseKeeper:
         `complete`, the order does not matter. A hold that has already stopped keeps its `over` value.
         """
         try:
-            self._renewals.end(holds)
+            self._backend.end(holds)
         except TypeError as error:
             raise InvalidType(f"holds must be a list of values returned by this keeper's hold(): {error}") from None
 
@@ -79,16 +79,16 @@ class LeaseKeeper:
         Blocks for up to `wait_secs` until there is one. Ctrl-C interrupts the wait within 50 ms. Raises StoreClosed
         once the keeper is closed and has nothing left to report.
         """
-        return self._renewals.wait(check.duration_us("wait_secs", wait_secs))
+        return self._backend.wait(check.duration_us("wait_secs", wait_secs))
 
     def close(self) -> None:
         """End all holds, wake waiters and stop the thread. Idempotent."""
-        self._renewals.close()
+        self._backend.close()
         self._on_close(self)
 
     def abandon(self) -> None:
         """Internal. Disable the keeper in a forked child, without acquiring a lock that the parent may have held."""
-        self._renewals = ForkedBackend()
+        self._backend = ForkedBackend()
 
 
 class ForkedBackend:

@@ -90,7 +90,7 @@ class Queue(QueueBase):
         self._now_us = GuardedClock(clock, start_us=engine.last_seen_us())
         self._max_payload_bytes = self._config.max_payload_bytes
         self._lease_ttl_us = round(self._config.lease_ttl_secs * 1_000_000)
-        self._named = set()
+        self._named_scopes = set()
         self._reaper: Reaper | None = None
         self._reaper_lock = RLock()  # reentrant: a signal handler may call close() while this thread holds it
         self._keepers: set[LeaseKeeper] = set()
@@ -166,7 +166,7 @@ class Queue(QueueBase):
         key = scope_key(scope)
         now_us = self._now_us()
         candidates = new_jobs(jobs, self._max_payload_bytes, now_us, check.flag("atomic", atomic))
-        if candidates and key not in self._named and scope.name is not None:
+        if candidates and key not in self._named_scopes and scope.name is not None:
             self._store_scope_name(key, scope.name)
         outcomes = _enqueue_valid(self._engine, key, candidates, atomic, now_us)
         if needs_sync:
@@ -633,7 +633,7 @@ class Queue(QueueBase):
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
         now_us = self._now_us()
-        if scope is not None and scope.name is not None and scope.key not in self._named:
+        if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
             self._store_scope_name(scope.key, scope.name)
         if not self._engine.pause(*key, actor, now_us):
             raise InvalidArgument(f"the limit of {MAX_PAUSES} paused scopes and kinds is reached; resume some first")
@@ -793,12 +793,12 @@ class Queue(QueueBase):
 
     def _store_scope_name(self, key: bytes, name: str) -> None:
         """Record a scope's name. Called before this instance first writes to the scope."""
-        self._engine.name_scope(key, name)
-        self._named.add(key)
+        self._engine.set_scope_name(key, name)
+        self._named_scopes.add(key)
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:
-            if scope.key not in self._named and scope.name is not None:
+            if scope.key not in self._named_scopes and scope.name is not None:
                 self._store_scope_name(scope.key, scope.name)
         result = self._engine.transact(work.changes, work.engine_groups(), work.puts, self._now_us())
         if needs_sync:
@@ -815,9 +815,6 @@ class Queue(QueueBase):
         self._reaper = None
         for keeper in tuple(self._keepers):
             keeper.abandon()
-
-    _take_to_disk = _fsync  # TEMPORARY
-    _keep_name = _store_scope_name  # TEMPORARY
 
 
 def _enqueue_valid(

@@ -24,9 +24,9 @@ from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
 
-PATIENCE_SECS = 20
+TIMEOUT_SECS = 20
 """How long a test waits for something that should happen immediately."""
-QUICK = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
+FAST_CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
 """Settings for fast tests: no fsync and small memtables."""
 TMPFS = Path("/dev/shm")
 TMPFS_BYTES = 2**30
@@ -93,14 +93,14 @@ class Engines:
 
     def __init__(self, name: str, root: Path) -> None:
         self._opener = ENGINES[name]
-        self.turns = SLOWDOWN.get(name, 1)
+        self.slowdown = SLOWDOWN.get(name, 1)
         self._name = name
         self._root = root
         self._opened: list[tuple[Engine, Path, QueueConfig]] = []
 
     def open(self, config: QueueConfig | None = None) -> Engine:
         """Open an empty engine."""
-        return self._open(self._root / f"queue{len(self._opened)}", config or QUICK)
+        return self._open(self._root / f"queue{len(self._opened)}", config or FAST_CONFIG)
 
     def reopen(self, engine: Engine) -> Engine:
         """Close an engine and reopen its directory. Skips the test if the engine is not durable."""
@@ -130,7 +130,7 @@ class Engines:
 
 
 @pytest.fixture
-def quick_path(tmp_path: Path) -> Iterator[Path]:
+def tmpfs_path(tmp_path: Path) -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
     has_room = TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
     with TemporaryDirectory(prefix="telha-", dir=TMPFS if has_room else tmp_path) as path:
@@ -158,9 +158,9 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 
 @pytest.fixture
-def engines(request: pytest.FixtureRequest, quick_path: Path) -> Iterator[Engines]:
+def engines(request: pytest.FixtureRequest, tmpfs_path: Path) -> Iterator[Engines]:
     """A factory for the engine type under test."""
-    engines = Engines(request.param, quick_path)
+    engines = Engines(request.param, tmpfs_path)
     yield engines
     engines.close()
 
@@ -180,7 +180,7 @@ def clock() -> ManualClock:
 @pytest.fixture
 def queue(engines: Engines, engine: Engine, clock: ManualClock) -> Queue:
     """An empty queue with default settings on the engine under test."""
-    return engines.queue(engine, QUICK, clock)
+    return engines.queue(engine, FAST_CONFIG, clock)
 
 
 @pytest.fixture
@@ -188,7 +188,7 @@ def make_queue(engines: Engines, clock: ManualClock) -> Callable[..., Queue]:
     """Build an empty queue with custom settings: make_queue(max_attempts=1)."""
 
     def build(**settings: Any) -> Queue:
-        config = QUICK.replace(**settings)
+        config = FAST_CONFIG.replace(**settings)
         return engines.queue(engines.open(config), config, clock)
 
     return build
@@ -217,8 +217,10 @@ def rows() -> Callable[[Queue], list[tuple[bytes, bytes, bytes]]]:
 
 
 @pytest.fixture
-def refused(rows: Callable[[Queue], object]) -> Callable[..., AbstractContextManager[pytest.ExceptionInfo[Any]]]:
-    """with refused(queue, SomeError): assert that the block raises the error and leaves every job unchanged.
+def assert_rejected(
+    rows: Callable[[Queue], object],
+) -> Callable[..., AbstractContextManager[pytest.ExceptionInfo[Any]]]:
+    """with assert_rejected(queue, SomeError): assert that the block raises the error and leaves every job unchanged.
 
     `case` labels the failure in tests that loop over several inputs.
     """
@@ -238,14 +240,14 @@ def refused(rows: Callable[[Queue], object]) -> Callable[..., AbstractContextMan
 
 
 @pytest.fixture
-def together() -> Callable[..., list[Any]]:
-    """together(f, g, ...): start the functions simultaneously, one thread each, and return their results."""
+def run_concurrently() -> Callable[..., list[Any]]:
+    """run_concurrently(f, g, ...): start the functions simultaneously, one thread each, and return their results."""
 
     def run(*functions: Callable[[], T]) -> list[T]:
         start = threading.Barrier(len(functions))
 
         def run_after_barrier(function: Callable[[], T]) -> T:
-            start.wait(PATIENCE_SECS)
+            start.wait(TIMEOUT_SECS)
             return function()
 
         with ThreadPoolExecutor(len(functions)) as pool:

@@ -93,7 +93,7 @@ class ClientDrivenClock:
 class ServedEngine(ServerEngine):
     """A client engine that is the only user of its server-side queue."""
 
-    capabilities = ServerEngine.capabilities._replace(sees_gates_open=False)
+    capabilities = ServerEngine.capabilities._replace(wakes_when_due=False)
     """The server does not see a manual clock advance until the next call."""
 
     def __init__(self, transport: Transport, queue: Queue, clock: ClientDrivenClock) -> None:

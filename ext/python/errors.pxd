@@ -27,9 +27,10 @@ cdef inline object error_of(
     if status.code == CODE_LEASE_CONFLICT:
         return errors.LeaseConflict(job, held=status.generation, presented=presented, state=status.state)
     if status.code == CODE_INVALID_TRANSITION:
-        from telha_queue.model.transitions import Verb
+        from telha_queue.model.transitions import Operation as PythonOperation
 
-        return errors.InvalidTransition(job, verb=operation_name or Verb(operation).name.lower(), state=status.state)
+        name = operation_name or PythonOperation(operation).name.lower()
+        return errors.InvalidTransition(job, verb=name, state=status.state)
     if status.code == CODE_IDEMPOTENCY_CONFLICT:
         return errors.IdempotencyConflict(job)
     if status.code == CODE_UNIQUE_CONFLICT:

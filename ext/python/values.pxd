@@ -57,7 +57,7 @@ cdef inline int64_t checked_time(str name, value) except -1:
 
 cdef inline int read_command(command, Command* out) except -1:
     """Read a telha_queue.model.transitions.Command. `out` borrows its strings, so the caller must keep it alive."""
-    out.operation = <Operation><int>checked_uint("verb", command.verb, LINK)
+    out.operation = <Operation><int>checked_uint("operation", command.operation, LINK)
     out.worker_id = checked_utf8("worker_id", command.worker_id)
     out.lease_generation = checked_uint("lease_generation", command.lease_generation, UINT64_MAX)
     out.ttl_us = checked_time("ttl_us", command.ttl_us)

@@ -64,6 +64,6 @@ def _retry_hint(queue: Queue, error: JobError) -> str:
 def _scope_of(queue: Queue, job_id: UUID, is_served: bool) -> Scope:
     if not is_served:
         return queue.find(job_id).scope
-    from telha_queue.client.scopes import scope_of_job  # unlike find(), works without read permission
+    from telha_queue.client.engine import scope_of_job  # unlike find(), works without read permission
 
     return scope_of_job(queue, job_id)

@@ -12,7 +12,7 @@ from uuid import UUID
 
 import click
 
-from telha_queue._arguments import MAX_ATTEMPTS
+from telha_queue._arguments import MAX_ATTEMPTS, error_filter
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
@@ -22,8 +22,7 @@ from telha_queue.cli.options import create_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.errors import JobNotFound
-from telha_queue.job import CONFLICTS, POLICIES, JobRecord, JobState, Unique
-from telha_queue.reasons import error_part, has_error
+from telha_queue.job import CONFLICTS, POLICIES, JobRecord, JobState, Unique, has_error
 from telha_queue.render import describe, parse, scopes
 from telha_queue.scope import Scope
 
@@ -202,7 +201,7 @@ def list_jobs(
         state_filter = None if state is None else parse.STATES[state]
         matches = _iter_jobs(queue, scope, state_filter, kinds or None, last, archived)
         if error is not None:
-            part = error_part(error)
+            part = error_filter(error)
             matches = (job for job in matches if has_error(job, part))
         jobs = list(islice(matches, limit))
         has_more = next(matches, None) is not None

@@ -27,9 +27,9 @@ def mcp(path: str | None, write: bool) -> None:
             f"telha mcp requires the mcp extra: pip install 'telha-queue[cli,mcp]' ({missing})"
         ) from missing
     from telha_queue.server.access import Permission, Principal
-    from telha_queue.server.desk import Desk
-    from telha_queue.server.tally import Tally
+    from telha_queue.server.session import Session
+    from telha_queue.server.throughput import ThroughputCounter
 
     allowed = {Permission.READ, Permission.WRITE} if write else {Permission.READ}
     with open_queue(path) as queue:
-        asyncio.run(serve_pipe(Desk(queue, Principal("agent", None, frozenset(allowed)), Tally())))
+        asyncio.run(serve_pipe(Session(queue, Principal("agent", None, frozenset(allowed)), ThroughputCounter())))

@@ -53,7 +53,7 @@ def create(
     if bool(scopes) == all_scopes:
         raise CommandError("pass either --all-scopes or at least one --scope")
     tokens = Tokens(require_path(path))
-    is_first = not tokens.are_used
+    is_first = not tokens.is_enabled
     token = tokens.create(name, None if all_scopes else scopes, map(Permission, permissions), expires_secs=expires_secs)
     if is_first:
         click.echo("first token created: the server's loopback addresses now require a token", err=True)
@@ -64,7 +64,7 @@ def create(
 @directory_options
 def list_tokens(path: str | None, as_json: bool) -> None:
     """List tokens with their permissions and scopes."""
-    tokens = Tokens(require_path(path)).listed()
+    tokens = Tokens(require_path(path)).read_all()
     if as_json:
         click.echo(json.dumps({"tokens": [_as_json(token) for token in tokens]}))
     elif tokens:

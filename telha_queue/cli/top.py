@@ -258,6 +258,3 @@ def _add_row(grid: Table, *cells: object) -> None:
     from rich.text import Text
 
     grid.add_row(*(Text(printable(str(cell))) for cell in cells))
-
-
-Answers, view = WorkersSample, workers_view  # TEMPORARY

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue.client.greenlets import Condition, run, wait
-from telha_queue.keeper_thread import ThreadKeeper
+from telha_queue.model.keeper import ThreadKeeper
 
 
 class TaskKeeper(ThreadKeeper):
@@ -16,8 +16,8 @@ class TaskKeeper(ThreadKeeper):
     def __init__(self, extend_many: Callable[..., Any], now_us: Callable[[], int], default_ttl_us: int) -> None:
         super().__init__(extend_many, now_us, now_us, default_ttl_us)
         self._lock: Any = Condition()
-        self._work: Any = Condition()
-        self._found: Any = Condition()
+        self._work_ready: Any = Condition()
+        self._hold_stopped: Any = Condition()
         self._thread: Any = _Task(self._run)
 
 

@@ -143,7 +143,7 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
         """Create a keeper that renews leases in the background and closes with the queue. See `LeaseKeeper`."""
         queue = self._blocking
         keeper = queue.keeper()
-        keeper._renewals = TaskKeeper(queue.extend_many, queue._now_us, queue._lease_ttl_us)
+        keeper._backend = TaskKeeper(queue.extend_many, queue._now_us, queue._lease_ttl_us)
         return AsyncKeeper(keeper, self._loop)
 
     async def __aenter__(self) -> Self:

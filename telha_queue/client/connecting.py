@@ -19,7 +19,7 @@ from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
 from telha_queue.config import ENV_PREFIX, QueueConfig
-from telha_queue.errors import ConfigError, shown
+from telha_queue.errors import ConfigError, short_repr
 from telha_queue.queue import Queue
 
 _ADDRESS = re.compile(r"unix:.+|[^/\s]+:[0-9]{1,5}", re.ASCII)
@@ -46,7 +46,9 @@ def connect_async(
 
 def _parse_address(address: str, token: str | None, tls: bool | str, patience_secs: float) -> ServerAddress:
     if not isinstance(address, str) or not _ADDRESS.fullmatch(address):
-        raise ConfigError(f"an address must be unix:PATH or HOST:PORT, not {shown(address)}{_address_hint(address)}")
+        raise ConfigError(
+            f"an address must be unix:PATH or HOST:PORT, not {short_repr(address)}{_address_hint(address)}"
+        )
     return ServerAddress(address, token, _credentials(tls), patience_secs, None if isinstance(tls, bool) else tls)
 
 

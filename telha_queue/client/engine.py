@@ -18,21 +18,21 @@ from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
 from telha_queue.engines.interface import (
     Capabilities,
-    Change,
-    Committed,
-    Group,
+    DataWrite,
+    FailureInfo,
+    JobGroup,
     JobRecords,
+    JobUpdate,
     Kinds,
-    Loss,
     NewJob,
     Outcomes,
-    Put,
     ScopeNames,
     Token,
+    TransactionResult,
 )
 from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport
-from telha_queue.model.transitions import Command, Verb
+from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored
@@ -62,7 +62,7 @@ def _scope_message(scope: bytes | None) -> Any:
 class ServerEngine:
     """An engine whose jobs are stored by a server."""
 
-    capabilities = Capabilities(durable=True, single_owner=False, sees_gates_open=True)
+    capabilities = Capabilities(durable=True, single_owner=False, wakes_when_due=True)
     recovered = None
 
     def __init__(self, transport: Transport) -> None:
@@ -140,10 +140,10 @@ class ServerEngine:
         request = messages.CompleteManyRequest(packed=pack_tokens(tokens), late=late, atomic=atomic)
         return self._outcomes("CompleteMany", request)
 
-    def fail(self, token: Token, loss: Loss, now_us: int) -> JobRecord:
+    def fail(self, token: Token, loss: FailureInfo, now_us: int) -> JobRecord:
         return self._job("Fail", _failure(lease_message(token), loss))
 
-    def fail_many(self, tokens: Sequence[Token], losses: list[Loss], atomic: bool, now_us: int) -> Outcomes:
+    def fail_many(self, tokens: Sequence[Token], losses: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
         failures = [_failure(lease_message(token), loss) for token, loss in zip(tokens, losses, strict=True)]
         return self._outcomes("FailMany", messages.FailManyRequest(failures=failures, atomic=atomic))
 
@@ -166,8 +166,8 @@ class ServerEngine:
             request.not_before = not_before
         return self._job("Reschedule", request)
 
-    def operate_many(self, seen: JobRecords, verb: int, detail: str | None, now_us: int) -> JobRecords:
-        return self._operate(Verb(verb).name.lower(), seen, detail)
+    def operate_many(self, seen: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
+        return self._operate(Operation(operation).name.lower(), seen, detail)
 
     def archive_many(
         self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
@@ -191,8 +191,8 @@ class ServerEngine:
         return self._jobs("OperateMany", request)
 
     def transact(
-        self, changes: Sequence[Change], groups: Sequence[Group], puts: Sequence[Put], now_us: int
-    ) -> Committed:
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
         request = messages.TransactRequest(changes=map(_change, changes))
         scopes = []
         for scope, jobs in groups:
@@ -208,7 +208,7 @@ class ServerEngine:
 
     # Scope names.
 
-    def name_scope(self, scope: bytes, name: str) -> None:
+    def set_scope_name(self, scope: bytes, name: str) -> None:
         self.transport.require_open()
         resolved = scope_as_stored(scope, name)
         if resolved.name is not None:
@@ -362,11 +362,11 @@ class ServerEngine:
         )
         self.transport.wait("WaitReady", request, wake_count)
 
-    def ended_ticket(self, job_id: bytes) -> int:
+    def finished_ticket(self, job_id: bytes) -> int:
         self.transport.require_open()
         return self.transport.wake_count
 
-    def wait_ended(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
         """The server checks the job before blocking, so the ticket only has to cover local `wake` calls."""
         if job_id == _NO_JOB:
             self.transport.sleep(ticket, timeout_us)
@@ -502,7 +502,7 @@ def _completion(lease: Any, accept_late: bool, result: bytes | None) -> Any:
     return messages.CompleteRequest(lease=lease, result=result, late=_ACCEPT_LATE if accept_late else None)
 
 
-def _failure(lease: Any, loss: Loss) -> Any:
+def _failure(lease: Any, loss: FailureInfo) -> Any:
     return messages.Failure(
         lease=lease,
         error=loss.detail,
@@ -528,13 +528,13 @@ def _cancel(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
     return messages.CancelRequest(scope=_scope_message(scope), job_id=job_id, reason=reason, actor=actor)
 
 
-def _change(change: Change) -> Any:
+def _change(change: JobUpdate) -> Any:
     """Encode one operation of a transaction."""
-    name = change.command.verb.name.lower()
-    return messages.Change(**{name: _CHANGES[change.command.verb](change, change.command)})
+    name = change.command.operation.name.lower()
+    return messages.Change(**{name: _CHANGES[change.command.operation](change, change.command)})
 
 
-def _lease_of(change: Change, command: Command) -> Any:
+def _lease_of(change: JobUpdate, command: Command) -> Any:
     return messages.Lease(
         scope_key=change.scope,
         job_id=change.job_id,
@@ -543,17 +543,20 @@ def _lease_of(change: Change, command: Command) -> Any:
     )
 
 
-_CHANGES: dict[Verb, Callable[[Change, Command], Any]] = {
-    Verb.COMPLETE: lambda change, command: _completion(_lease_of(change, command), command.accept_late, change.result),
-    Verb.FAIL: lambda change, command: _failure(
-        _lease_of(change, command), Loss(command.detail or "", command.retryable, command.delay_us, command.cause)
+_CHANGES: dict[Operation, Callable[[JobUpdate, Command], Any]] = {
+    Operation.COMPLETE: lambda change, command: _completion(
+        _lease_of(change, command), command.accept_late, change.result
     ),
-    Verb.RELEASE: lambda change, command: messages.ReleaseRequest(
+    Operation.FAIL: lambda change, command: _failure(
+        _lease_of(change, command),
+        FailureInfo(command.detail or "", command.retryable, command.delay_us, command.cause),
+    ),
+    Operation.RELEASE: lambda change, command: messages.ReleaseRequest(
         lease=_lease_of(change, command), delay_us=command.delay_us
     ),
-    Verb.CHECKPOINT: lambda change, command: _checkpoint(
+    Operation.CHECKPOINT: lambda change, command: _checkpoint(
         _lease_of(change, command), command.continuation, command.durable, command.ttl_us
     ),
-    Verb.RETRY: lambda change, command: _retry(change.scope, change.job_id, command.detail),
-    Verb.CANCEL: lambda change, command: _cancel(change.scope, change.job_id, command.detail),
+    Operation.RETRY: lambda change, command: _retry(change.scope, change.job_id, command.detail),
+    Operation.CANCEL: lambda change, command: _cancel(change.scope, change.job_id, command.detail),
 }

@@ -54,14 +54,14 @@ class LeaseStream:
         secs = queue.config.lease_ttl_secs if lease_ttl_secs is None else lease_ttl_secs
         request = messages.LeaseManyRequest(
             scope=None if scope is None else messages.Scope(key=scope_key(scope)),
-            n=check.whole("n", n, 1, MAX_BATCH_JOBS),
+            n=check.integer("n", n, 1, MAX_BATCH_JOBS),
             kinds=kinds_message(check.kind_filter(kinds)),
             worker_id=check.worker(worker_id),
             lease_ttl_us=check.ttl_us(secs),
         )
         self._engine = engine
         self._acks: _Acknowledger | None = None
-        credit = check.whole("ahead", ahead, n, 100 * MAX_BATCH_JOBS)
+        credit = check.integer("ahead", ahead, n, 100 * MAX_BATCH_JOBS)
         self._first = messages.LeaseStreamRequest(lease=request, credit=credit)
         self._is_closed = False
 

@@ -42,7 +42,7 @@ class Capabilities(NamedTuple):
     """Only one process can open the store at a time."""
     native_keeper: bool = False
     """`renewer` is supported, so a native thread can renew leases on the system clock without the GIL."""
-    sees_gates_open: bool = False
+    wakes_when_due: bool = False
     """`wait_ready` returns by itself when a job that was delayed at the time of the ticket becomes due."""
 
 
@@ -96,7 +96,7 @@ class Engine(Protocol):
 
     # Enqueueing and leasing
 
-    def name_scope(self, scope: bytes, name: str) -> None:
+    def set_scope_name(self, scope: bytes, name: str) -> None:
         """Store the name from which a scope's key was derived. Writes nothing if it is already stored."""
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
@@ -265,10 +265,10 @@ class Engine(Protocol):
         This must include jobs that have become due since `now_us`, even if another call has already noticed them.
         """
 
-    def ended_ticket(self, job_id: bytes) -> int:
+    def finished_ticket(self, job_id: bytes) -> int:
         """Return a counter that increases when this job finishes, and possibly when others do."""
 
-    def wait_ended(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
         """Like `wait_ready`, but block until the job may have finished."""
 
     def wake(self) -> None:
@@ -374,10 +374,3 @@ class Engine(Protocol):
 
     def close(self) -> None:
         """Wake waiters, wait for running calls and release all resources. Idempotent."""
-
-
-Loss = FailureInfo  # TEMPORARY
-Change = JobUpdate  # TEMPORARY
-Group = JobGroup  # TEMPORARY
-Put = DataWrite  # TEMPORARY
-Committed = TransactionResult  # TEMPORARY

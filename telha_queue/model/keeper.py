@@ -94,9 +94,9 @@ class ThreadKeeper:
         self._holds: dict[Held, Hold] = {}
         self._unreported: dict[Held, None] = {}
         self._lock = threading.RLock()
-        self._work = threading.Condition(self._lock)
+        self._work_ready = threading.Condition(self._lock)
         """Wakes the renewal thread."""
-        self._found = threading.Condition(self._lock)
+        self._hold_stopped = threading.Condition(self._lock)
         """Wakes the callers of `wait`."""
         self._thread: threading.Thread | None = None
         self._sleeps_until_us = _NEVER_US
@@ -121,7 +121,7 @@ class ThreadKeeper:
                 self._thread = thread
             self._holds.update((hold, hold) for hold in holds)
             if monotonic_us() + pause_us < self._sleeps_until_us:
-                self._work.notify()
+                self._work_ready.notify()
             self._must_recheck = True
         return list(holds)
 
@@ -145,7 +145,7 @@ class ThreadKeeper:
                 remaining_us = deadline_us - monotonic_us()
                 if remaining_us <= 0:
                     break
-                self._found.wait(remaining_us / 1_000_000)
+                self._hold_stopped.wait(remaining_us / 1_000_000)
             holds = list(self._unreported)
             self._unreported.clear()
             return holds
@@ -154,7 +154,7 @@ class ThreadKeeper:
         """Recheck all deadlines. Called when a manual clock moves."""
         with self._lock:
             self._must_recheck = True
-            self._work.notify()
+            self._work_ready.notify()
 
     def close(self) -> None:
         with self._lock:
@@ -162,8 +162,8 @@ class ThreadKeeper:
             for hold in self._holds.values():
                 hold.over = "ended"
             self._holds.clear()
-            self._work.notify_all()
-            self._found.notify_all()
+            self._work_ready.notify_all()
+            self._hold_stopped.notify_all()
             thread = self._thread
         if thread is not None and thread is not threading.current_thread():
             thread.join()
@@ -200,7 +200,7 @@ class ThreadKeeper:
             return
         pause_us = self._pause_us(self._holds.values(), now_us, timer_us)
         self._sleeps_until_us = monotonic_us() + pause_us
-        self._work.wait(min(pause_us / 1_000_000, threading.TIMEOUT_MAX))
+        self._work_ready.wait(min(pause_us / 1_000_000, threading.TIMEOUT_MAX))
         self._sleeps_until_us = 0  # awake, so hold() need not notify
 
     def _pause_us(self, holds: Iterable[Hold], now_us: int, timer_us: int) -> int:
@@ -236,7 +236,7 @@ class ThreadKeeper:
         hold.over = reason
         if reason != "ended":
             self._unreported[hold] = None
-            self._found.notify_all()
+            self._hold_stopped.notify_all()
 
 
 def _is_completed(error: JobError) -> bool:

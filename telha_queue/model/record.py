@@ -68,19 +68,19 @@ class RecordFields(NamedTuple):
     extra: tuple[Any, ...] = ()
 
 
-class WiderEvent(JobEvent):
+class ExtendedEvent(JobEvent):
     """An event with fields added by a newer release. `extra` preserves them when the record is rewritten."""
 
     extra: tuple[Any, ...] = ()
 
     @classmethod
-    def of(cls, values: tuple[Any, ...]) -> WiderEvent:
+    def of(cls, values: tuple[Any, ...]) -> ExtendedEvent:
         """Build an event from all of its stored values."""
         event = cls(*values[:5])
         event.extra = values[5:]
         return event
 
-    def _replace(self, **changes: Any) -> WiderEvent:
+    def _replace(self, **changes: Any) -> ExtendedEvent:
         return self.of((*super()._replace(**changes), *self.extra))
 
 
@@ -135,13 +135,13 @@ def _check_state(fields: RecordFields) -> None:
 
 
 def _event(values: tuple[Any, ...]) -> JobEvent:
-    return JobEvent(*values) if len(values) <= len(JobEvent._fields) else WiderEvent.of(values)
+    return JobEvent(*values) if len(values) <= len(JobEvent._fields) else ExtendedEvent.of(values)
 
 
 def _event_values(event: JobEvent) -> tuple[Any, ...]:
     """Return the values to store. `count` and `last_at` are stored only for merged heartbeats."""
     values = tuple(event)
-    if isinstance(event, WiderEvent):
+    if isinstance(event, ExtendedEvent):
         return values + event.extra
     return values[:3] if values[3:] == (1, None) else values
 

@@ -62,7 +62,7 @@ class Rejection(IntEnum):
 class Command(NamedTuple):
     """An operation and its arguments. Fields that the operation does not use are ignored."""
 
-    verb: Operation
+    operation: Operation
     worker_id: str = ""
     lease_generation: int = 0
     ttl_us: int = 0
@@ -125,7 +125,7 @@ def backoff_us(policy: Policy, attempts: int) -> int:
 
 def step(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     """Apply an operation to a job. Returns the updated record with its event appended, or a Rejection."""
-    return _RULES[command.verb](record, command, now_us, policy)
+    return _RULES[command.operation](record, command, now_us, policy)
 
 
 def _lease(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
@@ -434,8 +434,3 @@ def log_event(record: RecordFields, now_us: int, transition: str, detail: str | 
 
 def _detail_bytes(events: list[JobEvent]) -> int:
     return sum(len(event.detail.encode()) for event in events if event.detail is not None)
-
-
-Verb = Operation  # TEMPORARY
-Refusal = Rejection  # TEMPORARY
-hold = set_waits_for  # TEMPORARY

@@ -72,6 +72,3 @@ def as_json(entry: ScopeCounts, kinds: list[ScopeCounts] | None) -> dict[str, ob
 def _wait_us(queue: Countable, scope: Scope, kind: Exact | None, now_us: int) -> int | None:
     since = queue.oldest_ready(scope, kind)
     return None if since is None else max(now_us - since, 0)
-
-
-named = by_state_name  # TEMPORARY

@@ -6,8 +6,7 @@ import base64
 import codecs
 from typing import Any, NamedTuple
 
-from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState
-from telha_queue.reasons import last_error, reason_in_words
+from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, last_error
 from telha_queue.render import scopes
 from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, size, timestamp
@@ -33,7 +32,7 @@ def status_note(job: JobRecord, now_us: int, dead: int = 0) -> str:
     `dead` is the number of dead dependencies of a blocked job.
     """
     if job.is_archived:
-        return ", ".join(filter(None, (reason_in_words(job.dead_reason), "archived")))
+        return ", ".join(filter(None, (dead_reason_label(job.dead_reason), "archived")))
     if job.state == JobState.PENDING:
         is_delayed = job.not_before is not None and job.not_before > now_us
         due = f"due in {duration(job.not_before - now_us)}" if is_delayed and job.not_before else ""
@@ -43,7 +42,7 @@ def status_note(job: JobRecord, now_us: int, dead: int = 0) -> str:
         ends = f"ends in {duration(left_us)}" if left_us >= 0 else f"ended {duration(-left_us)} ago"
         return f"worker {job.worker_id}, lease {ends}"
     if job.state == JobState.DEAD:
-        return reason_in_words(job.dead_reason)
+        return dead_reason_label(job.dead_reason)
     return ""
 
 
@@ -67,7 +66,9 @@ def _expiry_note(job: JobRecord, now_us: int) -> str:
 def dead_job_note(job: DeadJob, scope: Scope) -> str:
     """Describe a job that the reaper marked dead. `scope` is the job's scope with its name resolved."""
     attempts = "1 attempt" if job.attempts == 1 else f"{job.attempts} attempts"
-    return f"scope {scopes.label(scope)}; {reason_in_words(job.dead_reason)}: {attempts}, last held by {job.worker_id}"
+    return (
+        f"scope {scopes.label(scope)}; {dead_reason_label(job.dead_reason)}: {attempts}, last held by {job.worker_id}"
+    )
 
 
 def error_line(job: JobRecord) -> str:
@@ -243,6 +244,3 @@ def as_json(job: JobRecord, scope: Scope, payload: bytes | None = None) -> dict[
 
 def _base64(data: bytes) -> str:
     return base64.b64encode(data).decode("ascii")
-
-
-outlook = status_note  # TEMPORARY

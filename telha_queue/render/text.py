@@ -80,6 +80,3 @@ def age(us: int) -> str:
         if secs >= unit_secs:
             return f"{secs // unit_secs}{unit}"
     return f"{secs}s"
-
-
-instant, span = timestamp, duration  # TEMPORARY

@@ -116,6 +116,6 @@ def _address(text: str, directory: str, tokens: Tokens, settings: ServerSettings
     if address.exposure is Exposure.NETWORK:
         if settings.tls_cert is None:
             raise ConfigError(f"{address} is exposed to the network: provide a TLS certificate, or listen on loopback")
-        if not tokens.are_used:
+        if not tokens.is_enabled:
             raise ConfigError(f"{address} is exposed to the network and there are no tokens: run telha token create")
     return address

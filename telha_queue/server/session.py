@@ -334,7 +334,7 @@ class SessionFactory:
         """
         if token is not None:
             principal = self._tokens.principal(token)
-        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self._tokens.are_used):
+        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self._tokens.is_enabled):
             principal = OWNER
         else:
             raise Unauthenticated(

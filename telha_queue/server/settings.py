@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, fields
 
-from telha_queue.errors import ConfigError, shown
+from telha_queue.errors import ConfigError, short_repr
 
 DEFAULT_GRPC = "unix:telha.sock"
 DEFAULT_HTTP = "127.0.0.1:8640"
@@ -51,7 +51,7 @@ class ServerSettings:
         for field in fields(self):
             value = getattr(self, field.name)
             if isinstance(field.default, (int, float)) and not (isinstance(value, (int, float)) and value > 0):
-                raise ConfigError(f"{field.name} must be a number greater than 0, not {shown(value)}")
+                raise ConfigError(f"{field.name} must be a number greater than 0, not {short_repr(value)}")
         if self.max_message_bytes > MAX_MESSAGE_BYTES:
             raise ConfigError(f"max_message_bytes must be at most {MAX_MESSAGE_BYTES}, not {self.max_message_bytes}")
         if self.tls_key is not None and self.tls_cert is None:

@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from telha_queue.job import JobRecord
-from telha_queue.model.transitions import Verb
+from telha_queue.model.transitions import Operation
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -106,8 +106,11 @@ class _CountingEngine:
 
     def transact(self, changes: Sequence[Any], *args: Any) -> Any:
         result = self._engine.transact(changes, *args)
-        for verb, count in ((Verb.COMPLETE, self._throughput.completed), (Verb.FAIL, self._throughput.failed)):
-            count([change.scope for change in changes if change.command.verb == verb])
+        for operation, count in (
+            (Operation.COMPLETE, self._throughput.completed),
+            (Operation.FAIL, self._throughput.failed),
+        ):
+            count([change.scope for change in changes if change.command.operation == operation])
         return result
 
 

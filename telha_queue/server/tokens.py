@@ -82,7 +82,7 @@ class Tokens:
         return os.path.join(self._directory.path, FILE_NAME)
 
     @property
-    def are_used(self) -> bool:
+    def is_enabled(self) -> bool:
         """Whether a token was ever created. Revoking the last one does not restore anonymous access."""
         return os.path.lexists(self._path)
 
@@ -97,7 +97,7 @@ class Tokens:
             raise Unauthenticated("the token is invalid, expired or revoked")
         return principal
 
-    def listed(self) -> list[Token]:
+    def read_all(self) -> list[Token]:
         """Return all tokens, oldest first."""
         return self._read()
 
@@ -127,7 +127,7 @@ class Tokens:
         if scope_labels is not None and Permission.ADMIN in permission_names:
             raise InvalidArgument("the admin permission covers the whole queue and requires a token for all scopes")
         now_us = time.time_ns() // 1000
-        expires_at = None if expires_secs is None else now_us + check.span_us("expires_secs", expires_secs)
+        expires_at = None if expires_secs is None else now_us + check.duration_us("expires_secs", expires_secs)
         token_id = secrets.token_hex(4)
         text = f"{_PREFIX}_{token_id}_{secrets.token_urlsafe(_SECRET_BYTES)}"
         digest = hashlib.sha256(text.encode()).hexdigest()

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 from telha_queue import _arguments as check
-from telha_queue._waiting import looked_at
+from telha_queue._waiting import ticket_time_us
 from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -39,7 +39,7 @@ def always_connected() -> bool:
 
 def _may_have_missed(ticket: int, queue_ticket: int, since_us: int) -> bool:
     """Return whether the poll made with `ticket` could have missed a job that has been ready since `since_us`."""
-    now = looked_at(queue_ticket) // _TIME_UNIT_US
+    now = ticket_time_us(queue_ticket) // _TIME_UNIT_US
     poll_time = now - (now - (ticket >> _COUNTER_BITS) & _TIME_MASK)
     return bool((ticket ^ queue_ticket) & _COUNTER_MASK) or since_us > poll_time * _TIME_UNIT_US
 
@@ -88,7 +88,7 @@ class WakeupQueue:
     def ticket(self, scope: Scope | None) -> int:
         """Return a ticket for `wait`. Take it before polling for jobs."""
         queue_ticket = self._queue.ready_ticket(scope)
-        poll_time = looked_at(queue_ticket) // _TIME_UNIT_US & _TIME_MASK
+        poll_time = ticket_time_us(queue_ticket) // _TIME_UNIT_US & _TIME_MASK
         return poll_time << _COUNTER_BITS | queue_ticket & _COUNTER_MASK
 
     def wait(

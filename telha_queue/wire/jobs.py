@@ -8,7 +8,7 @@ from uuid import UUID
 
 from telha_queue._wire import pack_jobs, unpack_jobs
 from telha_queue.errors import InvalidArgument, JobError
-from telha_queue.job import CONFLICTS, EARLIER, POLICIES, UNTIL, JobRecord, JobSpec, Unique, one_by_one
+from telha_queue.job import BATCH_REFERENCE_PREFIX, CONFLICTS, POLICIES, UNTIL, JobRecord, JobSpec, Unique, unpack_ids
 from telha_queue.wire import messages
 from telha_queue.wire.status_codes import error_of, problem_of
 from telha_queue.wire.values import job_id_of, scope_message, secs_of
@@ -156,7 +156,7 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
     for name, value in zip(headers[::2], headers[1::2], strict=True):
         message.headers.add(name=name, value=value)
     if job.depends_on is not None:
-        message.depends_on.extend(one_by_one(job.depends_on))
+        message.depends_on.extend(unpack_ids(job.depends_on))
         message.dependency_policy = _POLICY_NAMES[job.dependency_policy]
     if job.unique is not None:
         key, until, on_conflict = job.unique
@@ -170,9 +170,9 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
 
 
 def _dependency_of(reference: bytes, earlier: Sequence[JobSpec]) -> UUID | JobSpec:
-    if not reference.startswith(EARLIER):
+    if not reference.startswith(BATCH_REFERENCE_PREFIX):
         return job_id_of(reference)
-    index = int.from_bytes(reference[len(EARLIER) :], "big")
+    index = int.from_bytes(reference[len(BATCH_REFERENCE_PREFIX) :], "big")
     if index >= len(earlier):
         raise InvalidArgument("depends_on must refer to an earlier job in the batch; any other could form a cycle")
     return earlier[index]

@@ -17,6 +17,3 @@ def import_extra(module: str, extra: str) -> ModuleType:
     except ImportError as error:
         package = module.partition(".")[0]
         raise MissingExtra(f"package {package} is required: pip install 'telha-queue[{extra}]'") from error
-
-
-wanted = import_extra  # TEMPORARY

@@ -13,7 +13,7 @@ from functools import partial
 from typing import Protocol
 from uuid import UUID
 
-from telha_queue._arguments import told
+from telha_queue._arguments import progress
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
@@ -188,7 +188,7 @@ class Job:
         Raises only InvalidArgument: a lost lease or a storage error does not raise here.
         """
         if fraction is not None:
-            told(fraction, text)
+            progress(fraction, text)
         elif text is not None:
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
         self._backend.progress(None if fraction is None else (fraction, text))

@@ -47,8 +47,3 @@ class _UnixConnection(http.client.HTTPConnection):
         self.sock = socket.socket(socket.AF_UNIX)
         self.sock.settimeout(self.timeout)
         self.sock.connect(self._path)
-
-
-WorkerSilent = WorkerUnreachable  # TEMPORARY
-checked_address = check_address  # TEMPORARY
-status_at = fetch_status  # TEMPORARY

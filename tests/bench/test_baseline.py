@@ -33,13 +33,13 @@ def run_queue(path: Path) -> tuple[int, int, int]:
 
 @pytest.mark.parametrize("order", ["phases", "cycle"])
 @pytest.mark.parametrize("batch", [1, 3])
-def test_baseline_writes_same_rows_as_queue(quick_path, order, batch):
-    with Queue.open(quick_path / "empty", CONFIG):
+def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
+    with Queue.open(tmpfs_path / "empty", CONFIG):
         pass
-    sizes = run_queue(quick_path / "queue")
-    baseline.run(quick_path / "baseline", JOBS, sizes, batch=batch, order=order)
+    sizes = run_queue(tmpfs_path / "queue")
+    baseline.run(tmpfs_path / "baseline", JOBS, sizes, batch=batch, order=order)
 
-    empty, queue, base = (baseline.rows(quick_path / name) for name in ("empty", "queue", "baseline"))
+    empty, queue, base = (baseline.rows(tmpfs_path / name) for name in ("empty", "queue", "baseline"))
     metadata_writes = empty.pop("writes")
     assert base.pop("writes") == queue.pop("writes") - metadata_writes == JOBS * 6
     assert base.pop("default") == []

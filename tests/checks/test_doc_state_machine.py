@@ -10,7 +10,7 @@ import pytest
 
 from telha_queue.job import POLICIES, Cause, JobState
 from telha_queue.model.record import RecordFields
-from telha_queue.model.transitions import Command, Policy, Refusal, Verb, backoff_us, hold, step
+from telha_queue.model.transitions import Command, Operation, Policy, Rejection, backoff_us, set_waits_for, step
 from tests.checks.pages import page, quoted, table
 
 PAGE = page("docs/reference/state-machine.md")
@@ -20,15 +20,15 @@ TRANSITIONS = [
     for operation in row["operation"].split(", ")
 ]
 START_US = 1_750_000_000_000_000
-Steps = list[tuple[RecordFields, Command, RecordFields | Refusal]]
+Steps = list[tuple[RecordFields, Command, RecordFields | Rejection]]
 
 
-def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordFields | Refusal]]:
+def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordFields | Rejection]]:
     """Yield (record, command, result) for every class of reachable record and every class of command."""
     fresh = RecordFields(bytes(16), "x", b"", 128, 1, JobState.PENDING, max_attempts=2)
     changes: tuple[dict[str, int], ...] = ({}, {"not_before": START_US + 1}, {"expires_at": START_US + 10**12})
     blocked = [
-        hold(fresh._replace(dependency_policy=choice, expires_at=START_US + 10**12), bytes(32), START_US + 1)
+        set_waits_for(fresh._replace(dependency_policy=choice, expires_at=START_US + 10**12), bytes(32), START_US + 1)
         for choice in POLICIES.values()
     ]
     pending, seen = [fresh._replace(**change) for change in changes] + blocked, set()
@@ -48,11 +48,11 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
             (record.lease_deadline or 0) + policy.lease_grace_us,
             START_US,
         )
-        for operation in Verb:
+        for operation in Operation:
             for holder in {record.worker_id or record.reaped_worker_id or "w", "other"}:
                 for choice, cause in product((False, True), Cause):
                     command = Command(
-                        operation, holder, record.lease_generation + (operation == Verb.LEASE), 60, "text", b"page 7",
+                        operation, holder, record.lease_generation + (operation == Operation.LEASE), 60, "text", b"page 7",
                         retryable=choice, accept_late=choice, delay_us=int(choice), cause=cause,
                         not_before=0 if choice else START_US + 1, priority=7 if choice else None, durable=choice,
                         progress=1, result=b"four" if choice else None, result_bytes=4 if choice else None,
@@ -68,7 +68,15 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
                             pending.append(after if after.waits_for else after._replace(not_before=not_before))
 
 
-INTERNAL_OPERATIONS = (Verb.LEASE, Verb.REAP, Verb.RESTORE, Verb.EXPIRE, Verb.COALESCE, Verb.SETTLE, Verb.LINK)
+INTERNAL_OPERATIONS = (
+    Operation.LEASE,
+    Operation.REAP,
+    Operation.RESTORE,
+    Operation.EXPIRE,
+    Operation.COALESCE,
+    Operation.SETTLE,
+    Operation.LINK,
+)
 """Operations for which the queue, not the caller, selects the job."""
 
 
@@ -81,7 +89,7 @@ def test_transition_table(steps: Steps) -> None:
     documented = set(TRANSITIONS)
     assert len(documented) == len(TRANSITIONS)
     actual = {
-        (before_name, command.verb.name.lower(), JobState(after.state).name.title(), event)
+        (before_name, command.operation.name.lower(), JobState(after.state).name.title(), event)
         for before, command, after in steps
         if isinstance(after, RecordFields)
         for before_name in [JobState(before.state).name.title()]
@@ -99,15 +107,15 @@ def test_diagram_matches_table() -> None:
 
 
 def test_rejection_table(steps: Steps) -> None:
-    error_names = {Refusal.LEASE_CONFLICT: "LeaseConflict", Refusal.INVALID_TRANSITION: "InvalidTransition"}
+    error_names = {Rejection.LEASE_CONFLICT: "LeaseConflict", Rejection.INVALID_TRANSITION: "InvalidTransition"}
     rows = table(PAGE, "operation")
     documented = {
         (operation, quoted(row["error"])[0]) for row in rows[:2] for operation in row["operation"].split(", ")
     }
     actual = {
-        (command.verb.name.lower(), error_names[after])
+        (command.operation.name.lower(), error_names[after])
         for _, command, after in steps
-        if isinstance(after, Refusal) and after in error_names and command.verb not in INTERNAL_OPERATIONS
+        if isinstance(after, Rejection) and after in error_names and command.operation not in INTERNAL_OPERATIONS
     }
     assert documented == actual
 
@@ -117,7 +125,7 @@ def test_field_table(steps: Steps) -> None:
     unset = {"priority": None, "payload": None} | RecordFields._field_defaults
     for field, field_row in [(field, row) for row in rows for field in quoted(row["field"])]:
         changes = [
-            (command.verb.name.lower(), getattr(after, field) == unset[field])
+            (command.operation.name.lower(), getattr(after, field) == unset[field])
             for before, command, after in steps
             if isinstance(after, RecordFields) and getattr(before, field) != getattr(after, field)
         ]

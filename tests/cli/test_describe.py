@@ -4,9 +4,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, last_error
 from telha_queue.queue import Queue
-from telha_queue.reasons import last_error
 from telha_queue.render import describe
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, memory_queue

@@ -24,7 +24,7 @@ def bad_row(open_queue: OpenQueue) -> str:
     with open_queue() as queue:
         queue.enqueue(ACME, "x")
         queue.enqueue(Scope.SYSTEM, "x")
-        queue._engine.name_scope(ACME.key, "globex")
+        queue._engine.set_scope_name(ACME.key, "globex")
     return (b"scope:" + ACME.key).hex()
 
 

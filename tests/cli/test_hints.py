@@ -13,7 +13,7 @@ from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server import Server, ServerSettings
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
 Telha = Callable[..., Result]
@@ -23,7 +23,7 @@ Telha = Callable[..., Result]
 def queue_args(request: pytest.FixtureRequest, path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
     """Arguments that select a served queue with five dead jobs. No environment variable points to it."""
     monkeypatch.delenv("TELHA_QUEUE_PATH")
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, FAST_CONFIG) as queue:
         for job in queue.enqueue_many(ACME, [JobSpec("mail")] * 5):
             queue.cancel(ACME, job.job_id)  # type: ignore[union-attr]
         queue.enqueue(ACME, "report", depends_on=[queue.list(ACME)[0].job_id])

@@ -21,7 +21,7 @@ from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Worker, task
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
 Telha = Callable[..., Result]
@@ -64,7 +64,7 @@ LONG_RUNNING = {"worker", "mcp"}
 @pytest.fixture
 def queue(path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Queue]:
     """A queue served on an address that requires a token. TELHA_SERVER points to it."""
-    with Queue.open(path, QUICK) as queue:
+    with Queue.open(path, FAST_CONFIG) as queue:
         Tokens(path).create("first", None, [Permission.READ])
         with Server(queue, path, ServerSettings(grpc="127.0.0.1:0", http=None)) as server:
             monkeypatch.setenv("TELHA_SERVER", server.doors[0].address)

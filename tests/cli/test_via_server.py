@@ -16,7 +16,7 @@ from telha_queue.cli import exits, top
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server import Server, ServerSettings
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
 Telha = Callable[..., Result]
@@ -25,7 +25,7 @@ Telha = Callable[..., Result]
 @pytest.fixture
 def queue(path: Path) -> Iterator[Queue]:
     """The queue at TELHA_QUEUE_PATH, served only on its default Unix socket."""
-    with Queue.open(path, QUICK) as queue, Server(queue, path, ServerSettings(http=None)):
+    with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(http=None)):
         yield queue
 
 

@@ -14,7 +14,7 @@ import pytest
 from telha_queue import JobState, Queue, Scope
 from telha_queue.cli import exits
 from telha_queue.server import Server, ServerSettings
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
 MODULE = """
@@ -83,7 +83,7 @@ def test_lease_ttl_applies_through_server(
 ) -> None:
     monkeypatch.setenv("TELHA_JOBS_LEASE_TTL_SECS", variable)
     args = [] if option is None else ["--lease-ttl-secs", option]
-    with Queue.open(path, QUICK) as queue, Server(queue, path, ServerSettings(http=None)):
+    with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(http=None)):
         job = queue.enqueue(ACME, "hold")
         process = telha_process("worker", *args, module)
         while "held" not in process.stderr.readline():
@@ -96,7 +96,7 @@ def test_lease_ttl_applies_through_server(
 def test_unknown_setting_is_rejected_with_server(
     telha: Callable[..., Any], path: Path, module: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    with Queue.open(path, QUICK) as queue, Server(queue, path, ServerSettings(http=None)):
+    with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(http=None)):
         monkeypatch.setenv("TELHA_JOBS_LEASE_TTL", "60")
         result = telha("worker", f"{module}:nothing")
     assert (result.exit_code, result.stderr) == (exits.USAGE, "telha: TELHA_JOBS_LEASE_TTL names no setting\n")

@@ -16,7 +16,7 @@ from telha_queue.client import AsyncQueue, connect_async
 from telha_queue.errors import LeaseConflict
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
 
@@ -31,7 +31,7 @@ class RestartableServer:
         self.queue: Queue
 
     def start(self, **settings: Any) -> None:
-        self.queue = self._stack.enter_context(Queue.open(self.directory, QUICK))
+        self.queue = self._stack.enter_context(Queue.open(self.directory, FAST_CONFIG))
         server_settings = ServerSettings(**{"http": None, "grace_secs": 1, **settings})
         server = self._stack.enter_context(Server(self.queue, self.directory, server_settings))
         self.address = server.doors[0].address
@@ -56,8 +56,8 @@ def run_life_cycle(queue: Queue) -> None:
 
 
 @pytest.fixture
-def served(quick_path: Path) -> Iterator[RestartableServer]:
-    served = RestartableServer(quick_path / "queue")
+def served(tmpfs_path: Path) -> Iterator[RestartableServer]:
+    served = RestartableServer(tmpfs_path / "queue")
     served.start()
     yield served
     served.stop()

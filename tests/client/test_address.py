@@ -20,7 +20,7 @@ from telha_queue import connect, connect_async
 from telha_queue.client import connecting
 from telha_queue.errors import ConfigError, InvalidType, ServerUnreachable
 from tests.client.conftest import RestartableServer
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 LONG_TIMEOUT_SECS = 10_000
 """Longer than any test may run, so a test passes only if it does not wait for the timeout."""
@@ -29,7 +29,7 @@ LONG_TIMEOUT_SECS = 10_000
 @pytest.fixture(autouse=True)
 def long_probe_timeout(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep the diagnostic probe from timing out on a busy machine."""
-    monkeypatch.setattr("telha_queue.client.address._PROBE_TIMEOUT_SECS", PATIENCE_SECS)
+    monkeypatch.setattr("telha_queue.client.address._PROBE_TIMEOUT_SECS", TIMEOUT_SECS)
 
 
 @pytest.fixture
@@ -68,7 +68,7 @@ def fake_service() -> Iterator[Callable[[bytes], str]]:
 
 def test_connect_warns_and_waits_for_server_to_start(
     served: RestartableServer,
-    together: Callable[..., Any],
+    run_concurrently: Callable[..., Any],
     caplog: pytest.LogCaptureFixture,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
@@ -77,10 +77,10 @@ def test_connect_warns_and_waits_for_server_to_start(
     monkeypatch.setattr(logging.getLogger("telha_queue.client"), "warning", lambda *_: warned.set())
 
     def start() -> None:
-        assert warned.wait(PATIENCE_SECS)
+        assert warned.wait(TIMEOUT_SECS)
         served.start()
 
-    queue, _ = together(lambda: connect(served.address, patience_secs=LONG_TIMEOUT_SECS), start)
+    queue, _ = run_concurrently(lambda: connect(served.address, patience_secs=LONG_TIMEOUT_SECS), start)
     assert queue.list() == []
     queue.close()
 
@@ -169,7 +169,7 @@ def test_http_proxy_is_ignored(
     served.start(grpc="127.0.0.1:0")
     proxy = fake_service(b"HTTP/1.1 403 Forbidden\r\n\r\n")
     monkeypatch.setenv("http_proxy", f"http://{proxy}")
-    with connect(served.address, patience_secs=PATIENCE_SECS) as queue:
+    with connect(served.address, patience_secs=TIMEOUT_SECS) as queue:
         assert queue.list() == []
 
 
@@ -199,7 +199,7 @@ def test_tls_uses_system_ca_certificates(
     served.stop()
     served.start(grpc="127.0.0.1:0", tls_cert=certificate)
     monkeypatch.setenv("SSL_CERT_FILE", str(Path(certificate).with_name("ca.pem")))
-    with connect(served.address, tls=True, patience_secs=PATIENCE_SECS) as queue:
+    with connect(served.address, tls=True, patience_secs=TIMEOUT_SECS) as queue:
         assert queue.list() == []
 
 

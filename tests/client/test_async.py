@@ -17,7 +17,7 @@ from telha_queue.errors import InvalidArgument, LeaseConflict, ServerUnreachable
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.worker import Job, task
 from tests.client.conftest import RestartableServer
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 from tests.looped import in_loop
 
 ACME = Scope.named("acme")
@@ -86,7 +86,7 @@ def test_blocking_and_async_clients_see_same_jobs(
 
     async def scenario(queue: AsyncQueue) -> None:
         lease = await queue.lease_next(ACME, worker_id="w")
-        finished = asyncio.create_task(asyncio.to_thread(blocking.wait, ACME, stored.job_id, PATIENCE_SECS))
+        finished = asyncio.create_task(asyncio.to_thread(blocking.wait, ACME, stored.job_id, TIMEOUT_SECS))
         await queue.complete(lease)  # type: ignore[arg-type]
         assert (await finished).state is JobState.COMPLETED
 
@@ -119,7 +119,7 @@ def test_async_keeper_renews_until_lease_is_lost(run_async: Callable[..., None],
         while (await queue.get(ACME, job.job_id)).lease_deadline == lease.lease_deadline:
             assert await keeper.wait(0.01) == []
         await queue.cancel(ACME, job.job_id)
-        assert await keeper.wait(PATIENCE_SECS) == [held]
+        assert await keeper.wait(TIMEOUT_SECS) == [held]
         assert held.over == "lost"
 
     run_async(scenario)

@@ -30,7 +30,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Worker, task
 from tests.client.conftest import RestartableServer
-from tests.conftest import PATIENCE_SECS, QUICK
+from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 
@@ -46,13 +46,13 @@ def test_worker_runs_on_remote_queue(connect: Callable[..., Queue]) -> None:
     with Worker(queue, tasks=[send]) as worker:
         worker.wait_idle()
     assert [queue.wait(ACME, job.job_id, 10).result for job in jobs] == [b"X", b"X" * 10_000]
-    assert queue.config.durability == QUICK.durability
+    assert queue.config.durability == FAST_CONFIG.durability
 
 
-def test_worker_needs_only_lease_permission(quick_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+def test_worker_needs_only_lease_permission(tmpfs_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     """The server runs the reaper, so the worker needs no permission to reap."""
-    directory = quick_path / "queue"
-    settings = QUICK._replace(lease_grace_secs=1, reaper_interval_secs=0.001)
+    directory = tmpfs_path / "queue"
+    settings = FAST_CONFIG._replace(lease_grace_secs=1, reaper_interval_secs=0.001)
     with Queue.open(directory, settings) as server_queue:
         token = Tokens(directory).create("w", [ACME], [Permission.LEASE])
         job = send.enqueue(server_queue, ACME, b"x")
@@ -61,7 +61,7 @@ def test_worker_needs_only_lease_permission(quick_path: Path, caplog: pytest.Log
             telha_queue.connect(server.doors[0].address, token=token) as queue,
             Worker(queue, tasks=[send], scope=ACME),
         ):
-            assert server_queue.wait(ACME, job.job_id, PATIENCE_SECS).result == b"X"
+            assert server_queue.wait(ACME, job.job_id, TIMEOUT_SECS).result == b"X"
     assert [line for line in caplog.messages if "reaper" in line or "denied" in line] == []
 
 
@@ -81,7 +81,7 @@ def test_client_reconnects_after_server_restart(
 def test_waiting_lease_survives_server_restart(
     served: RestartableServer,
     connect: Callable[..., Queue],
-    together: Callable[..., Any],
+    run_concurrently: Callable[..., Any],
     caplog: pytest.LogCaptureFixture,
     on_wait: Callable[..., None],
 ) -> None:
@@ -89,15 +89,13 @@ def test_waiting_lease_survives_server_restart(
     on_wait(queue, wait_started.set)
 
     def restart() -> None:
-        assert wait_started.wait(
-            PATIENCE_SECS
-        )  # Stopping during the lease call itself would leave its outcome unknown.
+        assert wait_started.wait(TIMEOUT_SECS)  # Stopping during the lease call itself would leave its outcome unknown.
         served.stop()
         served.start()
         queue.enqueue(ACME, "mail")
 
     with caplog.at_level(logging.WARNING, "telha_queue.client"):
-        lease, _ = together(lambda: queue.lease_next(ACME, worker_id="w", wait_secs=60), restart)
+        lease, _ = run_concurrently(lambda: queue.lease_next(ACME, worker_id="w", wait_secs=60), restart)
     assert lease.kind == "mail"
 
 
@@ -192,5 +190,5 @@ def test_interrupt_at_start_of_wait_leaves_no_partial_call(
     monkeypatch.setitem(calls, "Wait", SimpleNamespace(future=interrupt_then_start))
     with pytest.raises(KeyboardInterrupt):
         queue.wait(ACME, job.job_id, 60)
-    assert started.wait(PATIENCE_SECS)
+    assert started.wait(TIMEOUT_SECS)
     queue.close()

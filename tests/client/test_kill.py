@@ -62,9 +62,9 @@ class Launcher:
 
 
 @pytest.fixture
-def launcher(quick_path: Path) -> Iterator[Launcher]:
+def launcher(tmpfs_path: Path) -> Iterator[Launcher]:
     with ExitStack() as stack:
-        yield Launcher(stack, quick_path / "queue")
+        yield Launcher(stack, tmpfs_path / "queue")
 
 
 def retry_unknown_outcome(call: Callable[[], object]) -> object:
@@ -77,7 +77,9 @@ def retry_unknown_outcome(call: Callable[[], object]) -> object:
                 raise
 
 
-def test_kills_lose_no_jobs_and_duplicate_no_leases(launcher: Launcher, together: Callable[..., list[object]]) -> None:
+def test_kills_lose_no_jobs_and_duplicate_no_leases(
+    launcher: Launcher, run_concurrently: Callable[..., list[object]]
+) -> None:
     server = launcher.serve()
     stored = threading.Semaphore(0)
     done = threading.Event()
@@ -118,7 +120,7 @@ def test_kills_lose_no_jobs_and_duplicate_no_leases(launcher: Launcher, together
             running = launcher.serve()
         done.set()
 
-    together(produce, lambda: consume("w1"), lambda: consume("w2"), kill)
+    run_concurrently(produce, lambda: consume("w1"), lambda: consume("w2"), kill)
     assert max(leases.values()) == 1
     with connect(launcher.address) as queue:
         assert queue.counts(ACME) == {state: len(keys) * (state is JobState.COMPLETED) for state in JobState}

@@ -20,7 +20,7 @@ from telha_queue.errors import StoreClosed
 from telha_queue.wire import messages
 from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import RestartableServer, run_life_cycle
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
@@ -29,7 +29,7 @@ ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 def raw_connection(served: RestartableServer) -> Iterator[Callable[..., Any]]:
     """Open a local-transport connection and yield `call(name, request, **headers)`, which returns the reply."""
     with socket.socket(socket.AF_UNIX) as sock:
-        sock.settimeout(PATIENCE_SECS)
+        sock.settimeout(TIMEOUT_SECS)
         sock.connect(served.local)
         frames = FramedSocket(sock)
         assert frames.receive()
@@ -90,10 +90,10 @@ def test_connection_limit_falls_back_to_grpc(
 
 
 def test_local_socket_of_other_server_is_not_used(
-    served: RestartableServer, connect: Callable[..., Queue], quick_path: Path, monkeypatch: pytest.MonkeyPatch
+    served: RestartableServer, connect: Callable[..., Queue], tmpfs_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The two sockets can be mounted separately, so they may belong to different servers."""
-    other = RestartableServer(quick_path / "other")
+    other = RestartableServer(tmpfs_path / "other")
     other.start()
     os.replace(other.local, served.local)
     queue = connect()
@@ -111,7 +111,7 @@ def test_local_socket_is_owner_only(served: RestartableServer) -> None:
 def test_malformed_frame_closes_only_its_connection(served: RestartableServer, connect: Callable[..., Queue]) -> None:
     for encoded in (b"\xff\xff\xff\xff", b"\x02\0\0\0\xff\xff", b"\x05\0\0\0half"):
         with socket.socket(socket.AF_UNIX) as sock:
-            sock.settimeout(PATIENCE_SECS)
+            sock.settimeout(TIMEOUT_SECS)
             sock.connect(served.local)
             frames = FramedSocket(sock)
             assert frames.receive()
@@ -141,7 +141,7 @@ def test_reply_is_cached_until_next_call(served: RestartableServer) -> None:
         assert enqueue(call, "c1") != first
 
 
-def test_frames_of_any_size_arrive_intact(together: Callable[..., Any]) -> None:
+def test_frames_of_any_size_arrive_intact(run_concurrently: Callable[..., Any]) -> None:
     sockets = socket.socketpair()
     sender, receiver = map(FramedSocket, sockets)
     sizes = [0, 1, 65_531, 65_532, 65_533, 3_000_000, 5]
@@ -158,11 +158,11 @@ def test_frames_of_any_size_arrive_intact(together: Callable[..., Any]) -> None:
                 lengths.append(len(message))
             return lengths
 
-        assert together(send, receive)[1] == sizes
+        assert run_concurrently(send, receive)[1] == sizes
 
 
 def test_closing_queue_ends_stream(
-    served: RestartableServer, connect: Callable[..., Queue], together: Callable[..., Any]
+    served: RestartableServer, connect: Callable[..., Queue], run_concurrently: Callable[..., Any]
 ) -> None:
     queue = connect()
     served.queue.enqueue(ACME, "mail")
@@ -176,10 +176,10 @@ def test_closing_queue_ends_stream(
             next(leases)
 
     def close() -> None:
-        assert started.wait(PATIENCE_SECS)
+        assert started.wait(TIMEOUT_SECS)
         queue.close()
 
-    together(read, close)
+    run_concurrently(read, close)
 
 
 FORK_SCRIPT = """

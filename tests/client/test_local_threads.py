@@ -17,7 +17,7 @@ from telha_queue.server.session import Session
 from telha_queue.wire import messages
 from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 
 def fail_thread_starts(monkeypatch: pytest.MonkeyPatch, name: str) -> list[threading.Thread]:
@@ -69,7 +69,7 @@ def test_stalled_client_does_not_block_others(served: RestartableServer, connect
 def test_pipelined_calls_are_all_answered(served: RestartableServer) -> None:
     greet = messages.LocalCall(name="Greet").SerializeToString()
     with socket.socket(socket.AF_UNIX) as sock:
-        sock.settimeout(PATIENCE_SECS)
+        sock.settimeout(TIMEOUT_SECS)
         sock.connect(served.local)
         frames = FramedSocket(sock)
         assert frames.receive()
@@ -89,7 +89,7 @@ def test_signal_handler_can_close_queue_during_call(
 
     def scopes(session: Session) -> list[object]:
         signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGUSR1)
-        assert has_closed.wait(PATIENCE_SECS)
+        assert has_closed.wait(TIMEOUT_SECS)
         return []
 
     monkeypatch.setattr(Session, "scopes", scopes)
@@ -104,7 +104,7 @@ def test_signal_handler_can_close_queue_during_call(
 
 def test_call_to_unresponsive_server_times_out(connect: Callable[..., Queue], monkeypatch: pytest.MonkeyPatch) -> None:
     may_finish = threading.Event()
-    monkeypatch.setattr(Session, "scopes", lambda _: [] if may_finish.wait(PATIENCE_SECS) else None)
+    monkeypatch.setattr(Session, "scopes", lambda _: [] if may_finish.wait(TIMEOUT_SECS) else None)
     queue = connect(patience_secs=0.1)
     try:
         with pytest.raises(ServerUnreachable):
@@ -114,19 +114,19 @@ def test_call_to_unresponsive_server_times_out(connect: Callable[..., Queue], mo
 
 
 def test_slow_call_does_not_block_others(
-    connect: Callable[..., Queue], together: Callable[..., Any], monkeypatch: pytest.MonkeyPatch
+    connect: Callable[..., Queue], run_concurrently: Callable[..., Any], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     has_started, may_finish = threading.Event(), threading.Event()
 
     def scopes(session: Session) -> list[object]:
         has_started.set()
-        assert may_finish.wait(PATIENCE_SECS)
+        assert may_finish.wait(TIMEOUT_SECS)
         return []
 
     def other_client() -> None:
-        assert has_started.wait(PATIENCE_SECS)
+        assert has_started.wait(TIMEOUT_SECS)
         run_life_cycle(connect())
         may_finish.set()
 
     monkeypatch.setattr(Session, "scopes", scopes)
-    assert together(connect().scopes, other_client)[0] == []
+    assert run_concurrently(connect().scopes, other_client)[0] == []

@@ -14,7 +14,7 @@ import telha_queue
 from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue.client import LeaseStream
 from tests.client.conftest import RestartableServer
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 HOUR_SECS = 3600
@@ -30,9 +30,9 @@ def wait_until_finished(queue: Queue) -> Any:
 
 
 @pytest.fixture(params=["unix:telha.sock", "127.0.0.1:0"])
-def server(quick_path: Path, request: pytest.FixtureRequest) -> Iterator[RestartableServer]:
+def server(tmpfs_path: Path, request: pytest.FixtureRequest) -> Iterator[RestartableServer]:
     """A server with a one-hour grace period, so any call that delays shutdown hangs the test."""
-    served = RestartableServer(quick_path / "queue")
+    served = RestartableServer(tmpfs_path / "queue")
     served.start(grpc=request.param, grace_secs=HOUR_SECS)
     yield served
     served.stop()
@@ -47,7 +47,7 @@ def test_waits_resume_after_graceful_restart(
     with telha_queue.connect(server.address) as queue, ThreadPoolExecutor(1) as waiter:
         on_wait(queue, wait_started.set)
         waiting = waiter.submit(wait, queue)
-        assert wait_started.wait(PATIENCE_SECS)
+        assert wait_started.wait(TIMEOUT_SECS)
         server.stop()
         assert not waiting.done(), waiting.exception()
         server.start(grpc=server.address, grace_secs=HOUR_SECS)
@@ -55,7 +55,7 @@ def test_waits_resume_after_graceful_restart(
         server.queue.reschedule(ACME, job.job_id, delay_secs=0)
         if wait is wait_until_finished:
             server.queue.cancel(ACME, job.job_id)
-        assert waiting.result(PATIENCE_SECS).job_id == job.job_id
+        assert waiting.result(TIMEOUT_SECS).job_id == job.job_id
 
 
 def test_stream_without_credit_does_not_delay_shutdown(server: RestartableServer) -> None:

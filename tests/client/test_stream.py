@@ -21,7 +21,7 @@ from telha_queue.server.grpc.lease_stream import lease_stream
 from telha_queue.server.tokens import Tokens
 from telha_queue.wire import messages
 from tests.client.conftest import RestartableServer
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 
@@ -115,7 +115,7 @@ def test_acknowledgement_read_after_disconnect_is_honoured(served: RestartableSe
     def requests() -> Iterator[Any]:
         request = messages.LeaseManyRequest(scope=messages.Scope(key=ACME.key), n=1, worker_id="w")
         yield messages.LeaseStreamRequest(lease=request, credit=2)
-        assert disconnected.wait(PATIENCE_SECS)
+        assert disconnected.wait(TIMEOUT_SECS)
         yield messages.LeaseStreamRequest(arrived=1)
 
     session: Any = served.queue
@@ -124,7 +124,7 @@ def test_acknowledgement_read_after_disconnect_is_honoured(served: RestartableSe
     ticket = served.queue.ready_ticket(ACME)
     replies.close()
     disconnected.set()
-    served.queue.wait_ready(ACME, None, ticket, PATIENCE_SECS)
+    served.queue.wait_ready(ACME, None, ticket, TIMEOUT_SECS)
     counts = served.queue.counts(ACME)
     assert (counts[JobState.LEASED], counts[JobState.PENDING]) == (1, 1)
 

@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 
 from telha_queue import Queue, Scope
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 
@@ -16,5 +16,5 @@ def test_wake_between_ticket_and_wait_is_not_lost(connect: Callable[..., Queue])
     ticket = queue.ready_ticket(ACME)
     queue.wake()
     start = time.monotonic()
-    queue.wait_ready(ACME, None, ticket, 3 * PATIENCE_SECS)
-    assert time.monotonic() - start < PATIENCE_SECS
+    queue.wait_ready(ACME, None, ticket, 3 * TIMEOUT_SECS)
+    assert time.monotonic() - start < TIMEOUT_SECS

@@ -80,7 +80,7 @@ def test_archived_job_can_be_retried(queue):
 
 
 def test_token_file_is_readable(recording):
-    [token] = Tokens(recording / "queue").listed()
+    [token] = Tokens(recording / "queue").read_all()
     assert (token.name, set(token.scopes), set(token.permissions)) == ("reader", {"acme"}, {Permission.READ})
 
 

@@ -7,7 +7,7 @@ from finished_jobs import ACME, LARGE, OTHER, completed, dead, run_retention
 
 from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict
 from telha_queue.job import JobSpec, JobState, Lease
-from tests.counted import agree
+from tests.stats_checks import assert_stats_match
 
 HOUR = 3600
 RETENTION = {"archive_after_secs": HOUR, "purge_after_secs": 10 * HOUR}
@@ -20,7 +20,7 @@ def queue(make_queue):
 
 
 def test_finished_job_is_archived_exactly_at_configured_age(queue, clock):
-    agree(queue)  # loads the counts, which are maintained incrementally from here on
+    assert_stats_match(queue)  # loads the counts, which are maintained incrementally from here on
     cancelled = queue.cancel(ACME, queue.enqueue(ACME, "x").job_id)
     jobs = [completed(queue), dead(queue, OTHER), cancelled]
     clock.advance_us(HOUR * 1_000_000 - 1)
@@ -31,7 +31,7 @@ def test_finished_job_is_archived_exactly_at_configured_age(queue, clock):
     assert run_retention(queue) == (0, 0)
     assert [queue.find(job.job_id).is_archived for job in jobs] == [True] * 3
     assert sum(queue.counts().values()) == 0
-    agree(queue)
+    assert_stats_match(queue)
 
 
 def test_archive_age_is_measured_from_finish_time(queue, clock):
@@ -106,19 +106,19 @@ def retry_in_transaction(queue, *jobs):
             tx.retry(ACME, job.job_id)
 
 
-def test_archived_job_rejects_same_operations_as_finished_job(queue, clock, refused):
+def test_archived_job_rejects_same_operations_as_finished_job(queue, clock, assert_rejected):
     job = completed(queue)
     lease = Lease(ACME, job.job_id, "w", 1)
     clock.advance(secs=HOUR)
     assert run_retention(queue) == (1, 0)
     for operation in (queue.complete, queue.extend, queue.release):
-        with refused(queue, LeaseConflict):
+        with assert_rejected(queue, LeaseConflict):
             operation(lease)
-    with refused(queue, InvalidTransition):
+    with assert_rejected(queue, InvalidTransition):
         queue.retry(ACME, job.job_id)
-    with refused(queue, InvalidTransition):
+    with assert_rejected(queue, InvalidTransition):
         queue.cancel(ACME, job.job_id)
-    with refused(queue, InvalidTransition):
+    with assert_rejected(queue, InvalidTransition):
         queue.reschedule(ACME, job.job_id, priority=1)
     assert queue.find(job.job_id).is_archived
 

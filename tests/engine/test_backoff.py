@@ -164,7 +164,7 @@ def test_long_error_is_truncated_in_the_middle(queue):
     assert len(detail.encode()) <= 4096
 
 
-def test_retry_rejects_pending_job(queue, refused):
+def test_retry_rejects_pending_job(queue, assert_rejected):
     job = queue.enqueue(ACME, "embed")
-    with refused(queue, InvalidTransition):
+    with assert_rejected(queue, InvalidTransition):
         queue.retry(ACME, job.job_id)

@@ -43,11 +43,11 @@ def test_batch_returns_outcome_per_lease(queue, leases, batch_call):
         assert queue.get(ACME, job.job_id).value == job.value != lease.value
 
 
-def test_atomic_batch_is_all_or_nothing(queue, leases, batch_call, refused):
-    with refused(queue, LeaseConflict) as caught:
+def test_atomic_batch_is_all_or_nothing(queue, leases, batch_call, assert_rejected):
+    with assert_rejected(queue, LeaseConflict) as caught:
         batch_call(queue, leases, atomic=True)
     assert caught.value.job_id == leases[1].job_id
-    with refused(queue, JobNotFound):
+    with assert_rejected(queue, JobNotFound):
         batch_call(queue, [leases[0], Lease(OTHER, leases[2].job_id, "w", 1)], atomic=True)
     assert [job.job_id for job in batch_call(queue, leases[::2], atomic=True)] == [
         lease.job_id for lease in leases[::2]
@@ -98,20 +98,20 @@ def test_fail_many_non_retryable(queue, leases):
 
 
 @pytest.mark.parametrize("bad", [None, 5, "ab", [5], ["ab"], [("x", "y")], [(None, "y")], [()], [[1, 2]]], ids=repr)
-def test_fail_many_rejects_malformed_items(queue, leases, refused, bad):
-    with refused(queue, InvalidArgument):
+def test_fail_many_rejects_malformed_items(queue, leases, assert_rejected, bad):
+    with assert_rejected(queue, InvalidArgument):
         queue.fail_many(bad)
 
 
-def test_fail_many_error_names_invalid_item(queue, leases, refused):
-    with refused(queue, InvalidType) as caught:
+def test_fail_many_error_names_invalid_item(queue, leases, assert_rejected):
+    with assert_rejected(queue, InvalidType) as caught:
         queue.fail_many([(leases[0], "x"), (leases[2], None)])
     assert str(caught.value).startswith("failure 1: error must be a str")
 
 
 @pytest.mark.parametrize("atomic", [None, 1, "yes"])
-def test_atomic_must_be_bool(queue, leases, batch_call, refused, atomic):
-    with refused(queue, InvalidType):
+def test_atomic_must_be_bool(queue, leases, batch_call, assert_rejected, atomic):
+    with assert_rejected(queue, InvalidType):
         batch_call(queue, leases, atomic=atomic)
 
 
@@ -135,6 +135,6 @@ def test_job_excluded_by_max_bytes_keeps_its_position(queue):
 
 
 @pytest.mark.parametrize("bad", [-1, True, 1.5, "1", 2**63])
-def test_invalid_max_bytes_is_rejected(queue, refused, bad):
-    with refused(queue, InvalidArgument):
+def test_invalid_max_bytes_is_rejected(queue, assert_rejected, bad):
+    with assert_rejected(queue, InvalidArgument):
         queue.lease_many(ACME, 2, worker_id="w", max_bytes=bad)

@@ -59,24 +59,24 @@ def test_invalid_spec_does_not_affect_rest_of_batch(queue):
     assert queue.counts()[JobState.PENDING] == 2 * len(BAD_SPECS)
 
 
-def test_batch_of_invalid_specs_stores_nothing(queue, refused):
+def test_batch_of_invalid_specs_stores_nothing(queue, assert_rejected):
     outcomes = queue.enqueue_many(ACME, BAD_SPECS)
     assert [type(error) for error in outcomes] == [InvalidArgument, InvalidArgument, *[InvalidType] * 3]
     assert queue.list() == []
 
 
-def test_invalid_spec_aborts_atomic_batch(queue, refused):
+def test_invalid_spec_aborts_atomic_batch(queue, assert_rejected):
     queue.enqueue(ACME, "embed")
     for bad in BAD_SPECS:
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.enqueue_many(ACME, [JobSpec("embed"), bad], atomic=True)
 
 
-def test_batch_count_and_size_limits(queue, refused):
+def test_batch_count_and_size_limits(queue, assert_rejected):
     assert len(queue.enqueue_many(ACME, [JobSpec("embed")] * 1000)) == 1000
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         queue.enqueue_many(ACME, [JobSpec("embed")] * 1001)
-    with refused(queue, PayloadTooLarge) as caught:
+    with assert_rejected(queue, PayloadTooLarge) as caught:
         queue.enqueue_many(ACME, [JobSpec("embed", bytes(2**20))] * 17)
     assert (caught.value.size_bytes, caught.value.limit_bytes) == (17 * 2**20, 2**24)
 
@@ -183,8 +183,8 @@ def test_fully_rejected_batch_changes_nothing(queue, rows):
 
 
 @pytest.mark.parametrize("bad", [None, "lease", ("w", 1), 5])
-def test_invalid_lease_argument_rejects_whole_batch(queue, refused, bad):
+def test_invalid_lease_argument_rejects_whole_batch(queue, assert_rejected, bad):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         queue.complete_many([lease, bad])

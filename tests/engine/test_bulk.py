@@ -10,9 +10,9 @@ import pytest
 from telha_queue.bulk import ACTIONS, JobFilter
 from telha_queue.errors import InvalidArgument, JobNotFound, LeaseConflict, StoreClosed
 from telha_queue.job import Exact, JobSpec, JobState
-from telha_queue.model.transitions import Verb
+from telha_queue.model.transitions import Operation
 from telha_queue.scope import Scope
-from tests.counted import agree
+from tests.stats_checks import assert_stats_match
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
@@ -154,7 +154,7 @@ def test_bulk_skips_jobs_enqueued_after_start(queue, clock):
     assert queue.find(late.job_id).state == JobState.DEAD
 
 
-def test_bulk_rate_limit_uses_queue_clock(queue, clock, together):
+def test_bulk_rate_limit_uses_queue_clock(queue, clock, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 10)
     stop = threading.Event()
 
@@ -168,14 +168,14 @@ def test_bulk_rate_limit_uses_queue_clock(queue, clock, together):
         while not stop.wait(0.001):
             clock.advance(secs=0.25)
 
-    assert together(cancel, advance_clock)[0].done == 10
+    assert run_concurrently(cancel, advance_clock)[0].done == 10
     at = sorted(job.events[-1].at for job in queue.list(state=JobState.DEAD))
     assert [at[0]] * 4 + [at[4]] * 4 + [at[8]] * 2 == at
     assert at[4] - at[0] >= 1_000_000
     assert at[8] - at[4] >= 1_000_000
 
 
-def test_close_interrupts_rate_limited_bulk(queue, together):
+def test_close_interrupts_rate_limited_bulk(queue, run_concurrently):
     first, *_ = queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
 
     def cancel():
@@ -186,7 +186,7 @@ def test_close_interrupts_rate_limited_bulk(queue, together):
         queue.wait(ACME, first.job_id, 30)
         queue.close()
 
-    together(cancel, close)
+    run_concurrently(cancel, close)
 
 
 def test_engine_operate_many_skips_jobs_changed_since_listing(queue):
@@ -194,11 +194,11 @@ def test_engine_operate_many_skips_jobs_changed_since_listing(queue):
     lease = queue.lease_next(ACME, worker_id="w")
     queue.cancel(ACME, jobs[1].job_id)
     queue.reschedule(ACME, jobs[2].job_id, priority=1)
-    changed = queue._engine.operate_many(jobs, Verb.CANCEL, "by alice", queue.now_us())
+    changed = queue._engine.operate_many(jobs, Operation.CANCEL, "by alice", queue.now_us())
     assert [job.job_id for job in changed] == [jobs[3].job_id]
     assert states(queue, jobs) == [JobState.LEASED, JobState.DEAD, JobState.PENDING, JobState.DEAD]
     assert queue.complete(lease).state == JobState.COMPLETED
-    assert queue._engine.operate_many(jobs, Verb.RETRY, None, queue.now_us()) == []
+    assert queue._engine.operate_many(jobs, Operation.RETRY, None, queue.now_us()) == []
 
 
 @pytest.mark.parametrize("text", ["", "\udcff", "a\0b", "x" * 5000])
@@ -222,7 +222,7 @@ def test_operate_many_skips_stale_records_and_validates_arguments(queue):
             queue.operate_many("cancel", invalid)
 
 
-def test_bulk_cancel_racing_workers_finishes_each_job_once(queue, together):
+def test_bulk_cancel_racing_workers_finishes_each_job_once(queue, run_concurrently):
     jobs = 600
     queue.enqueue_many(ACME, [JobSpec("embed")] * jobs)
     reports = []
@@ -239,7 +239,7 @@ def test_bulk_cancel_racing_workers_finishes_each_job_once(queue, together):
         for _ in range(5):
             reports.append(queue.bulk("cancel", JobFilter(state=JobState.PENDING), actor="alice", limit=60))
 
-    done, also_done, _ = together(work, work, cancel)
+    done, also_done, _ = run_concurrently(work, work, cancel)
     counts = queue.counts()
     assert counts[JobState.COMPLETED] == done + also_done
     assert counts[JobState.DEAD] == sum(report.done for report in reports)
@@ -258,7 +258,7 @@ HOUR = 3600
 
 
 @pytest.mark.parametrize("action", ["purge", "archive", "retry"])
-def test_rate_limited_bulk_skips_concurrently_retried_jobs(queue, clock, together, action):
+def test_rate_limited_bulk_skips_concurrently_retried_jobs(queue, clock, run_concurrently, action):
     _, done, failed_again, _ = dead_jobs(queue, ACME, "embed", 4)
     stop = threading.Event()
 
@@ -280,12 +280,12 @@ def test_rate_limited_bulk_skips_concurrently_retried_jobs(queue, clock, togethe
             clock.advance(secs=0.5)
 
     start_seq = queue.keep_changes()
-    report, _ = together(run_bulk, retry_others)
+    report, _ = run_concurrently(run_bulk, retry_others)
     assert report[:3] == (4, 2, 2)
     assert queue.find(done.job_id).result == b"precious"
     assert queue.find(failed_again.job_id).events[-1].detail == "another error"
     assert not queue.find(done.job_id).is_archived
-    agree(queue)
+    assert_stats_match(queue)
 
 
 def test_archive_records_actor_without_resetting_purge_age(make_queue, clock):
@@ -323,7 +323,7 @@ def test_bulk_includes_archived_jobs_only_on_request(queue, reopen, engine):
         queue.find(dead[-1].job_id)
     assert queue.find(live[0].job_id).state == JobState.DEAD
     assert queue.list(archived=True) == []
-    agree(queue)
+    assert_stats_match(queue)
 
 
 @pytest.mark.parametrize("action", ["cancel", "archive"])

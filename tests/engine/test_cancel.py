@@ -57,7 +57,7 @@ def test_cancelled_job_is_not_leased(queue):
     assert queue.lease_next_any(worker_id="w") is None
 
 
-def test_cancel_invalidates_lease_for_every_operation(queue, refused):
+def test_cancel_invalidates_lease_for_every_operation(queue, assert_rejected):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     dead = queue.cancel(ACME, lease.job_id, "no longer needed")
@@ -72,18 +72,18 @@ def test_cancel_invalidates_lease_for_every_operation(queue, refused):
         lambda: queue.complete(lease, late="accept_if_unclaimed"),
         lambda: queue.complete_and_lease(lease),
     ):
-        with refused(queue, LeaseConflict) as caught:
+        with assert_rejected(queue, LeaseConflict) as caught:
             operation()
         assert (caught.value.state, caught.value.held) == (JobState.DEAD, lease.lease_generation)
 
 
-def test_cancel_prevents_late_completion(queue, clock, refused):
+def test_cancel_prevents_late_completion(queue, clock, assert_rejected):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
     assert queue.reap_expired().reclaimed == 1
     assert queue.cancel(ACME, lease.job_id).reaped_worker_id is None
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late="accept_if_unclaimed")
 
 
@@ -97,14 +97,14 @@ def test_reaper_skips_cancelled_job(queue, clock):
 
 
 @pytest.mark.parametrize("end", ["complete", "fail", "cancel"])
-def test_cancel_rejects_finished_job(queue, refused, end):
+def test_cancel_rejects_finished_job(queue, assert_rejected, end):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     if end == "complete":
         ended = queue.complete(lease)
     else:
         ended = queue.fail(lease, "no", retryable=False) if end == "fail" else queue.cancel(ACME, lease.job_id)
-    with refused(queue, InvalidTransition) as caught:
+    with assert_rejected(queue, InvalidTransition) as caught:
         queue.cancel(ACME, lease.job_id, "too late")
     assert (caught.value.verb, caught.value.state) == ("cancel", ended.state)
     assert "cannot cancel a job that is" in str(caught.value)
@@ -121,10 +121,10 @@ def test_cancelled_job_can_be_retried(queue):
     assert queue.complete(lease).state == JobState.COMPLETED
 
 
-def test_cancel_rejects_unknown_job_and_wrong_scope(queue, refused):
+def test_cancel_rejects_unknown_job_and_wrong_scope(queue, assert_rejected):
     job = queue.enqueue(ACME, "embed")
     for scope, job_id in ((OTHER, job.job_id), (Scope.SYSTEM, job.job_id), (ACME, UUID(int=1))):
-        with refused(queue, JobNotFound):
+        with assert_rejected(queue, JobNotFound):
             queue.cancel(scope, job_id)
 
 
@@ -142,7 +142,7 @@ def test_cancellation_survives_restart(queue, reopen):
     assert queue.lease_next(ACME, worker_id="w") is None
 
 
-def test_cancel_racing_complete_has_one_winner(queue, together):
+def test_cancel_racing_complete_has_one_winner(queue, run_concurrently):
     jobs = 400
     queue.enqueue_many(ACME, [JobSpec("embed")] * jobs)
     leases = queue.lease_many(ACME, jobs, worker_id="w")
@@ -156,7 +156,7 @@ def test_cancel_racing_complete_has_one_winner(queue, together):
             for lease in reversed(leases)
         }
 
-    completed, cancelled = together(complete, cancel)
+    completed, cancelled = run_concurrently(complete, cancel)
     for lease in leases:
         job = queue.get(ACME, lease.job_id)
         outcome = completed[lease.job_id], cancelled[lease.job_id], job.state, job.dead_reason
@@ -164,7 +164,7 @@ def test_cancel_racing_complete_has_one_winner(queue, together):
         assert job.events[-1].transition == ("completed" if completed[lease.job_id] else "cancelled")
 
 
-def test_cancel_racing_workers_finishes_each_job_once(queue, together):
+def test_cancel_racing_workers_finishes_each_job_once(queue, run_concurrently):
     jobs = [job.job_id for job in queue.enqueue_many(ACME, [JobSpec("embed")] * 300)]
 
     def work():
@@ -177,7 +177,7 @@ def test_cancel_racing_workers_finishes_each_job_once(queue, together):
     def cancel():
         return {job for job in jobs if succeeds(lambda job=job: queue.cancel(ACME, job), InvalidTransition)}
 
-    *done, cancelled = together(work, work, cancel)
+    *done, cancelled = run_concurrently(work, work, cancel)
     assert sorted([*done[0], *done[1], *cancelled]) == jobs
     counts = queue.counts()
     assert (counts[JobState.DEAD], counts[JobState.COMPLETED]) == (len(cancelled), len(jobs) - len(cancelled))

@@ -39,21 +39,21 @@ def test_enqueue_chained_returns_successors(queue):
     assert queue.get(ACME, lease.job_id).state == JobState.COMPLETED
 
 
-def test_stale_lease_enqueues_no_successors(queue, refused):
+def test_stale_lease_enqueues_no_successors(queue, assert_rejected):
     lease = lease_new_job(queue)
     queue.release(lease, delay_secs=60)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, then=SUCCESSORS)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.enqueue_chained(lease, SUCCESSORS)
 
 
-def test_invalid_successor_leaves_job_leased(queue, refused):
+def test_invalid_successor_leaves_job_leased(queue, assert_rejected):
     lease = lease_new_job(queue)
     for then in ([JobSpec("")], SUCCESSORS[0], ["embed"], 7, [*SUCCESSORS, None], 0, None, False, ""):
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.complete(lease, then=then)
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.enqueue_chained(lease, then)
     assert queue.complete(lease, then=[]).state == JobState.COMPLETED
 

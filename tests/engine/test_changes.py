@@ -8,7 +8,7 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Scope
 from telha_queue.errors import ChangesLost, ChangesNotKept, InvalidArgument, LeaseConflict
-from tests.counted import all_jobs, run_transaction
+from tests.stats_checks import all_jobs, run_transaction
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
@@ -147,7 +147,7 @@ def test_feed_and_sequence_survive_restart(queue, reopen):
         assert [change.seq for change in changes] == sorted({change.seq for change in changes})
 
 
-def test_concurrent_reader_sees_each_change_once_in_order(queue, together):
+def test_concurrent_reader_sees_each_change_once_in_order(queue, run_concurrently):
     after = queue.keep_changes()
     stop = threading.Event()
 
@@ -159,7 +159,7 @@ def test_concurrent_reader_sees_each_change_once_in_order(queue, together):
         return True
 
     def write_all():
-        together(*(lambda name=f"w{n}": write(name) for n in range(3)))
+        run_concurrently(*(lambda name=f"w{n}": write(name) for n in range(3)))
         stop.set()
 
     def read():
@@ -172,7 +172,7 @@ def test_concurrent_reader_sees_each_change_once_in_order(queue, together):
             if was_stopped and not page.lag:
                 return changes
 
-    changes, *_ = together(read, write_all)
+    changes, *_ = run_concurrently(read, write_all)
     assert [change.seq for change in changes] == list(range(after + 1, after + 361))
     assert changes == read_feed(queue, after)
     states, events = {}, {}
@@ -184,7 +184,7 @@ def test_concurrent_reader_sees_each_change_once_in_order(queue, together):
     assert events == {job.job_id: [event.transition for event in job.events] for job in jobs}
 
 
-def test_enabling_feed_during_writes_misses_no_change(queue, together):
+def test_enabling_feed_during_writes_misses_no_change(queue, run_concurrently):
     def write(name):
         for _ in range(60):
             queue.enqueue(ACME, name)
@@ -194,7 +194,7 @@ def test_enabling_feed_during_writes_misses_no_change(queue, together):
         after = queue.keep_changes()
         return after, {job.job_id: job.state for job in all_jobs(queue)}
 
-    (after, states), *_ = together(begin, *(lambda name=f"w{n}": write(name) for n in range(3)))
+    (after, states), *_ = run_concurrently(begin, *(lambda name=f"w{n}": write(name) for n in range(3)))
     for change in read_feed(queue, after):
         states[change.job_id] = change.state
     assert states == {job.job_id: job.state for job in all_jobs(queue)}

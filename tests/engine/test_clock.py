@@ -74,12 +74,12 @@ def test_operations_work_with_frozen_clock(queue):
     assert queue.fail(lease, "error").not_before == START_US + 10_000_000
 
 
-def test_forward_clock_jump_expires_and_fences_leases(queue, clock, refused):
+def test_forward_clock_jump_expires_and_fences_leases(queue, clock, assert_rejected):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     clock.advance(secs=10 * 365 * 24 * 3600)
     assert queue.reap_expired().reclaimed == 1
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease)
 
 

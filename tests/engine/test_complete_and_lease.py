@@ -31,15 +31,15 @@ def test_completes_job_and_leases_next(queue, clock):
     assert queue.counts(OTHER)[JobState.PENDING] == 1
 
 
-def test_stale_lease_does_not_lease_next_job(queue, refused):
+def test_stale_lease_does_not_lease_next_job(queue, assert_rejected):
     queue.enqueue_many(ACME, [JobSpec("lost"), JobSpec("held")])
     lost, active = queue.lease_many(ACME, 2, worker_id="w")
     queue.release(lost)
     queue.lease_next(ACME, worker_id="v")
     queue.enqueue(ACME, "next")
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete_and_lease(lost)
-    with refused(queue, JobNotFound):
+    with assert_rejected(queue, JobNotFound):
         queue.complete_and_lease(Lease(OTHER, active.job_id, "w", 1))
     assert queue.lease_next(ACME, worker_id="w").kind == "next"
 

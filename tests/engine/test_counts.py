@@ -8,7 +8,13 @@ import pytest
 
 from telha_queue import Exact, JobSpec, JobState, Scope
 from telha_queue.errors import InvalidArgument, LeaseConflict
-from tests.counted import EMPTY, agree, expected_counts, expected_counts_by_kind, run_transaction
+from tests.stats_checks import (
+    ZERO_COUNTS,
+    assert_stats_match,
+    expected_counts,
+    expected_counts_by_kind,
+    run_transaction,
+)
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 
@@ -42,7 +48,7 @@ def test_counts_match_listing_for_every_filter(mixed):
 
 
 def test_cached_counts_track_every_operation(queue, clock):
-    assert queue.counts() == EMPTY
+    assert queue.counts() == ZERO_COUNTS
     job = queue.enqueue(ACME, "a", max_attempts=2, expires_secs=1000)
     steps = [
         lambda: queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b", idempotency_key="k")]),
@@ -63,7 +69,7 @@ def test_cached_counts_track_every_operation(queue, clock):
     ]
     for step in steps:
         step()
-        agree(queue)
+        assert_stats_match(queue)
     assert queue.counts()[JobState.COMPLETED] == 2
 
 
@@ -79,7 +85,7 @@ def test_rejected_writes_do_not_change_counts(queue):
     with pytest.raises(LeaseConflict):
         queue.complete_many([queue.lease_next(ACME, worker_id="w"), lease], atomic=True)
     queue.complete_many(queue.list(state=JobState.LEASED))
-    assert queue.counts_by_kind() == before | {"late": EMPTY | {JobState.COMPLETED: 1}}
+    assert queue.counts_by_kind() == before | {"late": ZERO_COUNTS | {JobState.COMPLETED: 1}}
 
 
 def test_counts_survive_clean_close(mixed, reopen):
@@ -92,7 +98,7 @@ def test_counts_survive_clean_close(mixed, reopen):
         before = (mixed.counts_by_kind(), mixed.counts(ACME), mixed.counts(None, "a:"))
 
 
-def test_writes_during_initial_count_are_counted_once(queue, together):
+def test_writes_during_initial_count_are_counted_once(queue, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec(f"k{n % 7}") for n in range(900)])
     queue.reopen()
     started = threading.Event()
@@ -108,9 +114,9 @@ def test_writes_during_initial_count_are_counted_once(queue, together):
         started.wait(20)
         return [queue.counts() for _ in range(3)]
 
-    samples, *_ = together(count, count, *(lambda name=f"w{n}": work(name) for n in range(4)))
+    samples, *_ = run_concurrently(count, count, *(lambda name=f"w{n}": work(name) for n in range(4)))
     assert all(sum(counts.values()) >= 900 for counts in samples)
-    agree(queue)
+    assert_stats_match(queue)
     assert sum(queue.counts().values()) == 900 + 4 * 60
 
 

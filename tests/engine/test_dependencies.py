@@ -13,7 +13,7 @@ from telha_queue import Unique
 from telha_queue._clock import MAX_TIME_US
 from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, JobAwaited, JobNotFound
 from telha_queue.job import Exact, JobSpec, JobState
-from tests.counted import agree
+from tests.stats_checks import assert_stats_match
 
 POLICIES = ("hold", "cancel", "proceed")
 
@@ -52,7 +52,7 @@ def test_job_is_blocked_until_all_dependencies_complete(queue):
     assert [event.detail for event in unblocked.events[1:3]] == [
         f"dependency {job.job_id} completed" for job in (second, first)
     ]
-    agree(queue)
+    assert_stats_match(queue)
     assert queue.fsck().found == {}
 
 
@@ -71,14 +71,14 @@ def test_completed_dependency_does_not_block(queue):
     assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
 
 
-def test_unknown_and_cross_scope_dependencies_raise_not_found(queue, refused):
+def test_unknown_and_cross_scope_dependencies_raise_not_found(queue, assert_rejected):
     known, foreign = queue.enqueue(ACME, "a"), queue.enqueue(OTHER, "a")
     for bad in (UUID(int=1), foreign.job_id, foreign):
-        with refused(queue, JobNotFound) as error:
+        with assert_rejected(queue, JobNotFound) as error:
             queue.enqueue(ACME, "join", depends_on=[known, bad])
         assert error.value.job_id == getattr(bad, "job_id", bad)
     specs = [JobSpec("a"), JobSpec("join", depends_on=[UUID(int=1)]), JobSpec("b")]
-    with refused(queue, JobNotFound):
+    with assert_rejected(queue, JobNotFound):
         queue.enqueue_many(ACME, specs, atomic=True)
     outcomes = queue.enqueue_many(ACME, specs)
     assert isinstance(outcomes[1], JobNotFound)
@@ -131,7 +131,7 @@ def test_cancel_policy_cascades(queue):
         assert (cancelled.state, cancelled.dead_reason) == (JobState.DEAD, "dependency")
         assert cancelled.events[-1][1:3] == ("dead", f"dependency {before.job_id} dead")
     assert queue.find(blocked.job_id) == blocked
-    agree(queue)
+    assert_stats_match(queue)
     assert queue.fsck().found == {}
 
 
@@ -262,7 +262,7 @@ def test_graph_is_enqueued_atomically(queue):
         leased = lease_all(queue)
         assert [job.kind for job in leased] == kinds
         queue.complete_many(leased)
-    agree(queue)
+    assert_stats_match(queue)
     assert queue.fsck().found == {}
 
 
@@ -297,24 +297,24 @@ def test_transaction_can_complete_dependency_of_new_job(queue):
     assert not tx.jobs[0].is_held
 
 
-def test_self_and_forward_dependencies_are_rejected(queue, refused):
+def test_self_and_forward_dependencies_are_rejected(queue, assert_rejected):
     later = JobSpec("later")
     cyclic = []
     cyclic.append(JobSpec("a", depends_on=cyclic))
     for jobs in ([JobSpec("a", depends_on=[later]), later], cyclic):
-        with refused(queue, InvalidArgument) as error:
+        with assert_rejected(queue, InvalidArgument) as error:
             queue.enqueue_many(ACME, jobs, atomic=True)
         assert "cycle" in str(error.value)
-    with refused(queue, InvalidArgument, case="not in the call"):
+    with assert_rejected(queue, InvalidArgument, case="not in the call"):
         queue.enqueue_many(ACME, [JobSpec("a", depends_on=[later])], atomic=True)
-    with refused(queue, InvalidArgument, case="single enqueue"):
+    with assert_rejected(queue, InvalidArgument, case="single enqueue"):
         queue.enqueue(ACME, "a", depends_on=[later])
     stored, rejection = queue.enqueue_many(ACME, [later, JobSpec("a", depends_on=[later])])
     assert stored.is_new
     assert isinstance(rejection, InvalidArgument)
 
 
-def test_deduplicated_job_keeps_original_dependencies(queue, refused):
+def test_deduplicated_job_keeps_original_dependencies(queue, assert_rejected):
     first, second = queue.enqueue(ACME, "a"), queue.enqueue(ACME, "b")
     join = queue.enqueue(ACME, "join", depends_on=[first], idempotency_key="k", unique=Unique("u"))
     assert queue.enqueue(ACME, "join", depends_on=[second], idempotency_key="k") == join
@@ -400,11 +400,11 @@ def test_blocked_job_is_pending_but_never_due(queue, engine, clock):
     assert engine.next_due_us(ACME.key, None, clock()) is None
 
 
-def test_completing_last_dependency_wakes_waiter(queue, together):
+def test_completing_last_dependency_wakes_waiter(queue, run_concurrently):
     first = queue.enqueue(ACME, "a")
     join = queue.enqueue(ACME, "join", depends_on=[first])
     lease = queue.lease_next(ACME, "a", worker_id="w")
-    leased, _ = together(
+    leased, _ = run_concurrently(
         lambda: queue.lease_next(ACME, "join", worker_id="v", wait_secs=20), lambda: queue.complete(lease)
     )
     assert leased.job_id == join.job_id
@@ -435,19 +435,19 @@ def test_large_fan_out_and_fan_in(queue):
         queue.enqueue(ACME, "a", depends_on=[first] * 1001)
 
 
-def test_concurrent_complete_enqueue_and_retry_release_all_dependents(queue, together):
+def test_concurrent_complete_enqueue_and_retry_release_all_dependents(queue, run_concurrently):
     for _ in range(15):
-        _race(queue, together)
+        _race(queue, run_concurrently)
     assert queue.fsck().found == {}
-    agree(queue)
+    assert_stats_match(queue)
 
 
-def _race(queue, together):
+def _race(queue, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("a")] * 3)
     leases = lease_all(queue)
     early = queue.enqueue(ACME, "join", depends_on=leases)
     queue.cancel(ACME, early.job_id)
-    *_, late, _ = together(
+    *_, late, _ = run_concurrently(
         *[lambda lease=lease: queue.complete(lease) for lease in leases],
         lambda: queue.enqueue(ACME, "join", depends_on=leases),
         lambda: queue.retry(ACME, early.job_id),
@@ -463,12 +463,14 @@ def _race(queue, together):
 RACE_ROUNDS = 30
 
 
-def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, together):
+def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, run_concurrently):
     for _ in range(RACE_ROUNDS):
         root = dead(queue)
         join = queue.enqueue(ACME, "join", depends_on=[root])
         queue.cancel(ACME, join.job_id)
-        [purged], _ = together(partial(queue.purge, ACME, [root.job_id]), partial(queue.retry, ACME, join.job_id))
+        [purged], _ = run_concurrently(
+            partial(queue.purge, ACME, [root.job_id]), partial(queue.retry, ACME, join.job_id)
+        )
         is_retained = isinstance(purged, JobAwaited)
         assert queue.find(join.job_id).is_held == is_retained
         if not is_retained:
@@ -477,11 +479,11 @@ def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, together):
     assert queue.fsck().found == {}
 
 
-def test_reschedule_racing_purge_keeps_dependency_protected(queue, together):
+def test_reschedule_racing_purge_keeps_dependency_protected(queue, run_concurrently):
     root = dead(queue)
     join = queue.enqueue(ACME, "join", depends_on=[root])
     for priority in range(RACE_ROUNDS):
-        [purged], _ = together(
+        [purged], _ = run_concurrently(
             partial(queue.purge, ACME, [root.job_id]),
             partial(queue.reschedule, ACME, join.job_id, priority=priority),
         )
@@ -489,7 +491,7 @@ def test_reschedule_racing_purge_keeps_dependency_protected(queue, together):
     assert queue.find(join.job_id).waits_for == (root.job_id,)
 
 
-def test_retry_racing_cancel_cascade_keeps_survivors_blocked(queue, together):
+def test_retry_racing_cancel_cascade_keeps_survivors_blocked(queue, run_concurrently):
     def retry(job_id):
         while True:
             try:
@@ -501,7 +503,7 @@ def test_retry_racing_cancel_cascade_keeps_survivors_blocked(queue, together):
         queue.enqueue(ACME, "root")
         root = queue.lease_next(ACME, "root", worker_id="w")
         joins = [queue.enqueue(ACME, "join", depends_on=[root], dependency_policy="cancel") for _ in range(5)]
-        together(partial(queue.fail, root, "boom", retryable=False), partial(retry, root.job_id))
+        run_concurrently(partial(queue.fail, root, "boom", retryable=False), partial(retry, root.job_id))
         found = [queue.find(job.job_id) for job in joins]
         assert all(job.is_held or job.dead_reason == "dependency" for job in found)
         queue.complete(queue.lease_next(ACME, "root", worker_id="w"))

@@ -148,15 +148,15 @@ def lease(queue):
 
 
 @pytest.mark.parametrize("mistake", MESSAGES)
-def test_error_message_text(queue, lease, refused, mistake):
+def test_error_message_text(queue, lease, assert_rejected, mistake):
     call, error, text = MESSAGES[mistake]
-    with refused(queue, error) as caught:
+    with assert_rejected(queue, error) as caught:
         call(queue, lease)
     assert (type(caught.value), str(caught.value)) == (error, text)
 
 
-def test_batch_index_prefix_preserves_error_attributes(queue, lease, refused):
-    with refused(queue, PayloadTooLarge) as caught:
+def test_batch_index_prefix_preserves_error_attributes(queue, lease, assert_rejected):
+    with assert_rejected(queue, PayloadTooLarge) as caught:
         queue.enqueue_many(ACME, [JobSpec("k"), JobSpec("k", bytes(2**20 + 1))], atomic=True)
     assert str(caught.value).startswith("job 1: payload is 1048577 bytes")
     assert caught.value.size_bytes == 2**20 + 1
@@ -182,9 +182,9 @@ def test_zero_or_distant_past_not_before_is_ready(queue):
         (lambda queue, lease: queue.fail(lease, "error", retryable=False), "dead"),
     ],
 )
-def test_lease_conflict_reports_job_state(queue, lease, refused, end, state):
+def test_lease_conflict_reports_job_state(queue, lease, assert_rejected, end, state):
     end(queue, lease)
-    with refused(queue, LeaseConflict, case=state) as caught:
+    with assert_rejected(queue, LeaseConflict, case=state) as caught:
         queue.complete(lease)
     assert str(caught.value) == f"job {lease.job_id}: lease generation 1 has ended: the job is {state}"
 

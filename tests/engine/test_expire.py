@@ -168,7 +168,7 @@ def test_expiry_survives_restart(queue, clock, reopen):
     assert queue.reap_expired().expired == 1
 
 
-def test_expiry_racing_workers_finishes_each_job_once(queue, clock, together):
+def test_expiry_racing_workers_finishes_each_job_once(queue, clock, run_concurrently):
     jobs = queue.enqueue_many(ACME, [JobSpec("embed", expires_secs=1 + number % 5) for number in range(500)])
 
     def work():
@@ -184,13 +184,13 @@ def test_expiry_racing_workers_finishes_each_job_once(queue, clock, together):
             expired += queue.reap_expired().expired
         return expired
 
-    *done, expired = together(work, work, reap)
+    *done, expired = run_concurrently(work, work, reap)
     assert len({*done[0], *done[1]}) == len(done[0]) + len(done[1]) == len(jobs) - expired
     counts = queue.counts()
     assert (counts[JobState.COMPLETED], counts[JobState.DEAD]) == (len(jobs) - expired, expired)
 
 
-def test_enqueue_rejects_invalid_expiry(queue, clock, refused):
+def test_enqueue_rejects_invalid_expiry(queue, clock, assert_rejected):
     for options in (
         {"expires_at": clock()},
         {"expires_at": clock() - 1},
@@ -200,7 +200,7 @@ def test_enqueue_rejects_invalid_expiry(queue, clock, refused):
         {"expires_at": clock() + TEN_YEARS_SECS * 10**6 + 1},
         {"expires_secs": TEN_YEARS_SECS + 1},
     ):
-        with refused(queue, InvalidArgument, case=str(options)):
+        with assert_rejected(queue, InvalidArgument, case=str(options)):
             queue.enqueue(ACME, "embed", **options)
     assert queue.enqueue(ACME, "embed", expires_secs=TEN_YEARS_SECS).state == JobState.PENDING
 

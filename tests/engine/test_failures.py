@@ -166,7 +166,7 @@ def test_fail_many_retryable_default_applies_only_to_tuples(queue):
     + [{"retryable": bad} for bad in (None, 1, "no")],
     ids=repr,
 )
-def test_fail_and_fail_many_reject_invalid_options(queue, lease_job, fail, refused, options):
+def test_fail_and_fail_many_reject_invalid_options(queue, lease_job, fail, assert_rejected, options):
     lease = lease_job(queue)
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         fail(queue, lease, **options)

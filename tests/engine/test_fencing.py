@@ -108,37 +108,37 @@ STALE_LEASES = [function for name, function in list(globals().items()) if name.s
 
 
 @pytest.mark.parametrize("make_stale", STALE_LEASES, ids=lambda function: function.__name__)
-def test_every_operation_rejects_stale_lease(queue, clock, refused, make_stale):
+def test_every_operation_rejects_stale_lease(queue, clock, assert_rejected, make_stale):
     queue.enqueue(ACME, "embed", b"payload")
     lease = queue.lease_next(ACME, worker_id="w1")
     queue.checkpoint(lease, b"kept")
     stale = make_stale(queue, clock, lease)
     current = queue.get(ACME, lease.job_id)
     for operation, call in FENCED_OPERATIONS.items():
-        with refused(queue, LeaseConflict, case=operation) as caught:
+        with assert_rejected(queue, LeaseConflict, case=operation) as caught:
             call(queue, stale)
         conflict = caught.value
         assert (conflict.job_id, conflict.presented) == (lease.job_id, stale.lease_generation)
         assert (conflict.held, conflict.state) == (current.lease_generation, current.state)
 
 
-def test_lease_with_wrong_scope_raises_not_found(queue, refused):
+def test_lease_with_wrong_scope_raises_not_found(queue, assert_rejected):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     foreign = token(lease, scope=OTHER)
     for operation, call in FENCED_OPERATIONS.items():
         if operation == "extend_any":
             continue  # takes no scope
-        with refused(queue, JobNotFound, case=operation) as caught:
+        with assert_rejected(queue, JobNotFound, case=operation) as caught:
             call(queue, foreign)
         assert caught.value.job_id == lease.job_id
     assert queue.extend_any(lease.job_id, "w", 1).scope == ACME
 
 
-def test_lease_for_unknown_job_raises_not_found(queue, refused):
+def test_lease_for_unknown_job_raises_not_found(queue, assert_rejected):
     queue.enqueue(ACME, "embed")
     for operation, call in FENCED_OPERATIONS.items():
-        with refused(queue, JobNotFound, case=operation):
+        with assert_rejected(queue, JobNotFound, case=operation):
             call(queue, Lease(ACME, UUID(int=7), "w", 1))
 
 
@@ -184,11 +184,11 @@ def test_generation_is_monotonic(queue, clock):
     assert generations[-1] == 12
 
 
-def test_generation_survives_restart(queue, reopen, refused):
+def test_generation_survives_restart(queue, reopen, assert_rejected):
     queue.enqueue(ACME, "embed")
     stale = token(queue.lease_next(ACME, worker_id="w"))
     queue.release(stale)
     queue = reopen(queue)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(stale)
     assert queue.lease_next(ACME, worker_id="w").lease_generation == 2

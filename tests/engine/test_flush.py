@@ -42,7 +42,7 @@ def test_closed_queue_rejects_flush_and_reopen(queue):
             call()
 
 
-def test_reopen_is_transparent_to_concurrent_threads(queue, together):
+def test_reopen_is_transparent_to_concurrent_threads(queue, run_concurrently):
     enqueued: list[object] = []
     done: list[object] = []
     reopens_done, producer_done = threading.Event(), threading.Event()
@@ -69,6 +69,6 @@ def test_reopen_is_transparent_to_concurrent_threads(queue, together):
             assert queue.counts()[JobState.DEAD] == 0
         reopens_done.set()
 
-    together(produce, work, work, work, reopen_repeatedly)
+    run_concurrently(produce, work, work, work, reopen_repeatedly)
     assert len(set(done)) == len(done) == len(enqueued)
     assert queue.counts()[JobState.COMPLETED] == len(enqueued)

@@ -112,11 +112,11 @@ def test_idempotent_enqueue_keeps_original_headers(queue):
     ],
     ids=lambda bad: ascii(bad)[:30],
 )
-def test_invalid_headers_are_rejected(queue, refused, bad):
-    with refused(queue, InvalidArgument) as caught:
+def test_invalid_headers_are_rejected(queue, assert_rejected, bad):
+    with assert_rejected(queue, InvalidArgument) as caught:
         queue.enqueue(ACME, "embed", headers=bad)
     assert len(str(caught.value)) < 300
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         queue.enqueue_many(ACME, [JobSpec("embed", headers=bad)], atomic=True)
 
 
@@ -191,13 +191,13 @@ MALFORMED_ITEMS = [
 @pytest.mark.parametrize(
     "factory", [CallbackMapping, CallbackDict, lambda _: BrokenClass()], ids=["mapping", "dict", "broken __class__"]
 )
-def test_malformed_headers_fail_only_their_own_job(queue, refused, factory):
+def test_malformed_headers_fail_only_their_own_job(queue, assert_rejected, factory):
     for items in MALFORMED_ITEMS:
         bad = factory(items)
-        with refused(queue, InvalidArgument) as caught:
+        with assert_rejected(queue, InvalidArgument) as caught:
             queue.enqueue(ACME, "embed", headers=bad)
         assert len(str(caught.value)) < 200
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("embed", headers=bad)], atomic=True)
         first, rejection, last = queue.enqueue_many(
             ACME, [JobSpec("embed"), JobSpec("embed", headers=factory(items)), JobSpec("embed")]

@@ -37,20 +37,20 @@ LARGE = b"p" * 5000
     ],
 )
 def test_duplicate_key_with_different_kind_or_payload_conflicts(
-    queue, refused, kind, payload, other_kind, other_payload
+    queue, assert_rejected, kind, payload, other_kind, other_payload
 ):
     job = queue.enqueue(ACME, kind, payload, idempotency_key="one")
-    with refused(queue, IdempotencyConflict) as conflict:
+    with assert_rejected(queue, IdempotencyConflict) as conflict:
         queue.enqueue(ACME, other_kind, other_payload, idempotency_key="one")
     assert conflict.value.job_id == job.job_id
-    with refused(queue, IdempotencyConflict), queue.transaction() as tx:
+    with assert_rejected(queue, IdempotencyConflict), queue.transaction() as tx:
         tx.enqueue(ACME, "new")
         tx.enqueue(ACME, other_kind, other_payload, idempotency_key="one")
     assert queue.enqueue(ACME, kind, payload, idempotency_key="one") == job
     assert queue.enqueue(OTHER, other_kind, other_payload, idempotency_key="one").is_new
 
 
-def test_idempotency_conflict_in_batch_fails_only_that_job(queue, refused):
+def test_idempotency_conflict_in_batch_fails_only_that_job(queue, assert_rejected):
     existing = queue.enqueue(ACME, "embed", b"1", idempotency_key="taken")
     specs = [
         JobSpec("embed", b"2", idempotency_key="taken"),
@@ -60,7 +60,7 @@ def test_idempotency_conflict_in_batch_fails_only_that_job(queue, refused):
         JobSpec("embed", b"1", idempotency_key="new"),
     ]
     for cut in (1, 4):
-        with refused(queue, IdempotencyConflict):
+        with assert_rejected(queue, IdempotencyConflict):
             queue.enqueue_many(ACME, specs[cut - 1 :], atomic=True)
     rejection, same, new, other, again = queue.enqueue_many(ACME, specs)
     assert (same, again) == (existing, new)
@@ -138,16 +138,16 @@ def test_key_repeated_in_batch_returns_first_job(queue):
     assert queue.counts(ACME)[JobState.PENDING] == 1
 
 
-def test_concurrent_enqueues_with_same_key_create_one_job(queue, together):
+def test_concurrent_enqueues_with_same_key_create_one_job(queue, run_concurrently):
     for i in range(20):
-        jobs = together(*[lambda key=f"key {i}": queue.enqueue(ACME, "embed", idempotency_key=key)] * 8)
+        jobs = run_concurrently(*[lambda key=f"key {i}": queue.enqueue(ACME, "embed", idempotency_key=key)] * 8)
         assert len({job.job_id for job in jobs}) == 1
     assert queue.counts(ACME)[JobState.PENDING] == 20
 
 
-def test_concurrent_batches_store_each_key_once(queue, together):
+def test_concurrent_batches_store_each_key_once(queue, run_concurrently):
     specs = [JobSpec("embed", idempotency_key=str(n)) for n in range(200)]
-    batches = together(*[lambda: queue.enqueue_many(ACME, specs)] * 4)
+    batches = run_concurrently(*[lambda: queue.enqueue_many(ACME, specs)] * 4)
     assert len({tuple(job.job_id for job in batch) for batch in batches}) == 1
     assert queue.counts(ACME)[JobState.PENDING] == 200
 

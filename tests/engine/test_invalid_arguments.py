@@ -163,58 +163,58 @@ def lease(queue):
 
 
 @pytest.mark.parametrize("argument", CALLS)
-def test_invalid_argument_is_rejected(queue, lease, refused, argument):
+def test_invalid_argument_is_rejected(queue, lease, assert_rejected, argument):
     invalid_values, call = CALLS[argument]
     for case, bad in invalid_values.items():
-        with refused(queue, InvalidArgument, case=case) as caught:
+        with assert_rejected(queue, InvalidArgument, case=case) as caught:
             call(queue, lease, bad)
         assert len(str(caught.value)) < 300
 
 
 @pytest.mark.parametrize("size_bytes", [1024 * 1024 + 1, 64 * 1024 * 1024])
-def test_oversized_payload_error_reports_size(queue, lease, refused, size_bytes):
+def test_oversized_payload_error_reports_size(queue, lease, assert_rejected, size_bytes):
     blob = bytes(size_bytes)
     for call in (lambda: queue.enqueue(ACME, "embed", blob), lambda: queue.checkpoint(lease, blob)):
-        with refused(queue, PayloadTooLarge) as caught:
+        with assert_rejected(queue, PayloadTooLarge) as caught:
             call()
         assert (caught.value.size_bytes, caught.value.limit_bytes) == (size_bytes, 1024 * 1024)
 
 
-def test_max_payload_bytes_is_enforced(make_queue, refused):
+def test_max_payload_bytes_is_enforced(make_queue, assert_rejected):
     queue = make_queue(max_payload_bytes=10)
     assert queue.enqueue(ACME, "embed", b"x" * 10).payload_bytes == 10
-    with refused(queue, PayloadTooLarge):
+    with assert_rejected(queue, PayloadTooLarge):
         queue.enqueue(ACME, "embed", b"x" * 11)
 
 
-def test_not_before_and_delay_are_mutually_exclusive(queue, clock, lease, refused):
-    with refused(queue, InvalidArgument):
+def test_not_before_and_delay_are_mutually_exclusive(queue, clock, lease, assert_rejected):
+    with assert_rejected(queue, InvalidArgument):
         queue.enqueue(ACME, "embed", not_before=clock(), delay_secs=1)
 
 
-def test_not_before_is_limited_to_ten_years_ahead(queue, clock, lease, refused):
+def test_not_before_is_limited_to_ten_years_ahead(queue, clock, lease, assert_rejected):
     ten_years_us = 10 * 365 * 24 * 3600 * 10**6
     assert queue.enqueue(ACME, "embed", not_before=clock() + ten_years_us).state == JobState.PENDING
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         queue.enqueue(ACME, "embed", not_before=clock() + ten_years_us + 1)
 
 
-def test_unleased_record_is_rejected_as_lease(queue, lease, refused):
+def test_unleased_record_is_rejected_as_lease(queue, lease, assert_rejected):
     pending = queue.list(ACME, state=JobState.PENDING)[0]
     done = queue.complete(lease)
     for record in (pending, done):
         for operation in (queue.extend, queue.complete, queue.release, lambda job: queue.complete_many([job])):
-            with refused(queue, InvalidArgument):
+            with assert_rejected(queue, InvalidArgument):
                 operation(record)
 
 
 @pytest.mark.parametrize("job", [JobState.PENDING, object(), Ellipsis])
-def test_errors_subclass_type_error_and_value_error(queue, lease, refused, job):
-    with refused(queue, TypeError):
+def test_errors_subclass_type_error_and_value_error(queue, lease, assert_rejected, job):
+    with assert_rejected(queue, TypeError):
         queue.complete(job)
-    with refused(queue, TypeError):
+    with assert_rejected(queue, TypeError):
         queue.enqueue(ACME, "embed", job)
-    with refused(queue, ValueError):
+    with assert_rejected(queue, ValueError):
         queue.enqueue(ACME, "")
 
 
@@ -250,10 +250,10 @@ def test_str_subclass_is_accepted(queue):
     assert queue.stats(lease, StrSubclass("line")).events[-1].detail == "line"
 
 
-def test_raw_scope_key_and_string_job_id_are_rejected(queue, lease, refused):
-    with refused(queue, InvalidScope):
+def test_raw_scope_key_and_string_job_id_are_rejected(queue, lease, assert_rejected):
+    with assert_rejected(queue, InvalidScope):
         queue.enqueue(ACME.key, "embed")
-    with refused(queue, InvalidType):
+    with assert_rejected(queue, InvalidType):
         queue.find("not an id")
 
 
@@ -293,10 +293,10 @@ def job_id(queue) -> UUID:
 
 
 @pytest.mark.parametrize("argument", SCHEDULING_CALLS)
-def test_expiry_cancel_and_reschedule_reject_invalid_arguments(queue, job_id, refused, argument):
+def test_expiry_cancel_and_reschedule_reject_invalid_arguments(queue, job_id, assert_rejected, argument):
     invalid_values, call = SCHEDULING_CALLS[argument]
     for case, bad in invalid_values.items():
-        with refused(queue, InvalidArgument, case=case) as caught:
+        with assert_rejected(queue, InvalidArgument, case=case) as caught:
             call(queue, job_id, bad)
         assert len(str(caught.value)) < 300
 
@@ -333,18 +333,18 @@ DEPENDENCY_CALLS = {
 
 
 @pytest.mark.parametrize("argument", DEPENDENCY_CALLS)
-def test_invalid_dependency_argument_is_rejected(queue, refused, argument):
+def test_invalid_dependency_argument_is_rejected(queue, assert_rejected, argument):
     job = queue.enqueue(ACME, "x")
     invalid_values, call = DEPENDENCY_CALLS[argument]
     for case, bad in invalid_values.items():
-        with refused(queue, InvalidArgument, case=case) as caught:
+        with assert_rejected(queue, InvalidArgument, case=case) as caught:
             call(queue, job, bad)
         assert len(str(caught.value)) < 300
 
 
-def test_enqueue_many_reports_invalid_dependencies_per_job(queue, refused):
+def test_enqueue_many_reports_invalid_dependencies_per_job(queue, assert_rejected):
     specs = [JobSpec("x"), JobSpec("y", depends_on=5), JobSpec("z", dependency_policy="never")]
-    with refused(queue, InvalidType):
+    with assert_rejected(queue, InvalidType):
         queue.enqueue_many(ACME, specs, atomic=True)
     valid, *errors = queue.enqueue_many(ACME, specs)
     assert valid.is_new
@@ -377,12 +377,12 @@ BAD_BULK_ARGUMENTS = {
 
 
 @pytest.mark.parametrize("argument", BAD_BULK_ARGUMENTS)
-def test_bulk_rejects_invalid_arguments(queue, refused, argument):
+def test_bulk_rejects_invalid_arguments(queue, assert_rejected, argument):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     queue.fail(queue.lease_next(ACME, worker_id="w"), "boom", retryable=False)
     for overrides in BAD_BULK_ARGUMENTS[argument]:
         call = {"action": "retry", "which": JobFilter(), "actor": "alice"} | overrides
-        with refused(queue, InvalidArgument, case=str(overrides)) as caught:
+        with assert_rejected(queue, InvalidArgument, case=str(overrides)) as caught:
             queue.bulk(call.pop("action"), call.pop("which"), **call)
         assert len(str(caught.value)) < 300
 
@@ -391,11 +391,11 @@ BAD_STRINGS = {"bytes": b"x", "int": 5, "NUL": "a\0b", "surrogate": "\ud800", "l
 
 
 @pytest.mark.parametrize("operation", ["pause", "resume"])
-def test_pause_and_resume_reject_invalid_arguments(queue, refused, operation):
+def test_pause_and_resume_reject_invalid_arguments(queue, assert_rejected, operation):
     calls = [{}, {"scope": "acme"}, {"scope": b"x" * 32}, {"scope": 5}]
     calls += [{"kind": bad} for bad in (*BAD_STRINGS.values(), "")]
     calls += [{"kind": "x", "actor": bad} for bad in (None, *BAD_STRINGS.values()) if operation == "pause"]
     for call in calls:
-        with refused(queue, InvalidArgument, case=str(call)):
+        with assert_rejected(queue, InvalidArgument, case=str(call)):
             getattr(queue, operation)(**call)
     assert queue.paused() == []

@@ -176,7 +176,7 @@ def test_clock_advance_during_renewal_triggers_next_renewal(make_queue, clock, m
 LONG_SECS = 60
 
 
-def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, together, wait_until):
+def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, run_concurrently, wait_until):
     leases = lease_jobs(60)
     holds = keeper.hold(leases)
     reported = []
@@ -190,11 +190,11 @@ def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, 
             queue.release(lease)
         wait_until(lambda: len(reported) >= len(holds))
 
-    together(lose, *[wait] * 4)
+    run_concurrently(lose, *[wait] * 4)
     assert sorted(map(id, reported)) == sorted(map(id, holds))
 
 
-def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, together):
+def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, run_concurrently):
     leases = lease_jobs(400)
     sizes = (1, 2, 16)
 
@@ -212,20 +212,20 @@ def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, togeth
                     outcomes = queue.complete_many(shard[start : start + size])
                     assert all(isinstance(outcome, JobRecord) for outcome in outcomes)
 
-    together(*[lambda n=n: work(n) for n in range(8)])
+    run_concurrently(*[lambda n=n: work(n) for n in range(8)])
     assert keeper.wait(0) == []
     assert queue.counts()[JobState.COMPLETED] == 400
 
 
 @pytest.mark.parametrize("target", ["keeper", "queue"])
-def test_close_ends_holds_and_wakes_waiters(queue, keeper, lease_jobs, together, target):
+def test_close_ends_holds_and_wakes_waiters(queue, keeper, lease_jobs, run_concurrently, target):
     holds = keeper.hold(lease_jobs(3))
 
     def wait():
         with pytest.raises(StoreClosed):
             keeper.wait(LONG_SECS)
 
-    together(keeper.close if target == "keeper" else queue.close, *[wait] * 3)
+    run_concurrently(keeper.close if target == "keeper" else queue.close, *[wait] * 3)
     assert [hold.over for hold in holds] == ["ended"] * 3
     for call in (lambda: keeper.hold([]), lambda: keeper.wait(0)):
         with pytest.raises(StoreClosed):
@@ -237,11 +237,11 @@ def test_close_ends_holds_and_wakes_waiters(queue, keeper, lease_jobs, together,
         assert [hold.over for hold in queue.keeper().hold([lease])] == [None]
 
 
-def test_keeper_close_is_prompt_and_thread_safe(queue, lease_jobs, together):
+def test_keeper_close_is_prompt_and_thread_safe(queue, lease_jobs, run_concurrently):
     for _ in range(20):
         keeper = queue.keeper()
         keeper.hold(lease_jobs(5))
-        together(*[keeper.close] * 4)
+        run_concurrently(*[keeper.close] * 4)
 
 
 def test_closed_queue_rejects_keeper(queue):

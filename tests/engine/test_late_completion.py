@@ -21,11 +21,11 @@ def reaped_lease(queue, clock, **job):
     return lease
 
 
-def test_late_completion_is_rejected_by_default(queue, clock, refused):
+def test_late_completion_is_rejected_by_default(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late="refuse")
 
 
@@ -47,37 +47,37 @@ def test_late_completion_is_accepted_if_reaper_marked_job_dead(queue, clock):
     assert (done.state, done.dead_reason) == (JobState.COMPLETED, None)
 
 
-def test_late_completion_is_rejected_after_new_lease(queue, clock, refused):
+def test_late_completion_is_rejected_after_new_lease(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
     clock.advance(secs=10)
     successor = queue.lease_next(ACME, worker_id="quick")
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
     queue.release(successor)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_late_completion_is_rejected_after_new_lease_is_reaped(queue, clock, refused):
+def test_late_completion_is_rejected_after_new_lease_is_reaped(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
     clock.advance(secs=10)
     successor = queue.lease_next(ACME, worker_id="slow", lease_ttl_secs=1)
     clock.advance(secs=1)
     queue.reap_expired()
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
     assert queue.complete(successor, late=LATE).state == JobState.COMPLETED
 
 
-def test_late_completion_requires_reaped_worker_and_generation(queue, clock, refused):
+def test_late_completion_requires_reaped_worker_and_generation(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
     for mismatched in (Lease(ACME, lease.job_id, "other", 1), Lease(ACME, lease.job_id, "slow", 2)):
-        with refused(queue, LeaseConflict):
+        with assert_rejected(queue, LeaseConflict):
             queue.complete(mismatched, late=LATE)
 
 
 @pytest.mark.parametrize("end", ["complete", "release", "fail", "die"])
-def test_late_completion_is_rejected_if_holder_ended_lease(queue, refused, end):
+def test_late_completion_is_rejected_if_holder_ended_lease(queue, assert_rejected, end):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     {
@@ -86,25 +86,25 @@ def test_late_completion_is_rejected_if_holder_ended_lease(queue, refused, end):
         "fail": lambda job: queue.fail(job, "error"),
         "die": lambda job: queue.fail(job, "error", retryable=False),
     }[end](lease)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_late_completion_is_rejected_after_retry(queue, clock, refused):
+def test_late_completion_is_rejected_after_retry(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock, max_attempts=1)
     queue.retry(ACME, lease.job_id)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_late_completion_succeeds_only_once(queue, clock, refused):
+def test_late_completion_succeeds_only_once(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
     queue.complete(lease, late=LATE)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, late=LATE)
 
 
-def test_reaped_lease_is_rejected_by_other_operations(queue, clock, refused):
+def test_reaped_lease_is_rejected_by_other_operations(queue, clock, assert_rejected):
     lease = reaped_lease(queue, clock)
     for operation in (
         queue.extend,
@@ -112,7 +112,7 @@ def test_reaped_lease_is_rejected_by_other_operations(queue, clock, refused):
         lambda job: queue.fail(job, "error"),
         lambda job: queue.stats(job, "x"),
     ):
-        with refused(queue, LeaseConflict):
+        with assert_rejected(queue, LeaseConflict):
             operation(lease)
 
 
@@ -133,8 +133,8 @@ def test_late_option_does_not_affect_active_lease(queue):
 
 
 @pytest.mark.parametrize("late", [True, None, "", "accept", b"refuse", 1])
-def test_invalid_late_option_is_rejected(queue, refused, late):
+def test_invalid_late_option_is_rejected(queue, assert_rejected, late):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    with refused(queue, InvalidArgument):
+    with assert_rejected(queue, InvalidArgument):
         queue.complete(lease, late=late)

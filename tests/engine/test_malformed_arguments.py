@@ -94,9 +94,9 @@ NAME_CALLS = {
 
 
 @pytest.mark.parametrize("argument", NAME_CALLS)
-def test_str_validation_ignores_overridden_methods(queue, lease, refused, argument):
+def test_str_validation_ignores_overridden_methods(queue, lease, assert_rejected, argument):
     for text in ("", "a\0b", "\ud800", "\x1b[2J", "k" * 256, "ä" * 128):
-        with refused(queue, InvalidArgument, case=ascii(text)):
+        with assert_rejected(queue, InvalidArgument, case=ascii(text)):
             NAME_CALLS[argument](queue, lease, DeceptiveStr(text))
 
 
@@ -109,9 +109,9 @@ def test_str_subclass_is_stored_as_underlying_value(queue):
     assert queue.fail(lease, DeceptiveStr("broken\0")).events[-1].detail == "broken?"
 
 
-def test_event_detail_validation_ignores_overridden_methods(queue, lease, refused):
+def test_event_detail_validation_ignores_overridden_methods(queue, lease, assert_rejected):
     for text in ("a\0b", "x" * 4097):
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.stats(lease, DeceptiveStr(text))
     failed = queue.fail(lease, DeceptiveStr("\ud800" + "x" * 10_000))
     assert len(failed.events[-1].detail.encode()) <= 4096
@@ -127,14 +127,14 @@ def test_scope_name_uses_underlying_str(queue):
             Scope(ACME.key, DeceptiveStr(text))
 
 
-def test_uuid_is_read_from_its_integer_value(queue, lease, refused):
+def test_uuid_is_read_from_its_integer_value(queue, lease, assert_rejected):
     assert queue.get(ACME, DeceptiveUUID(int=lease.job_id.int)).job_id == lease.job_id
     assert Scope.tenant(DeceptiveUUID(int=7), DeceptiveUUID(int=8)) == Scope.tenant(UUID(int=7), UUID(int=8))
-    with refused(queue, JobNotFound):
+    with assert_rejected(queue, JobNotFound):
         queue.find(DeceptiveUUID(int=1))
     for bad in (UninitializedUUID(), raw_uuid(2**128), raw_uuid(-1), raw_uuid("7"), raw_uuid(None)):
         for operation in (queue.find, lambda bad: queue.retry(ACME, bad), lambda bad: queue.extend_any(bad, "w", 1)):
-            with refused(queue, InvalidArgument):
+            with assert_rejected(queue, InvalidArgument):
                 operation(bad)
         with pytest.raises(InvalidScope):
             Scope.tenant(bad)
@@ -159,21 +159,21 @@ NUMBER_CALLS = {
 
 
 @pytest.mark.parametrize("argument", NUMBER_CALLS)
-def test_unprintably_large_int_is_rejected(queue, lease, refused, argument):
+def test_unprintably_large_int_is_rejected(queue, lease, assert_rejected, argument):
     for bad in (HUGE, -HUGE):
-        with refused(queue, InvalidArgument) as caught:
+        with assert_rejected(queue, InvalidArgument) as caught:
             NUMBER_CALLS[argument](queue, lease, bad)
         assert f"not an int of {HUGE.bit_length()} bits" in str(caught.value)
 
 
-def test_infinite_iterables_are_rejected(queue, lease, refused):
+def test_infinite_iterables_are_rejected(queue, lease, assert_rejected):
     for call in (
         lambda: queue.enqueue_many(ACME, repeat(JobSpec("embed"))),
         lambda: queue.complete_many(repeat(lease)),
         lambda: queue.lease_next(ACME, (f"k{n}" for n in count()), worker_id="w"),
         lambda: queue.list(kinds=(f"k{n}" for n in count())),
     ):
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             call()
 
 
@@ -182,18 +182,18 @@ def test_payload_is_read_from_underlying_buffer(queue):
         assert queue.enqueue(ACME, "embed", value).payload == b"data"
 
 
-def test_payload_limit_uses_buffer_size(queue, lease, refused):
+def test_payload_limit_uses_buffer_size(queue, lease, assert_rejected):
     int_view = memoryview(bytearray(LIMIT_BYTES + 4)).cast("I")
     for value in (DeceptiveBytes(LIMIT_BYTES + 4), bytearray(LIMIT_BYTES + 4), int_view):
         for call in (lambda v: queue.enqueue(ACME, "embed", v), lambda v: queue.checkpoint(lease, v)):
-            with refused(queue, PayloadTooLarge) as caught:
+            with assert_rejected(queue, PayloadTooLarge) as caught:
                 call(value)
             assert caught.value.size_bytes == LIMIT_BYTES + 4
 
 
-def test_reap_time_is_limited_to_ten_years_ahead(queue, clock, lease, refused):
+def test_reap_time_is_limited_to_ten_years_ahead(queue, clock, lease, assert_rejected):
     for at_us in (clock() * 1000, clock() + TEN_YEARS_US + 1, MAX_TIME_US):
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.reap_expired(at_us)
     assert queue.enqueue(ACME, "embed").created_at < clock() + 10
     assert queue.reap_expired(clock() + TEN_YEARS_US).reclaimed == 1

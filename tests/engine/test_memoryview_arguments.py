@@ -77,16 +77,16 @@ def test_contiguous_view_is_stored_as_bytes(queue, lease, argument):
 
 
 @pytest.mark.parametrize("argument", BYTES_CALLS)
-def test_released_or_non_contiguous_view_is_rejected(queue, lease, refused, argument):
+def test_released_or_non_contiguous_view_is_rejected(queue, lease, assert_rejected, argument):
     for case, view in INVALID_VIEWS.items():
-        with refused(queue, InvalidArgument, case=case):
+        with assert_rejected(queue, InvalidArgument, case=case):
             BYTES_CALLS[argument](queue, lease, view)
 
 
 @pytest.mark.parametrize("argument", NON_BYTES_CALLS)
-def test_view_is_rejected_for_non_bytes_argument(queue, lease, refused, argument):
+def test_view_is_rejected_for_non_bytes_argument(queue, lease, assert_rejected, argument):
     for case, view in {**VALID_VIEWS, **INVALID_VIEWS}.items():
-        with refused(queue, InvalidArgument, case=case):
+        with assert_rejected(queue, InvalidArgument, case=case):
             NON_BYTES_CALLS[argument](queue, lease, view)
 
 

@@ -53,7 +53,7 @@ def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
         assert not lease()
 
 
-def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, together):
+def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, run_concurrently):
     queue = make_queue(window_jobs=16, durability="os")  # a small window forces frequent refills
     stop = threading.Event()
 
@@ -72,7 +72,7 @@ def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, toget
             queue.pause(ACME, "index")
             queue.resume(ACME, "index")
 
-    together(lease, pause, pause)
+    run_concurrently(lease, pause, pause)
     assert queue.counts()[JobState.COMPLETED] == 12_000
 
 
@@ -192,7 +192,7 @@ def test_pause_matches_exact_kind(queue):
     assert queue.lease_next(ACME, "embed", worker_id="w").kind == "embed:large"
 
 
-def test_resume_wakes_waiter(queue, clock, target, together):
+def test_resume_wakes_waiter(queue, clock, target, run_concurrently):
     queue.enqueue(ACME, "embed", delay_secs=1)
     queue.enqueue(ACME, "embed")
     queue.pause(**target)
@@ -204,21 +204,21 @@ def test_resume_wakes_waiter(queue, clock, target, together):
         queue.wait_ready(ACME, None, ticket, 30)
         return queue.lease_next(ACME, worker_id="w", wait_secs=30)
 
-    leased, was_paused = together(wait, lambda: queue.resume(**target))
+    leased, was_paused = run_concurrently(wait, lambda: queue.resume(**target))
     assert was_paused
     assert leased.kind == "embed"
 
 
-def test_job_of_unpaused_kind_wakes_waiter(queue, together):
+def test_job_of_unpaused_kind_wakes_waiter(queue, run_concurrently):
     queue.pause(kind="embed")
     queue.enqueue(ACME, "embed")
-    leased, job = together(
+    leased, job = run_concurrently(
         lambda: queue.lease_next(ACME, worker_id="w", wait_secs=30), lambda: queue.enqueue(ACME, "index")
     )
     assert leased.job_id == job.job_id
 
 
-def test_paused_jobs_are_not_leased_under_concurrency(queue, together):
+def test_paused_jobs_are_not_leased_under_concurrency(queue, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed"), JobSpec("index")] * 200)
 
     def work():
@@ -232,7 +232,7 @@ def test_paused_jobs_are_not_leased_under_concurrency(queue, together):
             queue.complete_many(leased)
             queue.resume(kind="embed")
 
-    together(work, work, pause)
+    run_concurrently(work, work, pause)
     work()
     assert queue.counts() == {state: 400 * (state == JobState.COMPLETED) for state in JobState}
 

@@ -65,14 +65,14 @@ def test_progress_persists_until_next_lease(queue, lease):
 
 
 @pytest.mark.parametrize("fraction", [-1e-9, 1.0000001, 2, -1, math.nan, math.inf, -math.inf, True, "0.5", None, b"1"])
-def test_invalid_progress_fraction_is_rejected(queue, lease, refused, fraction):
-    with refused(queue, InvalidArgument):
+def test_invalid_progress_fraction_is_rejected(queue, lease, assert_rejected, fraction):
+    with assert_rejected(queue, InvalidArgument):
         queue.progress(lease, fraction)
 
 
 @pytest.mark.parametrize("text", ["x" * 4097, "ä" * 2049, "a\0b", b"bytes", 7])
-def test_invalid_progress_text_is_rejected(queue, lease, refused, text):
-    with refused(queue, InvalidArgument):
+def test_invalid_progress_text_is_rejected(queue, lease, assert_rejected, text):
+    with assert_rejected(queue, InvalidArgument):
         queue.progress(lease, 0.5, text)
 
 

@@ -7,13 +7,13 @@ from finished_jobs import ACME, LARGE, OTHER, completed, dead
 
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import InvalidTransition, JobNotFound, NotEnded
-from tests.counted import agree
+from tests.stats_checks import assert_stats_match
 
 
 def test_archive_by_id(queue):
     done, failed = completed(queue, idempotency_key="k"), dead(queue)
     pending = queue.enqueue(ACME, "x")
-    agree(queue)  # loads the counts, which are maintained incrementally from here on
+    assert_stats_match(queue)  # loads the counts, which are maintained incrementally from here on
     outcomes = queue.archive(ACME, [done.job_id, pending.job_id, failed.job_id, done.job_id])
     assert outcomes[0] == outcomes[3] == done
     assert outcomes[2] == failed
@@ -25,9 +25,9 @@ def test_archive_by_id(queue):
     [wrong_scope] = queue.archive(OTHER, [done.job_id])
     assert isinstance(wrong_scope, JobNotFound)
     assert [job.job_id for job in queue.list()] == [pending.job_id]
-    agree(queue)
+    assert_stats_match(queue)
     queue.retry(ACME, failed.job_id)
-    agree(queue)
+    assert_stats_match(queue)
     assert queue.archive(ACME, []) == []
 
 
@@ -35,14 +35,14 @@ def test_purge_by_id_removes_live_and_archived_jobs(queue):
     done, failed = completed(queue, idempotency_key="k", payload=LARGE), dead(queue)
     queue.archive(ACME, [done.job_id])
     pending = queue.enqueue(ACME, "x")
-    agree(queue)
+    assert_stats_match(queue)
     outcomes = queue.purge(ACME, [done.job_id, failed.job_id, pending.job_id, failed.job_id])
     assert [outcomes[0], outcomes[1], outcomes[3]] == [done, failed, failed]
     assert isinstance(outcomes[2], InvalidTransition)
     assert [type(outcome) for outcome in queue.purge(ACME, [done.job_id, failed.job_id])] == [JobNotFound] * 2
     assert queue.list() == [pending]
     assert queue.list(archived=True) == []
-    agree(queue)
+    assert_stats_match(queue)
     assert queue.enqueue(ACME, "embed", idempotency_key="k").job_id != done.job_id
     assert queue.fsck().is_clean
 
@@ -72,15 +72,15 @@ def test_wait_on_purged_job_raises_not_found(queue):
         queue.wait(ACME, job.job_id, 0)
 
 
-def test_concurrent_archive_purge_and_retry_stay_consistent(queue, together):
+def test_concurrent_archive_purge_and_retry_stay_consistent(queue, run_concurrently):
     for _ in range(20):
-        _race(queue, together, dead(queue, idempotency_key="k", payload=LARGE))
+        _race(queue, run_concurrently, dead(queue, idempotency_key="k", payload=LARGE))
         queue.cancel(ACME, queue.enqueue(ACME, "embed", LARGE, idempotency_key="k").job_id)
         queue.purge(ACME, [found.job_id for found in queue.list()])
 
 
-def _race(queue, together, job):
-    retried, archived, purged = together(
+def _race(queue, run_concurrently, job):
+    retried, archived, purged = run_concurrently(
         lambda: _outcome(queue.retry, ACME, job.job_id),
         lambda: queue.archive(ACME, [job.job_id])[0],
         lambda: queue.purge(ACME, [job.job_id])[0],
@@ -109,4 +109,4 @@ def test_bulk_archive_and_purge_span_scopes(queue):
     report = queue.bulk("purge", JobFilter(), actor="alice")
     assert (report.matched, report.done) == (2, 2)
     assert queue.list() == [pending]
-    agree(queue)
+    assert_stats_match(queue)

@@ -151,7 +151,7 @@ def test_reap_reclaims_job_of_retired_kind(queue, clock):
     assert queue.lease_next(ACME, "retired:", worker_id="w") is not None
 
 
-def test_fresh_lease_is_never_reaped(queue, together):
+def test_fresh_lease_is_never_reaped(queue, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 400)
 
     def lease_and_complete():
@@ -161,11 +161,11 @@ def test_fresh_lease_is_never_reaped(queue, together):
     def sweep():
         return sum(queue.reap_expired().reclaimed for _ in range(200))
 
-    assert together(lease_and_complete, lease_and_complete, sweep)[2] == 0
+    assert run_concurrently(lease_and_complete, lease_and_complete, sweep)[2] == 0
     assert queue.counts(ACME)[JobState.COMPLETED] == 400
 
 
-def test_complete_racing_reaper_has_one_winner(queue, clock, together):
+def test_complete_racing_reaper_has_one_winner(queue, clock, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 300)
     leases = queue.lease_many(ACME, 300, worker_id="w", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -177,7 +177,7 @@ def test_complete_racing_reaper_has_one_winner(queue, clock, together):
                 done.add(queue.complete(lease).job_id)
         return done
 
-    done, report = together(complete, queue.reap_expired)
+    done, report = run_concurrently(complete, queue.reap_expired)
     assert len(done) + report.reclaimed == 300
     for lease in leases:
         job = queue.get(ACME, lease.job_id)

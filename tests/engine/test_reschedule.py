@@ -106,55 +106,55 @@ def test_priority_change_keeps_not_before(queue, clock):
 
 
 @pytest.mark.parametrize("state", [JobState.LEASED, JobState.COMPLETED, JobState.DEAD])
-def test_reschedule_requires_pending_job(queue, refused, state):
+def test_reschedule_requires_pending_job(queue, assert_rejected, state):
     job = queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
     if state == JobState.COMPLETED:
         queue.complete(lease)
     if state == JobState.DEAD:
         queue.cancel(ACME, job.job_id)
-    with refused(queue, InvalidTransition) as caught:
+    with assert_rejected(queue, InvalidTransition) as caught:
         queue.reschedule(ACME, job.job_id, priority=1)
     assert (caught.value.verb, caught.value.state) == ("reschedule", state)
 
 
-def test_reschedule_rejects_unknown_job_and_wrong_scope(queue, refused):
+def test_reschedule_rejects_unknown_job_and_wrong_scope(queue, assert_rejected):
     job = queue.enqueue(ACME, "embed")
     for scope, job_id in ((OTHER, job.job_id), (ACME, UUID(int=1))):
-        with refused(queue, JobNotFound):
+        with assert_rejected(queue, JobNotFound):
             queue.reschedule(scope, job_id, priority=1)
 
 
-def test_reschedule_rejects_empty_or_conflicting_options(queue, clock, refused):
+def test_reschedule_rejects_empty_or_conflicting_options(queue, clock, assert_rejected):
     job = queue.enqueue(ACME, "embed")
     for options in ({}, {"not_before": clock(), "delay_secs": 1}):
-        with refused(queue, InvalidArgument):
+        with assert_rejected(queue, InvalidArgument):
             queue.reschedule(ACME, job.job_id, **options)
 
 
-def test_stale_lease_is_rejected_after_priority_change(queue, refused):
+def test_stale_lease_is_rejected_after_priority_change(queue, assert_rejected):
     job = fill(queue, b"x")[b"x"]
     old = queue.lease_next(ACME, worker_id="w")
     queue.release(old)
     queue.reschedule(ACME, job, priority=1)
     lease = queue.lease_next(ACME, worker_id="w")
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(old)
     assert queue.extend(lease).lease_generation == 2
     assert queue.complete(lease).priority == 1
 
 
-def test_reschedule_wakes_waiter(queue, together):
+def test_reschedule_wakes_waiter(queue, run_concurrently):
     job = fill(queue, b"x", delay_secs=3600)[b"x"]
 
     def wait():
         return queue.lease_next(ACME, worker_id="w", wait_secs=20)
 
-    lease, _ = together(wait, lambda: queue.reschedule(ACME, job, delay_secs=0))
+    lease, _ = run_concurrently(wait, lambda: queue.reschedule(ACME, job, delay_secs=0))
     assert lease.payload == b"x"
 
 
-def test_job_stays_visible_during_concurrent_reschedules(queue, together):
+def test_job_stays_visible_during_concurrent_reschedules(queue, run_concurrently):
     job = queue.enqueue(ACME, "embed")
     stop = threading.Event()
 
@@ -171,7 +171,7 @@ def test_job_stays_visible_during_concurrent_reschedules(queue, together):
             found += 1
         return found
 
-    together(move, read, read)
+    run_concurrently(move, read, read)
     assert queue.get(ACME, job.job_id).priority == 399 % 256
 
 
@@ -191,7 +191,7 @@ def test_deprioritized_delayed_job_is_leased_when_due(queue, clock, scenario):
     assert leased == [*others, job.job_id]
 
 
-def test_deprioritized_delayed_jobs_are_leased_once_by_concurrent_workers(queue, clock, together):
+def test_deprioritized_delayed_jobs_are_leased_once_by_concurrent_workers(queue, clock, run_concurrently):
     jobs = [job.job_id for job in queue.enqueue_many(ACME, [JobSpec("embed", delay_secs=5)] * 50)]
     assert queue.lease_next(ACME, worker_id="w") is None
     for job in jobs:
@@ -204,11 +204,11 @@ def test_deprioritized_delayed_jobs_are_leased_once_by_concurrent_workers(queue,
             leases.append(lease.job_id)
         return leases
 
-    leased = together(work, work, work)
+    leased = run_concurrently(work, work, work)
     assert sorted([*leased[0], *leased[1], *leased[2], *lease_remaining(queue)]) == sorted(jobs)
 
 
-def test_reschedule_racing_workers_leases_each_job_once(queue, together):
+def test_reschedule_racing_workers_leases_each_job_once(queue, run_concurrently):
     jobs = [job.job_id for job in queue.enqueue_many(ACME, [JobSpec("embed")] * 300)]
 
     def work():
@@ -227,7 +227,7 @@ def test_reschedule_racing_workers_leases_each_job_once(queue, together):
                 pass
         return moved
 
-    *done, moved = together(work, work, move)
+    *done, moved = run_concurrently(work, work, move)
     assert sorted([*done[0], *done[1], *lease_remaining(queue)]) == jobs
     assert moved <= len(jobs)
 

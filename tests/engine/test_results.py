@@ -46,9 +46,9 @@ def test_leased_job_has_no_result(queue, lease):
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_rejected_completion_stores_no_result(queue, lease, refused, result):
+def test_rejected_completion_stores_no_result(queue, lease, assert_rejected, result):
     queue.release(lease)
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(lease, result=result)
     done = queue.complete(queue.lease_next(ACME, worker_id="w"))
     assert (done.result, queue.get(ACME, lease.job_id).result) == (None, None)
@@ -89,11 +89,11 @@ def test_large_result_is_loaded_lazily(queue, lease):
         _ = unloaded.result
 
 
-def test_result_is_limited_by_max_payload_bytes(make_queue, refused):
+def test_result_is_limited_by_max_payload_bytes(make_queue, assert_rejected):
     queue = make_queue(max_payload_bytes=10)
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w")
-    with refused(queue, PayloadTooLarge) as caught:
+    with assert_rejected(queue, PayloadTooLarge) as caught:
         queue.complete(lease, result=b"r" * 11)
     assert (caught.value.size_bytes, caught.value.limit_bytes) == (11, 10)
     assert queue.complete(lease, result=b"r" * 10).result == b"r" * 10
@@ -119,11 +119,11 @@ def test_transaction_and_chain_store_result(queue, lease, result):
 
 
 @pytest.mark.parametrize("result", [b"short", b"r" * 5000])
-def test_rejected_transaction_leaves_results_unchanged(queue, lease, refused, result):
+def test_rejected_transaction_leaves_results_unchanged(queue, lease, assert_rejected, result):
     queue.enqueue(ACME, "embed")
     other = queue.lease_next(ACME, worker_id="w")
     queue.complete(lease, result=result)
-    with refused(queue, LeaseConflict), queue.transaction() as tx:
+    with assert_rejected(queue, LeaseConflict), queue.transaction() as tx:
         tx.complete(other, result=b"t" * 5000)
         tx.complete(lease, result=b"t" * 5000)
     assert queue.get(ACME, lease.job_id).result == result

@@ -89,20 +89,20 @@ def retried(queue, clock):
 
 
 @pytest.mark.parametrize("make", [pending, delayed, leased, completed, retried])
-def test_retry_requires_dead_job(queue, clock, refused, make):
+def test_retry_requires_dead_job(queue, clock, assert_rejected, make):
     job = make(queue, clock)
-    with refused(queue, InvalidTransition) as caught:
+    with assert_rejected(queue, InvalidTransition) as caught:
         queue.retry(ACME, job.job_id)
     assert (caught.value.job_id, caught.value.verb, caught.value.state) == (job.job_id, "retry", job.state)
 
 
-def test_retry_rejects_wrong_scope(queue, refused, dead):
+def test_retry_rejects_wrong_scope(queue, assert_rejected, dead):
     for scope in (OTHER, Scope.SYSTEM):
-        with refused(queue, JobNotFound):
+        with assert_rejected(queue, JobNotFound):
             queue.retry(scope, dead.job_id)
 
 
-def test_retry_rejects_unknown_job(queue, refused, dead):
-    with refused(queue, JobNotFound) as caught:
+def test_retry_rejects_unknown_job(queue, assert_rejected, dead):
+    with assert_rejected(queue, JobNotFound) as caught:
         queue.retry(ACME, UUID(int=1))
     assert caught.value.job_id == UUID(int=1)

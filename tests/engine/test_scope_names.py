@@ -81,12 +81,12 @@ def test_names_resolve_correctly_with_many_scopes(queue):
 
 def test_scope_name_is_written_once_before_first_job(queue, engine, monkeypatch):
     calls = []
-    for method in ("name_scope", "enqueue", "enqueue_many"):
+    for method in ("set_scope_name", "enqueue", "enqueue_many"):
         monkeypatch.setattr(queue, "_engine", RecordingEngine(queue._engine, method, calls))
     queue.enqueue(ACME, "embed")
     queue.enqueue_many(Scope.named("acme"), [JobSpec("embed")])
     queue.enqueue(UNNAMED, "embed")
-    assert calls == ["name_scope", "enqueue", "enqueue_many", "enqueue"]
+    assert calls == ["set_scope_name", "enqueue", "enqueue_many", "enqueue"]
 
 
 class RecordingEngine:
@@ -116,7 +116,7 @@ def test_stored_name_that_mismatches_key_is_ignored(engine, clock):
     for scope in (ACME, UNICODE, UNNAMED, Scope.SYSTEM):
         queue.enqueue(Scope(scope.key), "embed")
         for wrong_name in ("globex", "", "a\nb", "\x1b[2J", "x" * 256):
-            engine.name_scope(scope.key, wrong_name)
+            engine.set_scope_name(scope.key, wrong_name)
             assert names(queue)[scope] is None
     queue.enqueue(ACME, "embed")
     assert names(queue)[ACME] == "acme"
@@ -141,6 +141,6 @@ def test_scope_name_is_immutable_plain_str():
 
 def test_closed_engine_rejects_scope_calls(engine):
     engine.close()
-    for call in (lambda: engine.name_scope(ACME.key, "acme"), engine.scopes):
+    for call in (lambda: engine.set_scope_name(ACME.key, "acme"), engine.scopes):
         with pytest.raises(StoreClosed):
             call()

@@ -32,7 +32,7 @@ def fill(queue, count, scope=ACME, kind="embed"):
         queue.enqueue_many(scope, [JobSpec(kind)] * min(1000, count - start))
 
 
-def test_concurrent_workers_lease_each_job_exactly_once(queue, together):
+def test_concurrent_workers_lease_each_job_exactly_once(queue, run_concurrently):
     fill(queue, 4000)
 
     def work(name):
@@ -42,7 +42,7 @@ def test_concurrent_workers_lease_each_job_exactly_once(queue, together):
             queue.complete(lease)
         return leased
 
-    parts = together(*[lambda name=f"w{n}": work(name) for n in range(THREADS)])
+    parts = run_concurrently(*[lambda name=f"w{n}": work(name) for n in range(THREADS)])
     leased = Counter(job_id for part in parts for job_id in part)
     assert len(leased) == 4000
     assert set(leased.values()) == {1}
@@ -50,7 +50,7 @@ def test_concurrent_workers_lease_each_job_exactly_once(queue, together):
     assert sum(queue.counts().values()) == 4000
 
 
-def test_each_thread_leases_in_order(queue, together):
+def test_each_thread_leases_in_order(queue, run_concurrently):
     fill(queue, 2000)
 
     def work(name):
@@ -59,13 +59,13 @@ def test_each_thread_leases_in_order(queue, together):
             created += [lease.created_at for lease in leases]
         return created
 
-    parts = together(*[lambda name=f"w{n}": work(name) for n in range(THREADS)])
+    parts = run_concurrently(*[lambda name=f"w{n}": work(name) for n in range(THREADS)])
     for created in parts:
         assert created == sorted(created)
     assert len({at for created in parts for at in created}) == 2000
 
 
-def test_concurrent_producers_and_consumers_lose_no_job(queue, together):
+def test_concurrent_producers_and_consumers_lose_no_job(queue, run_concurrently):
     scopes = (ACME, OTHER, Scope.SYSTEM)
 
     def produce(scope):
@@ -79,17 +79,17 @@ def test_concurrent_producers_and_consumers_lose_no_job(queue, together):
         return done
 
     calls = [lambda scope=scope, call=call: call(scope) for call in (produce, consume) for scope in scopes]
-    results = together(*calls)
+    results = run_concurrently(*calls)
     for enqueued, done in zip(results[:3], results[3:], strict=True):
         assert enqueued == sorted(enqueued)
         assert sorted(done) == enqueued
 
 
-def test_concurrent_enqueues_get_unique_timestamps(queue, together):
+def test_concurrent_enqueues_get_unique_timestamps(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, "embed").created_at for _ in range(250)]
 
-    parts = together(*[produce] * THREADS)
+    parts = run_concurrently(*[produce] * THREADS)
     for created in parts:
         assert created == sorted(created)
     assert len({at for created in parts for at in created}) == 2000
@@ -97,7 +97,7 @@ def test_concurrent_enqueues_get_unique_timestamps(queue, together):
     assert [job.job_id for job in listed] == sorted(job.job_id for job in listed)
 
 
-def test_concurrent_completions_have_one_winner(queue, together):
+def test_concurrent_completions_have_one_winner(queue, run_concurrently):
     for _ in range(30):
         queue.enqueue(ACME, "embed")
         lease = queue.lease_next(ACME, worker_id="w")
@@ -108,10 +108,10 @@ def test_concurrent_completions_have_one_winner(queue, together):
             except LeaseConflict:
                 return None
 
-        assert sum(done is not None for done in together(*[complete] * 4)) == 1
+        assert sum(done is not None for done in run_concurrently(*[complete] * 4)) == 1
 
 
-def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, together, refused):
+def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, run_concurrently, assert_rejected):
     fill(queue, 400)
     abandoned = queue.lease_many(ACME, 400, worker_id="dead", lease_ttl_secs=1)
     clock.advance(secs=1)
@@ -130,14 +130,14 @@ def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, together, re
             done += 1
         return done
 
-    *stale, first, second = together(submit_stale, submit_stale, work, work)
+    *stale, first, second = run_concurrently(submit_stale, submit_stale, work, work)
     assert stale == [400, 400]
     assert first + second == 400
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         queue.complete(abandoned[0])
 
 
-def test_no_lost_wakeup_on_enqueue(queue, together):
+def test_no_lost_wakeup_on_enqueue(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, f"kind:{n % 3}").job_id for n in range(600)]
 
@@ -145,12 +145,12 @@ def test_no_lost_wakeup_on_enqueue(queue, together):
         return [queue.lease_next(ACME, kind, worker_id="w", wait_secs=60).job_id for _ in range(100)]
 
     consumers = [lambda kind=f"kind:{n % 3}": consume(kind) for n in range(6)]
-    jobs, *leased = together(produce, *consumers)
+    jobs, *leased = run_concurrently(produce, *consumers)
     assert sorted(job_id for part in leased for job_id in part) == sorted(jobs)
 
 
 @pytest.mark.parametrize("wait_secs", [0, 60])
-def test_rejected_completion_does_not_hide_job_from_other_workers(queue, together, wait_secs):
+def test_rejected_completion_does_not_hide_job_from_other_workers(queue, run_concurrently, wait_secs):
     first, _ = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     stale = queue.lease_next(ACME, worker_id="dead")
     queue.release(stale)
@@ -171,10 +171,10 @@ def test_rejected_completion_does_not_hide_job_from_other_workers(queue, togethe
             stop.set()
         return time.monotonic() - started
 
-    assert together(work, submit_stale)[0] < 60
+    assert run_concurrently(work, submit_stale)[0] < 60
 
 
-def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, together):
+def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, run_concurrently):
     fill(queue, 900)
 
     def work(index):
@@ -197,7 +197,7 @@ def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, together):
             reclaimed += queue.reap_expired().reclaimed
         return reclaimed
 
-    *conflicts, reclaimed = together(*[lambda index=index: work(index) for index in range(6)], reap)
+    *conflicts, reclaimed = run_concurrently(*[lambda index=index: work(index) for index in range(6)], reap)
     assert sum(conflicts) <= reclaimed
     counts = queue.counts()
     assert sum(counts.values()) == 900

@@ -38,10 +38,10 @@ def test_transaction_commits_data_completion_and_successors(queue, clock):
     assert queue.lease_next(ACME, worker_id="w").job_id == index.job_id
 
 
-def test_stale_lease_aborts_transaction(queue, refused):
+def test_stale_lease_aborts_transaction(queue, assert_rejected):
     active, lost = lease_new_jobs(queue, 2)
     queue.release(lost, delay_secs=60)
-    with refused(queue, LeaseConflict) as conflict, queue.transaction() as tx:
+    with assert_rejected(queue, LeaseConflict) as conflict, queue.transaction() as tx:
         tx.complete(active)
         tx.put("vectors", b"k", b"v")
         tx.fail(lost, "too late")
@@ -54,13 +54,13 @@ def test_stale_lease_aborts_transaction(queue, refused):
         _ = tx.jobs
 
 
-def test_transaction_raises_same_errors_as_direct_calls(queue, refused):
+def test_transaction_raises_same_errors_as_direct_calls(queue, assert_rejected):
     [lease] = lease_new_jobs(queue)
     pending = queue.enqueue(ACME, "pending")
     for scope, job_id in ((ACME, pending.job_id), (OTHER, pending.job_id), (ACME, UUID(int=1))):
-        with refused(queue, InvalidTransition, JobNotFound) as direct:
+        with assert_rejected(queue, InvalidTransition, JobNotFound) as direct:
             queue.retry(scope, job_id)
-        with refused(queue, InvalidTransition, JobNotFound) as in_tx, queue.transaction() as tx:
+        with assert_rejected(queue, InvalidTransition, JobNotFound) as in_tx, queue.transaction() as tx:
             tx.complete(lease)
             tx.retry(scope, job_id)
         assert (type(in_tx.value), str(in_tx.value)) == (type(direct.value), str(direct.value))
@@ -78,17 +78,17 @@ def test_operations_on_one_job_apply_in_order(queue):
     assert queue.lease_next(ACME, worker_id="v").lease_generation == 2
 
 
-def test_lease_released_in_transaction_is_stale_for_later_operations(queue, refused):
+def test_lease_released_in_transaction_is_stale_for_later_operations(queue, assert_rejected):
     [lease] = lease_new_jobs(queue)
-    with refused(queue, LeaseConflict), queue.transaction() as tx:
+    with assert_rejected(queue, LeaseConflict), queue.transaction() as tx:
         tx.release(lease)
         tx.complete(lease)
     assert queue.get(ACME, lease.job_id) == lease
 
 
-def test_exception_rolls_back_transaction(queue, refused):
+def test_exception_rolls_back_transaction(queue, assert_rejected):
     [lease] = lease_new_jobs(queue)
-    with refused(queue, ZeroDivisionError), queue.transaction() as tx:
+    with assert_rejected(queue, ZeroDivisionError), queue.transaction() as tx:
         tx.complete(lease)
         tx.put("vectors", b"k", b"v")
         _ = 1 / 0
@@ -182,7 +182,7 @@ def test_invalid_argument_raises_immediately_without_aborting_transaction(queue,
     assert [job.state for job in tx.jobs] == [JobState.COMPLETED]
 
 
-def test_conflicting_transactions_have_one_winner(queue, together):
+def test_conflicting_transactions_have_one_winner(queue, run_concurrently):
     def finish(lease, n, name):
         try:
             with queue.transaction() as tx:
@@ -195,13 +195,13 @@ def test_conflicting_transactions_have_one_winner(queue, together):
 
     for n in range(30):
         [lease] = lease_new_jobs(queue)
-        winners = list(filter(None, together(partial(finish, lease, n, b"a"), partial(finish, lease, n, b"b"))))
+        winners = list(filter(None, run_concurrently(partial(finish, lease, n, b"a"), partial(finish, lease, n, b"b"))))
         assert queue.data("winner").get(n.to_bytes(2)) == winners[0]
         assert len(winners) == 1
     assert queue.counts()[JobState.PENDING] == queue.counts()[JobState.COMPLETED] == 30
 
 
-def test_transactions_with_opposite_lock_order_do_not_deadlock(queue, together):
+def test_transactions_with_opposite_lock_order_do_not_deadlock(queue, run_concurrently):
     first, second = (queue.enqueue(ACME, "x", idempotency_key=key) for key in "ab")
     leases = {lease.job_id: lease for lease in queue.lease_many(ACME, 2, worker_id="w")}
 
@@ -212,15 +212,15 @@ def test_transactions_with_opposite_lock_order_do_not_deadlock(queue, together):
                 tx.enqueue(ACME, "x", idempotency_key=other_key)
         return tx.jobs[1].job_id
 
-    found = together(partial(work, first, "b"), partial(work, second, "a"))
+    found = run_concurrently(partial(work, first, "b"), partial(work, second, "a"))
     assert found == [second.job_id, first.job_id]
 
 
 @pytest.mark.parametrize("size", [0, 1, 4096, 4097])
-def test_result_is_atomic_with_completion(queue, refused, size):
+def test_result_is_atomic_with_completion(queue, assert_rejected, size):
     lease, lost = lease_new_jobs(queue, 2)
     queue.cancel(ACME, lost.job_id)
-    with refused(queue, LeaseConflict), queue.transaction() as tx:
+    with assert_rejected(queue, LeaseConflict), queue.transaction() as tx:
         tx.complete(lease, result=bytes(size))
         tx.complete(lost)
     with queue.transaction() as tx:

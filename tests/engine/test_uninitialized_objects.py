@@ -53,9 +53,9 @@ def test_scope_cannot_be_reinitialized():
 
 
 @pytest.mark.parametrize("operation", SCOPE_CALLS)
-def test_uninitialized_scope_is_rejected(queue, refused, operation):
+def test_uninitialized_scope_is_rejected(queue, assert_rejected, operation):
     queue.enqueue(ACME, "embed")
-    with refused(queue, InvalidScope):
+    with assert_rejected(queue, InvalidScope):
         SCOPE_CALLS[operation](queue, object.__new__(Scope))
 
 
@@ -70,29 +70,29 @@ def test_uninitialized_scope_raises_on_access():
 
 
 @pytest.mark.parametrize("operation", LEASE_CALLS)
-def test_lease_with_wrong_field_count_is_rejected(queue, refused, operation):
+def test_lease_with_wrong_field_count_is_rejected(queue, assert_rejected, operation):
     queue.enqueue(ACME, "embed")
     lease = Lease(ACME, queue.lease_next(ACME, worker_id="w").job_id, "w", 1)
     for malformed in (tuple.__new__(Lease), tuple.__new__(Lease, lease[:3]), tuple.__new__(Lease, (*lease, 5))):
-        with refused(queue, InvalidType, case=len(malformed)):
+        with assert_rejected(queue, InvalidType, case=len(malformed)):
             LEASE_CALLS[operation](queue, malformed)
-    with refused(queue, InvalidType, case="a record"):
+    with assert_rejected(queue, InvalidType, case="a record"):
         LEASE_CALLS[operation](queue, JobRecord.__new__(JobRecord))
 
 
-def test_spec_with_wrong_field_count_is_rejected(queue, refused):
+def test_spec_with_wrong_field_count_is_rejected(queue, assert_rejected):
     for fields in ((), ("embed",), (*JobSpec("embed"), 5)):
         malformed = tuple.__new__(JobSpec, fields)
-        with refused(queue, InvalidType, case=fields):
+        with assert_rejected(queue, InvalidType, case=fields):
             queue.enqueue_many(ACME, [malformed], atomic=True)
         assert type(queue.enqueue_many(ACME, [malformed])[0]) is InvalidType
 
 
-def test_uninitialized_kind_filter_is_rejected(queue, refused):
-    with refused(queue, InvalidArgument):
+def test_uninitialized_kind_filter_is_rejected(queue, assert_rejected):
+    with assert_rejected(queue, InvalidArgument):
         queue.lease_next(ACME, Exact.__new__(Exact), worker_id="w")
 
 
-def test_uninitialized_record_is_rejected_as_cursor(queue, refused):
-    with refused(queue, InvalidType):
+def test_uninitialized_record_is_rejected_as_cursor(queue, assert_rejected):
+    with assert_rejected(queue, InvalidType):
         queue.list(after=JobRecord.__new__(JobRecord))

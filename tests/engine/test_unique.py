@@ -118,13 +118,13 @@ def test_requeued_job_does_not_displace_new_holder(queue):
     assert queue.fsck().found == {}
 
 
-def test_unique_conflict_identifies_holder(queue, refused):
+def test_unique_conflict_identifies_holder(queue, assert_rejected):
     job = enqueue_unique(queue)
-    with refused(queue, UniqueConflict) as conflict:
+    with assert_rejected(queue, UniqueConflict) as conflict:
         enqueue_unique(queue, on_conflict="raise")
     assert (conflict.value.job_id, conflict.value.state) == (job.job_id, JobState.PENDING)
     lease(queue)
-    with refused(queue, UniqueConflict, case="leased") as conflict:
+    with assert_rejected(queue, UniqueConflict, case="leased") as conflict:
         enqueue_unique(queue, on_conflict="raise")
     assert conflict.value.state == JobState.LEASED
 
@@ -182,12 +182,12 @@ def test_lease_returns_latest_coalesced_payload(queue):
         queue.release(queue.find_leased_any(queue.list()[0].job_id))
 
 
-def test_coalesce_rejects_leased_holder_or_different_kind(queue, refused):
+def test_coalesce_rejects_leased_holder_or_different_kind(queue, assert_rejected):
     enqueue_unique(queue)
-    with refused(queue, UniqueConflict, case="kind"):
+    with assert_rejected(queue, UniqueConflict, case="kind"):
         queue.enqueue(ACME, "other", unique=Unique("doc 5", on_conflict="coalesce"))
     lease(queue)
-    with refused(queue, UniqueConflict, case="leased"):
+    with assert_rejected(queue, UniqueConflict, case="leased"):
         enqueue_unique(queue, on_conflict="coalesce", payload=b"new")
 
 
@@ -208,7 +208,7 @@ def test_unique_key_survives_restart(queue, reopen):
 
 
 @pytest.mark.parametrize("on_conflict", ["return", "raise", "replace", "coalesce"])
-def test_concurrent_unique_enqueues_leave_one_pending_job(queue, together, on_conflict):
+def test_concurrent_unique_enqueues_leave_one_pending_job(queue, run_concurrently, on_conflict):
     def call(number):
         try:
             return enqueue_unique(queue, on_conflict=on_conflict, payload=bytes([number]))
@@ -216,7 +216,7 @@ def test_concurrent_unique_enqueues_leave_one_pending_job(queue, together, on_co
             return conflict
 
     for _ in range(10):
-        outcomes = together(*[lambda n=n: call(n) for n in range(6)])
+        outcomes = run_concurrently(*[lambda n=n: call(n) for n in range(6)])
         stored = [job for job in outcomes if getattr(job, "is_new", False)]
         [pending] = queue.list(ACME, state=JobState.PENDING)
         assert len(stored) == (6 if on_conflict == "replace" else 1)
@@ -242,9 +242,9 @@ INVALID_OPTIONS = {
 }
 
 
-def test_invalid_unique_option_is_rejected(queue, refused):
+def test_invalid_unique_option_is_rejected(queue, assert_rejected):
     for case, (unique, error) in INVALID_OPTIONS.items():
-        with refused(queue, error, case=case):
+        with assert_rejected(queue, error, case=case):
             queue.enqueue(ACME, "embed", unique=unique)
         [outcome] = queue.enqueue_many(ACME, [JobSpec("embed", unique=unique)])
         assert isinstance(outcome, error)
@@ -269,9 +269,9 @@ def test_unique_key_deduplicates_within_batch(queue):
     assert queue.list() == [first]
 
 
-def test_unique_conflict_in_batch_fails_only_that_job(queue, refused):
+def test_unique_conflict_in_batch_fails_only_that_job(queue, assert_rejected):
     specs = [spec(b"1"), JobSpec("embed"), spec(b"2", "raise"), spec(b"3", key="other")]
-    with refused(queue, UniqueConflict):
+    with assert_rejected(queue, UniqueConflict):
         queue.enqueue_many(ACME, specs, atomic=True)
     first, plain, rejection, other = queue.enqueue_many(ACME, specs)
     assert isinstance(rejection, UniqueConflict)
@@ -280,7 +280,7 @@ def test_unique_conflict_in_batch_fails_only_that_job(queue, refused):
     assert queue.fsck().found == {}
 
 
-def test_aborted_batch_rolls_back_replace_and_coalesce(queue, refused):
+def test_aborted_batch_rolls_back_replace_and_coalesce(queue, assert_rejected):
     leased, small, large = queue.enqueue_many(ACME, [spec(key="a"), spec(b"first", key="b"), spec(LARGE, key="c")])
     assert lease(queue).job_id == leased.job_id
     specs = [
@@ -290,7 +290,7 @@ def test_aborted_batch_rolls_back_replace_and_coalesce(queue, refused):
         spec(b"n", key="d", idempotency_key="i"),
         spec(b"n", "raise", key="b"),
     ]
-    with refused(queue, UniqueConflict):
+    with assert_rejected(queue, UniqueConflict):
         queue.enqueue_many(ACME, specs, atomic=True)
     assert queue.enqueue(ACME, "embed", b"other", idempotency_key="i").is_new
     assert [job.payload for job in (queue.find(small.job_id), queue.find(large.job_id))] == [b"first", LARGE]
@@ -348,7 +348,7 @@ def test_successor_can_reuse_unique_key(queue):
     assert queue.counts(ACME)[JobState.COMPLETED] == 3
 
 
-def test_unique_check_sees_earlier_operations_in_transaction(queue, refused):
+def test_unique_check_sees_earlier_operations_in_transaction(queue, assert_rejected):
     job = queue.enqueue(ACME, "embed", unique=Unique("k"))
     leased = lease(queue)
     with queue.transaction() as tx:
@@ -365,7 +365,7 @@ def test_unique_check_sees_earlier_operations_in_transaction(queue, refused):
         tx.enqueue(ACME, "embed", b"2", unique=Unique("k", on_conflict="coalesce"))
     assert tx.jobs[1].job_id == leased.job_id
     assert lease(queue).payload == b"2"
-    with refused(queue, UniqueConflict), queue.transaction() as tx:
+    with assert_rejected(queue, UniqueConflict), queue.transaction() as tx:
         tx.complete(queue.find(leased.job_id))
         tx.enqueue(ACME, "embed", unique=Unique("other"))
         tx.enqueue(ACME, "embed", unique=Unique("other", on_conflict="raise"))
@@ -388,7 +388,7 @@ def test_archive_keeps_unique_key_and_purge_frees_it(queue):
     assert queue.enqueue(ACME, "embed", unique=Unique("k")).is_new
 
 
-def test_key_and_job_locks_do_not_deadlock(queue, together):
+def test_key_and_job_locks_do_not_deadlock(queue, run_concurrently):
     """Threads reach the same jobs by unique key, idempotency key and job id, in opposite orders."""
     for name in "ab":
         queue.enqueue(ACME, "embed", unique=Unique(name), idempotency_key=name)
@@ -404,7 +404,7 @@ def test_key_and_job_locks_do_not_deadlock(queue, together):
                 with suppress(InvalidTransition):  # replaced since it was leased
                     queue.cancel(ACME, job.job_id)
 
-    together(lambda: by_keys("a", "b"), lambda: by_keys("b", "a"), by_id)
+    run_concurrently(lambda: by_keys("a", "b"), lambda: by_keys("b", "a"), by_id)
     assert len(queue.list(ACME, state=JobState.PENDING)) <= 4
     assert queue.fsck().found == {}
 
@@ -436,15 +436,15 @@ def states(queue, jobs):
 
 @pytest.mark.parametrize("is_leased", [False, True])
 @pytest.mark.parametrize("until", ["done", 3600])
-def test_retry_conflicts_with_current_key_holder(queue, refused, until, is_leased):
+def test_retry_conflicts_with_current_key_holder(queue, assert_rejected, until, is_leased):
     [job] = dead_jobs(queue)
     holder = enqueue_with_key(queue, until=until)
     if is_leased:
         holder = queue.lease_next(ACME, worker_id="w")
-    with refused(queue, UniqueConflict) as conflict:
+    with assert_rejected(queue, UniqueConflict) as conflict:
         queue.retry(ACME, job.job_id)
     assert (conflict.value.job_id, conflict.value.state) == (holder.job_id, holder.state)
-    with refused(queue, UniqueConflict) as conflict, queue.transaction() as tx:
+    with assert_rejected(queue, UniqueConflict) as conflict, queue.transaction() as tx:
         tx.put("f", b"k", b"v")
         tx.retry(ACME, job.job_id)
     assert conflict.value.job_id == holder.job_id
@@ -459,10 +459,10 @@ def test_retry_reacquires_free_unique_key(queue):
     assert queue.fsck().found == {}
 
 
-def test_replaced_job_cannot_be_retried_while_replacement_holds_key(queue, refused):
+def test_replaced_job_cannot_be_retried_while_replacement_holds_key(queue, assert_rejected):
     job = enqueue_with_key(queue)
     new = enqueue_with_key(queue, on_conflict="replace")
-    with refused(queue, UniqueConflict):
+    with assert_rejected(queue, UniqueConflict):
         queue.retry(ACME, job.job_id)
     queue.complete(queue.lease_next(ACME, worker_id="w"))
     assert queue.find(new.job_id).state == JobState.COMPLETED
@@ -481,7 +481,7 @@ def test_bulk_retry_restores_one_job_per_unique_key(queue):
     assert queue.fsck().found == {}
 
 
-def test_retry_in_transaction_sees_earlier_operations(queue, refused):
+def test_retry_in_transaction_sees_earlier_operations(queue, assert_rejected):
     first, second = dead_jobs(queue, 2)
     holder = enqueue_with_key(queue)
     with queue.transaction() as tx:
@@ -492,7 +492,7 @@ def test_retry_in_transaction_sees_earlier_operations(queue, refused):
         tx.enqueue(ACME, "embed", unique=Unique("k"))
     assert tx.jobs[-1] == tx.jobs[-2] == enqueue_with_key(queue)
     assert states(queue, [holder, first, second]) == [JobState.DEAD, JobState.DEAD, JobState.PENDING]
-    with refused(queue, UniqueConflict) as conflict, queue.transaction() as tx:
+    with assert_rejected(queue, UniqueConflict) as conflict, queue.transaction() as tx:
         tx.cancel(ACME, second.job_id)
         tx.retry(ACME, first.job_id)
         tx.retry(ACME, second.job_id)
@@ -500,14 +500,14 @@ def test_retry_in_transaction_sees_earlier_operations(queue, refused):
     assert queue.fsck().found == {}
 
 
-def test_retry_racing_enqueue_leaves_one_key_holder(queue, together):
+def test_retry_racing_enqueue_leaves_one_key_holder(queue, run_concurrently):
     def retry(job):
         with suppress(UniqueConflict, InvalidTransition):
             queue.retry(ACME, job.job_id)
 
     for _ in range(30):
         first, second = dead_jobs(queue, 2)
-        together(partial(retry, first), lambda: enqueue_with_key(queue), partial(retry, second))
+        run_concurrently(partial(retry, first), lambda: enqueue_with_key(queue), partial(retry, second))
         [holder] = queue.list(ACME, state=JobState.PENDING)
         assert enqueue_with_key(queue) == holder
         queue.cancel(ACME, holder.job_id)

@@ -166,9 +166,9 @@ def test_completion_between_poll_and_sleep_is_not_missed(engine, clock):
     class CompletingSpy(WaitSpy):
         """Completes the job after the waiter has polled and before it blocks."""
 
-        def wait_ended(self, *arguments):
+        def wait_finished(self, *arguments):
             plain.complete(lease)
-            super().wait_ended(*arguments)
+            super().wait_finished(*arguments)
 
     plain, queue = Queue(engine, None, clock), Queue(CompletingSpy(engine), None, clock)
     plain.enqueue(ACME, "embed")
@@ -182,9 +182,9 @@ def test_wait_continues_if_dead_job_is_retried_before_next_poll(engine, clock):
     class RetryingSpy(WaitSpy):
         """Fails the job to wake the waiter, then retries it before the waiter polls again."""
 
-        def wait_ended(self, *arguments):
+        def wait_finished(self, *arguments):
             dead = queue.fail(queue.lease_next(ACME, worker_id="w"), "error", retryable=False)
-            super().wait_ended(*arguments)
+            super().wait_finished(*arguments)
             queue.retry(ACME, dead.job_id)
 
     spy = RetryingSpy(engine)

@@ -35,11 +35,11 @@ class WaitSpy:
         self.blocked.release()
         self._engine.wait_ready(*arguments)
 
-    def wait_ended(self, *arguments: Any) -> None:
+    def wait_finished(self, *arguments: Any) -> None:
         """Record the wait, then block."""
         self.timeouts_us.append(arguments[-1])
         self.blocked.release()
-        self._engine.wait_ended(*arguments)
+        self._engine.wait_finished(*arguments)
 
 
 def assert_interruptible(spy: WaitSpy, call: Callable[[], object]) -> None:

@@ -12,8 +12,8 @@ from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import IdempotencyConflict, JobError, LeaseConflict, UniqueConflict
 from telha_queue.job import ReapReport
 from telha_queue.testing import ManualClock
-from tests.counted import agree, changes_by_job
 from tests.model import invariants
+from tests.stats_checks import assert_stats_match, changes_by_job
 
 MAX_UUID = UUID(int=2**128 - 1)
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"), Scope.tenant(MAX_UUID, MAX_UUID))
@@ -144,8 +144,8 @@ class Machine:
 
     def check_end(self) -> None:
         """Run the checks that are too slow for every step."""
-        agree(self.queue)
-        agree(self.reference)  # reads the clock, so both queues must do it
+        assert_stats_match(self.queue)
+        assert_stats_match(self.reference)  # reads the clock, so both queues must do it
         _assert_equal("fsck findings", self.queue.fsck().found, {})
         if self.all_features:
             # Per job, because engines may process the jobs of a bulk operation in different orders.

@@ -20,7 +20,7 @@ STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25}
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", driver.PROFILES)
 def test_engine_matches_reference(engines, profile):
-    _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.turns)
+    _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure
 
 

@@ -6,14 +6,14 @@ import subprocess
 
 import pytest
 
-from tests.torture.native import CHECKS, COUNTS, KEEPER, RACES, built
+from tests.torture.native.sanitizers import CHECKS, COUNTS, KEEPER, RACES, build
 
 
 @pytest.fixture(scope="module")
 def program(tmp_path_factory):
     """A function that compiles a source file with the given sanitizers and returns the path of the binary."""
     folder = tmp_path_factory.mktemp("native")
-    return lambda source, sanitizers: built(source, sanitizers, folder)
+    return lambda source, sanitizers: build(source, sanitizers, folder)
 
 
 def execute(*command):

@@ -13,7 +13,7 @@ from telha_queue.scope import Scope
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 from tests.pages.client import DashboardClient
 
 ACME = Scope.named("acme")
@@ -41,7 +41,7 @@ def server(queue: Queue, directory: Path) -> Iterator[str]:
 
 @pytest.fixture
 def client(server: str) -> Iterator[DashboardClient]:
-    with DashboardClient(base_url=server, timeout=PATIENCE_SECS) as client:
+    with DashboardClient(base_url=server, timeout=TIMEOUT_SECS) as client:
         yield client
 
 

@@ -14,7 +14,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.tokens import Tokens
 from telha_queue.worker import Job, Lane, Worker, task
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 from tests.pages.client import DashboardClient
 
 
@@ -24,14 +24,14 @@ def send(job: Job) -> None:
 
 
 def test_overview_shows_worker_lanes(queue: Queue, directory: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("telha_queue.server.pages.lanes.TIMEOUT_SECS", PATIENCE_SECS)
+    monkeypatch.setattr("telha_queue.server.pages.lanes.TIMEOUT_SECS", TIMEOUT_SECS)
     reachable, unreachable = (f"unix:{directory}/{name}.sock" for name in ("at", "gone"))
     settings = ServerSettings(grpc=None, http="127.0.0.1:0", workers=(reachable, unreachable))
     lanes = [Lane("urgent", ["mail"], 2)]
     with (
         Worker(queue, tasks=[send], lanes=lanes, concurrency=3, worker_id="host-a:1", health=reachable),
         Server(queue, directory, settings) as server,
-        DashboardClient(base_url=server.doors[0].address, timeout=PATIENCE_SECS) as client,
+        DashboardClient(base_url=server.doors[0].address, timeout=TIMEOUT_SECS) as client,
     ):
         page = client.get("/").text
         assert all(text in page for text in ("urgent", "host-a:1", "general"))

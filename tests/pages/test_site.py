@@ -10,9 +10,8 @@ from uuid import uuid4
 
 import pytest
 
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.queue import Queue
-from telha_queue.reasons import last_error
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens

@@ -16,7 +16,7 @@ from contextlib import suppress
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope, Unique
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict, UniqueConflict
-from tests.counted import agree
+from tests.stats_checks import assert_stats_match
 
 SCOPES = (Scope.SYSTEM, Scope.named("acme"), Scope.named("other"))
 KINDS = ("mail", "ingest:md", "ingest:pdf")
@@ -152,7 +152,7 @@ def main(path: str, durability: str, seed: str) -> None:
             thread.start()
         for thread in threads:
             thread.join()
-        exit_on_error(agree, queue)
+        exit_on_error(assert_stats_match, queue)
         os.write(1, b"consistent\n")
         if rng.random() < 0.3:  # exercise loading and then updating the counts saved by a clean close
             queue.close()

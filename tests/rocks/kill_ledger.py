@@ -13,7 +13,6 @@ from tests.rocks.kill_worker import OPERATIONS
 
 UNREPORTED_EVENTS = {"reaped", "dead", "expired", "replaced", "settled"}
 """Side effects on jobs that the call does not return: by the reaper, unique replacement or release of dependents."""
-TOLD_TO_NOBODY = UNREPORTED_EVENTS  # TEMPORARY
 REPLACED_PREFIX = "replaced by "
 
 
@@ -37,9 +36,6 @@ def trail_with_replacements(job: JobRecord) -> list[str]:
     ]
 
 
-steps_told = trail_with_replacements  # TEMPORARY
-
-
 def replacements_of(job: JobRecord) -> set[bytes]:
     """Return the ids of the jobs that replaced this one."""
     details = [event.detail for event in job.events if event.detail and event.detail.startswith(REPLACED_PREFIX)]
@@ -55,7 +51,7 @@ class Ledger:
     def __init__(self) -> None:
         self.jobs: dict[bytes, dict[int, JobRecord]] = {}
         """Acknowledged records by job id, then by event trail length."""
-        self.under_way: dict[str, tuple[str, str, int]] = {}
+        self.in_flight: dict[str, tuple[str, str, int]] = {}
         """The in-flight call of each thread: operation, detail, and the greatest created_at acknowledged before it."""
         self.last_created_at = 0
         self.purged: set[bytes] = set()
@@ -65,9 +61,9 @@ class Ledger:
         """Parse one output line of kill_worker.py."""
         thread, phase, operation, *fields = line.split()
         if phase == "try":
-            self.under_way[thread] = (operation, fields[0], self.last_created_at)
+            self.in_flight[thread] = (operation, fields[0], self.last_created_at)
             return
-        _, _, created_before = self.under_way.pop(thread)
+        _, _, created_before = self.in_flight.pop(thread)
         self.acknowledged[operation] += phase == "ok"
         for key, value in zip(fields[::2], fields[1::2], strict=True):
             job = JobRecord(bytes.fromhex(key), bytes.fromhex(value))
@@ -82,7 +78,7 @@ class Ledger:
         """Verify the reopened queue, then treat its contents as acknowledged for the next cycle."""
         stored = {job.job_id.bytes: job for job in all_jobs(queue)}
         purges_in_flight = {
-            bytes.fromhex(detail) for operation, detail, _ in self.under_way.values() if operation == "purge"
+            bytes.fromhex(detail) for operation, detail, _ in self.in_flight.values() if operation == "purge"
         }
         assert not self.jobs.keys() - stored.keys() - self.purged - purges_in_flight, "acknowledged jobs are gone"
         assert not self.purged & stored.keys(), "purged jobs still exist"
@@ -100,7 +96,7 @@ class Ledger:
         assert {state: counts[state] for state in JobState} == queue.counts()
         self._check_order(queue)
         self.jobs = {job_id: {len(trail(job)): job} for job_id, job in stored.items()}
-        self.under_way.clear()
+        self.in_flight.clear()
 
     def _unacknowledged(self, acknowledged: dict[int, JobRecord], job: JobRecord) -> list[str]:
         """Assert that all acknowledged transitions are stored, and return the transitions that follow them."""
@@ -118,15 +114,17 @@ class Ledger:
 
     def _check_phantom_events(self, unacknowledged: Counter[str]) -> None:
         allowed: Counter[str] = Counter()
-        for operation, _, _ in self.under_way.values():
+        for operation, _, _ in self.in_flight.values():
             allowed.update(OPERATIONS.get(operation, {}))
         for transition, count in unacknowledged.items():
             is_expected = transition in UNREPORTED_EVENTS or count <= allowed[transition]
-            assert is_expected, f"{count} {transition} events that nobody asked for; calls in flight: {self.under_way}"
+            assert is_expected, (
+                f"{count} {transition} events that were never requested; calls in flight: {self.in_flight}"
+            )
 
     def _check_batches(self, stored: dict[bytes, JobRecord]) -> None:
         kinds = Counter(job.kind for job in stored.values())
-        for operation, kind, _ in self.under_way.values():
+        for operation, kind, _ in self.in_flight.values():
             if operation == "enqueue_many":
                 assert kinds[kind] in (0, 5), "a batch was partially written"
 

@@ -53,9 +53,6 @@ def emit(*args: object) -> None:
             line = line[os.write(1, line) :]
 
 
-tell = emit  # TEMPORARY
-
-
 class Caller:
     """One workload thread."""
 
@@ -67,9 +64,9 @@ class Caller:
         self.count = 0
 
     def call(self, operation, *args, detail="-", **kwargs):
-        return self.told(operation, detail, lambda: getattr(self.queue, operation)(*args, **kwargs))
+        return self.run_and_report(operation, detail, lambda: getattr(self.queue, operation)(*args, **kwargs))
 
-    def told(self, operation, detail, action):
+    def run_and_report(self, operation, detail, action):
         """Run `action` and report it as a call of `operation`. Return its result, or None if it is rejected."""
         emit(self.name, "try", operation, detail)
         try:
@@ -93,7 +90,7 @@ class Caller:
                 tx.enqueue(lease.scope, f"then:{lease.job_id.hex}", payload)
             return tx.jobs
 
-        self.told("transaction", "-", commit)
+        self.run_and_report("transaction", "-", commit)
 
     def enqueue_unique(self) -> None:
         """Enqueue a job with a contended unique key and a random conflict policy."""

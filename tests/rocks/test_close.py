@@ -68,7 +68,7 @@ def test_reaper_started_after_close_exits(queue):
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-def test_close_raises_only_store_closed_in_active_threads(path, together, durability):
+def test_close_raises_only_store_closed_in_active_threads(path, run_concurrently, durability):
     for n in range(5):
         queue = Queue.open(path.with_name(f"queue{n}"), QueueConfig(durability=durability, memtable_bytes=65536))
         queue.enqueue_many(ACME, [JobSpec("x", LARGE_VALUE)] * 50)
@@ -96,7 +96,10 @@ def test_close_raises_only_store_closed_in_active_threads(path, together, durabi
             "scopes",
             "any",
         ]
-        assert together(close, *[lambda operation=operation: work(operation) for operation in workload])[1:] == workload
+        assert (
+            run_concurrently(close, *[lambda operation=operation: work(operation) for operation in workload])[1:]
+            == workload
+        )
 
 
 def _run_operation(queue, lease, operation):
@@ -112,7 +115,7 @@ def _run_operation(queue, lease, operation):
         operations(queue, lease)[operation]()
 
 
-def test_close_wakes_waiters(queue, together):
+def test_close_wakes_waiters(queue, run_concurrently):
     barrier = threading.Barrier(9)
 
     def wait(scope):
@@ -130,10 +133,10 @@ def test_close_wakes_waiters(queue, together):
             queue.enqueue(ACME, "delayed", delay_secs=3600)
         queue.close()
 
-    together(close, *[lambda scope=scope: wait(scope) for scope in [ACME, Scope.SYSTEM, None, ACME] * 2])
+    run_concurrently(close, *[lambda scope=scope: wait(scope) for scope in [ACME, Scope.SYSTEM, None, ACME] * 2])
 
 
-def test_directory_is_unlocked_when_any_concurrent_close_returns(path, together):
+def test_directory_is_unlocked_when_any_concurrent_close_returns(path, run_concurrently):
     for _ in range(10):
         queue = Queue.open(path, QueueConfig(durability="os", memtable_bytes=65536))
         queue.enqueue_many(ACME, [JobSpec("x", LARGE_VALUE)] * 20)
@@ -144,14 +147,14 @@ def test_directory_is_unlocked_when_any_concurrent_close_returns(path, together)
             with reopen_lock, Queue.open(path, OS_CONFIG) as reopened:  # raises StoreLocked if close returned early
                 return reopened.counts()[JobState.PENDING]
 
-        assert len(set(together(*[close] * 4))) == 1
+        assert len(set(run_concurrently(*[close] * 4))) == 1
 
 
-def test_concurrent_close_with_running_reaper(path, together):
+def test_concurrent_close_with_running_reaper(path, run_concurrently):
     for _ in range(10):
         queue = Queue.open(path, QueueConfig(durability="os", reaper_interval_secs=0.001))
         queue.start_reaper()
-        together(*[queue.close] * 8)
+        run_concurrently(*[queue.close] * 8)
         with pytest.raises(StoreClosed):
             queue.counts()
 

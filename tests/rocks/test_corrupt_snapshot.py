@@ -32,15 +32,15 @@ def overwrite(file: Path, _: float) -> None:
 
 
 @pytest.fixture
-def snapshot(quick_path) -> Path:
+def snapshot(tmpfs_path) -> Path:
     """A snapshot with rows in several SST files."""
-    with Queue.open(quick_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
+    with Queue.open(tmpfs_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
         for number in range(300):
             queue.enqueue(ACME, "x", bytes([number % 256]) * 900, idempotency_key=str(number))
         queue.reopen()
         queue.lease_many(ACME, 20, worker_id="w")
-        queue.snapshot(quick_path / "snapshot")
-    return quick_path / "snapshot"
+        queue.snapshot(tmpfs_path / "snapshot")
+    return tmpfs_path / "snapshot"
 
 
 @pytest.mark.parametrize(
@@ -163,7 +163,7 @@ def test_sync_mark_covers_entire_wal_and_manifest(snapshot):
     assert mark.sequence > 300
 
 
-def test_sync_mark_is_written_after_all_files_are_synced(quick_path, monkeypatch):
+def test_sync_mark_is_written_after_all_files_are_synced(tmpfs_path, monkeypatch):
     from telha_queue.engines.rocks import snapshots
 
     synced, sequences = set(), []
@@ -174,9 +174,9 @@ def test_sync_mark_is_written_after_all_files_are_synced(quick_path, monkeypatch
         assert synced >= {os.fsdecode(name) for name in os.listdir(path)} | {"made"}
 
     monkeypatch.setattr(snapshots, "mark_copy", mark_copy)
-    with Queue.open(quick_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
+    with Queue.open(tmpfs_path / "queue", SMALL_MEMTABLE_CONFIG) as queue:
         queue.enqueue(ACME, "x")
-        queue.snapshot(quick_path / "snapshot")
+        queue.snapshot(tmpfs_path / "snapshot")
     assert len(sequences) == 1
 
 

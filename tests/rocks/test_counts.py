@@ -15,8 +15,8 @@ from test_kill import CYCLES
 from telha_queue import Exact, JobSpec, JobState, Queue, QueueConfig, Scope, restore
 from telha_queue.engines.rocks import RocksEngine
 from telha_queue.testing import ManualClock
-from tests.counted import EMPTY, agree
 from tests.seed import SEED
+from tests.stats_checks import ZERO_COUNTS, assert_stats_match
 
 ACME, OTHER = Scope.named("acme"), Scope.named("other")
 CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
@@ -40,19 +40,19 @@ def open_engine(path):
 def test_clean_close_persists_counts(open_engine):
     engine, queue = open_engine()
     queue.enqueue_many(ACME, [JobSpec("a"), JobSpec("b"), JobSpec("é")])
-    assert not engine.knows_counts()
+    assert not engine.has_cached_counts()
     assert queue.counts()[JobState.PENDING] == 3
     for n in range(3):
-        assert engine.knows_counts()
+        assert engine.has_cached_counts()
         engine.close()
         engine, queue = open_engine()
-        assert engine.knows_counts()
-        agree(queue)
+        assert engine.has_cached_counts()
+        assert_stats_match(queue)
         queue.complete(queue.lease_next(ACME, worker_id="w"))
         queue.reopen()
-        assert engine.knows_counts()
+        assert engine.has_cached_counts()
         assert queue.counts()[JobState.COMPLETED] == n + 1
-        agree(queue)
+        assert_stats_match(queue)
 
 
 def test_counts_are_rebuilt_after_unclean_shutdown(open_engine, path):
@@ -67,10 +67,10 @@ def test_counts_are_rebuilt_after_unclean_shutdown(open_engine, path):
     shutil.copytree(path, crashed)
     engine.close()
     copy_engine, copy = open_engine(crashed)
-    assert not copy_engine.knows_counts()
+    assert not copy_engine.has_cached_counts()
     assert copy.counts()[JobState.PENDING] == 6
-    assert copy_engine.knows_counts()
-    agree(copy)
+    assert copy_engine.has_cached_counts()
+    assert_stats_match(copy)
 
 
 def test_restored_queue_has_its_own_counts(open_engine, path):
@@ -84,8 +84,8 @@ def test_restored_queue_has_its_own_counts(open_engine, path):
     queue.enqueue(OTHER, "b")
     restore(path.with_name("snapshot"), path.with_name("restored"))
     _, copy = open_engine(path.with_name("restored"))
-    assert copy.counts() == EMPTY | {JobState.PENDING: 5}
-    agree(copy)
+    assert copy.counts() == ZERO_COUNTS | {JobState.PENDING: 5}
+    assert_stats_match(copy)
 
 
 def test_counts_fall_back_to_scan_above_cache_limit(open_engine):
@@ -93,20 +93,20 @@ def test_counts_fall_back_to_scan_above_cache_limit(open_engine):
     engine.limit_counts(20)
     queue.counts()
     queue.enqueue_many(ACME, [JobSpec(f"k{n}") for n in range(19)])
-    assert engine.knows_counts()
+    assert engine.has_cached_counts()
     queue.enqueue(OTHER, "k1")
-    assert not engine.knows_counts()
-    agree(queue)
-    assert not engine.knows_counts()
+    assert not engine.has_cached_counts()
+    assert_stats_match(queue)
+    assert not engine.has_cached_counts()
     assert queue.counts(None, "k1")[JobState.PENDING] == 11
     assert queue.counts(ACME, ["k1", Exact("k2"), Exact("k1")])[JobState.PENDING] == 11
     assert queue.oldest_ready() == min(job.created_at for job in queue.list())
     queue.reopen()
-    agree(queue)
-    assert not engine.knows_counts()
+    assert_stats_match(queue)
+    assert not engine.has_cached_counts()
     engine.limit_counts(21)
-    agree(queue)
-    assert engine.knows_counts()
+    assert_stats_match(queue)
+    assert engine.has_cached_counts()
 
 
 def test_corrupt_row_is_counted_by_key_state_with_empty_kind(open_engine, ldb):
@@ -116,15 +116,15 @@ def test_corrupt_row_is_counted_by_key_state_with_empty_kind(open_engine, ldb):
     engine.close()
     ldb.put("jobs", job.key, job.value[:-1])
     engine, queue = open_engine()
-    assert not engine.knows_counts()
+    assert not engine.has_cached_counts()
     queue.complete(queue.lease_next(ACME, worker_id="w"))
     states = {JobState.PENDING: 1, JobState.COMPLETED: 1}
-    assert queue.counts() == queue.counts(ACME) == EMPTY | states
-    assert queue.counts(ACME, "a") == EMPTY | {JobState.COMPLETED: 1}
+    assert queue.counts() == queue.counts(ACME) == ZERO_COUNTS | states
+    assert queue.counts(ACME, "a") == ZERO_COUNTS | {JobState.COMPLETED: 1}
     assert list(queue.counts_by_kind()) == ["", "a"]
     engine.limit_counts(1)
-    assert queue.counts() == EMPTY | states
-    assert queue.counts(ACME, "a") == EMPTY | {JobState.COMPLETED: 1}
+    assert queue.counts() == ZERO_COUNTS | states
+    assert queue.counts(ACME, "a") == ZERO_COUNTS | {JobState.COMPLETED: 1}
     assert list(queue.counts_by_kind()) == ["", "a"]
 
 
@@ -138,7 +138,7 @@ def test_corrupt_counts_row_is_ignored(open_engine, ldb, corrupt):
     sequence = int.from_bytes(row[:8], "big") + 1  # the store's sequence number after the put below
     ldb.put("default", b"counts", corrupt(sequence.to_bytes(8, "big") + row[8:]))
     engine, queue = open_engine()
-    agree(queue)
+    assert_stats_match(queue)
 
 
 def test_oldest_ready_scans_delayed_jobs_once(open_engine, ldb):
@@ -204,5 +204,5 @@ def test_counts_match_scan_after_random_operations_and_kills(path, run_and_kill)
         assert set(output) == {"consistent\n"}
         if rng.random() < 0.5:  # otherwise the next worker performs the crash recovery
             with Queue.open(path, QueueConfig(durability="os")) as queue:
-                agree(queue)
+                assert_stats_match(queue)
                 assert queue.fsck().is_clean

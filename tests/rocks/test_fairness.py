@@ -9,7 +9,7 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 ACME = Scope.named("acme")
 
 
-def test_batch_call_is_not_starved_by_single_job_calls(path, together):
+def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
     with Queue.open(path, QueueConfig(durability="sync")) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 8)
         leases = queue.lease_many(ACME, 8, worker_id="w")
@@ -31,7 +31,7 @@ def test_batch_call_is_not_starved_by_single_job_calls(path, together):
                 stop.set()
 
         overtakes: list[int] = []
-        together(extend_all, *(lambda i=i: extend_one(i) for i in range(len(leases))))
+        run_concurrently(extend_all, *(lambda i=i: extend_one(i) for i in range(len(leases))))
         # The wait is measured in calls, not time. Each thread may overtake the batch only a few times.
         assert sorted(overtakes)[len(overtakes) // 2] <= 4 * len(leases)
 

@@ -270,7 +270,7 @@ sleeper.communicate()
     run_child(program)
 
 
-def test_concurrent_creation_succeeds_or_raises_store_locked(run_child, quick_path):
+def test_concurrent_creation_succeeds_or_raises_store_locked(run_child, tmpfs_path):
     program = """
 import telha_queue.engines.rocks
 for n in range(10):
@@ -294,7 +294,7 @@ for n in range(10):
     codes = [os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) for pid in children]
     assert 0 in codes and set(codes) <= {0, 8}, codes
 """
-    run_child(program, directory=quick_path / "queue")
+    run_child(program, directory=tmpfs_path / "queue")
 
 
 def test_multiprocessing_spawn_works_with_open_queue(run_child, path):

@@ -127,7 +127,7 @@ def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb)
         assert queue.fsck() == FsckReport(jobs, {}, {})
 
 
-def test_close_interrupts_fsck(path, together):
+def test_close_interrupts_fsck(path, run_concurrently):
     queue = Queue.open(path, OS_CONFIG)
     for number in range(30):
         queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
@@ -144,15 +144,15 @@ def test_close_interrupts_fsck(path, together):
             started.set()
 
     started = threading.Event()
-    together(check, check, lambda: started.wait(20) and queue.close())
+    run_concurrently(check, check, lambda: started.wait(20) and queue.close())
     assert checks
 
 
-def test_fsck_restarts_after_reopen(path, together):
+def test_fsck_restarts_after_reopen(path, run_concurrently):
     with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
             queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
-        checks = together(
+        checks = run_concurrently(
             lambda: [queue.fsck(repair=True) for _ in range(6)],
             lambda: [queue.fsck() for _ in range(6)],
             lambda: [queue.reopen() for _ in range(6)],
@@ -161,7 +161,7 @@ def test_fsck_restarts_after_reopen(path, together):
         assert all(report.is_clean for reports in checks for report in reports)
 
 
-def test_fsck_fails_after_too_many_restarts(path, together):
+def test_fsck_fails_after_too_many_restarts(path, run_concurrently):
     fsck_failed = threading.Event()
 
     def check():
@@ -179,13 +179,13 @@ def test_fsck_fails_after_too_many_restarts(path, together):
     with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
             queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
-        (message, outcome), _ = together(check, reopen)
+        (message, outcome), _ = run_concurrently(check, reopen)
         assert "began anew 8 times, because the store was opened again" in message
         assert outcome == "none"
         assert queue.fsck() == FsckReport(10_000, {}, {})
 
 
-def test_fsck_is_consistent_with_concurrent_workers(path, together):
+def test_fsck_is_consistent_with_concurrent_workers(path, run_concurrently):
     stop = threading.Event()
 
     def work(number):
@@ -202,7 +202,7 @@ def test_fsck_is_consistent_with_concurrent_workers(path, together):
         return reports
 
     with Queue.open(path, OS_CONFIG) as queue:
-        *_, reports = together(lambda: work(1), lambda: work(2), check)
+        *_, reports = run_concurrently(lambda: work(1), lambda: work(2), check)
         assert reports
         assert all(report.is_clean and not report.found for report in reports)
         assert queue.fsck() == FsckReport(600, {}, {})

@@ -20,9 +20,9 @@ from telha_queue.errors import StorageError
 from telha_queue.job import JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from tests.counted import agree
 from tests.rocks.kill_worker import OPERATIONS
 from tests.seed import SEED
+from tests.stats_checks import assert_stats_match
 
 CYCLES = int(os.environ.get("TELHA_KILL_CYCLES", "5"))
 MAX_LINES = 2500
@@ -63,7 +63,7 @@ def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
             check_invariants(ldb)
         with Queue.open(path, QueueConfig(durability="os")) as queue:
             ledger.check(queue)
-            agree(queue)
+            assert_stats_match(queue)
             follower.catch_up(queue)
             follower.check(queue)
             report = queue.fsck()

@@ -109,7 +109,7 @@ def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
 
 
 @pytest.mark.parametrize("target", ["queue", "engine"])
-def test_close_during_renewal_stops_keeper(path, together, target):
+def test_close_during_renewal_stops_keeper(path, run_concurrently, target):
     for _ in range(10):
         queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)
         queue.enqueue_many(ACME, [JobSpec("x")] * 200)
@@ -122,7 +122,7 @@ def test_close_during_renewal_stops_keeper(path, together, target):
                 keeper.wait(TIMEOUT_SECS)
 
         wait_for_renewal(queue, leases[0])
-        together(wait, queue.close if target == "queue" else queue._engine.close)
+        run_concurrently(wait, queue.close if target == "queue" else queue._engine.close)
         assert {hold.over for hold in holds} == {"ended"}
         queue.close()
 

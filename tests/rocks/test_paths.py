@@ -239,11 +239,11 @@ def inject_os_error(monkeypatch, call, error_code, root):
 
 
 @pytest.fixture
-def parent(quick_path) -> Path:
+def parent(tmpfs_path) -> Path:
     """A directory that contains one empty, world-readable directory named `existing`."""
-    (quick_path / "parent" / "existing").mkdir(parents=True)
-    (quick_path / "parent" / "existing").chmod(0o755)
-    return quick_path / "parent"
+    (tmpfs_path / "parent" / "existing").mkdir(parents=True)
+    (tmpfs_path / "parent" / "existing").chmod(0o755)
+    return tmpfs_path / "parent"
 
 
 @pytest.mark.parametrize("error_code", ERRORS, ids=errno.errorcode.get)
@@ -277,13 +277,13 @@ def test_failed_directory_fsync_creates_no_queue(parent, monkeypatch, error_code
 @pytest.mark.parametrize("error_code", ERRORS, ids=errno.errorcode.get)
 @pytest.mark.parametrize("call", ["mkdir", "rename", "fsync"])
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
-def test_snapshot_and_restore_translate_os_errors(parent, quick_path, monkeypatch, call, operation, error_code):
-    with Queue.open(quick_path / "queue", OS_CONFIG) as queue:
+def test_snapshot_and_restore_translate_os_errors(parent, tmpfs_path, monkeypatch, call, operation, error_code):
+    with Queue.open(tmpfs_path / "queue", OS_CONFIG) as queue:
         queue.enqueue(ACME, "x")
-        queue.snapshot(quick_path / "source")
+        queue.snapshot(tmpfs_path / "source")
         inject_os_error(monkeypatch, call, error_code, parent)
         with pytest.raises(JOB_ERRORS) as caught:
-            queue.snapshot(parent / "s") if operation == "snapshot" else restore(quick_path / "source", parent / "s")
+            queue.snapshot(parent / "s") if operation == "snapshot" else restore(tmpfs_path / "source", parent / "s")
         monkeypatch.undo()
     assert type(caught.value) is ERRORS[error_code]
     assert str(caught.value) == f"{parent / 's'}: {os.strerror(error_code)}"
@@ -291,41 +291,41 @@ def test_snapshot_and_restore_translate_os_errors(parent, quick_path, monkeypatc
 
 
 @pytest.mark.parametrize("error_code", ERRORS, ids=errno.errorcode.get)
-def test_restore_translates_read_errors(quick_path, monkeypatch, error_code):
-    with Queue.open(quick_path / "queue", OS_CONFIG) as queue:
-        queue.snapshot(quick_path / "snapshot")
+def test_restore_translates_read_errors(tmpfs_path, monkeypatch, error_code):
+    with Queue.open(tmpfs_path / "queue", OS_CONFIG) as queue:
+        queue.snapshot(tmpfs_path / "snapshot")
 
     def failing_call(*_: object) -> None:
         raise OSError(error_code, os.strerror(error_code))
 
     monkeypatch.setattr(Path, "open", failing_call)
     with pytest.raises(JOB_ERRORS) as caught:
-        restore(quick_path / "snapshot", quick_path / "restored")
+        restore(tmpfs_path / "snapshot", tmpfs_path / "restored")
     assert type(caught.value) is ERRORS[error_code]
 
 
-def test_relative_path_in_deleted_working_directory_is_invalid(quick_path, monkeypatch):
-    with Queue.open(quick_path / "queue", OS_CONFIG) as queue:
-        queue.snapshot(quick_path / "snapshot")
-        (quick_path / "gone").mkdir()
-        monkeypatch.chdir(quick_path / "gone")
-        (quick_path / "gone").rmdir()
+def test_relative_path_in_deleted_working_directory_is_invalid(tmpfs_path, monkeypatch):
+    with Queue.open(tmpfs_path / "queue", OS_CONFIG) as queue:
+        queue.snapshot(tmpfs_path / "snapshot")
+        (tmpfs_path / "gone").mkdir()
+        monkeypatch.chdir(tmpfs_path / "gone")
+        (tmpfs_path / "gone").rmdir()
         for call in (
             lambda: Queue.open("new", OS_CONFIG),
             lambda: queue.snapshot("new"),
-            lambda: restore(quick_path / "snapshot", "new"),
-            lambda: restore("snapshot", quick_path / "new"),
+            lambda: restore(tmpfs_path / "snapshot", "new"),
+            lambda: restore("snapshot", tmpfs_path / "new"),
         ):
             with pytest.raises(InvalidPath):
                 call()
 
 
-def test_lock_file_errors_are_translated(quick_path):
+def test_lock_file_errors_are_translated(tmpfs_path):
     """The extension opens the lock file, and must translate errors the same way as the Python code."""
     for name, error_code in (("directory", errno.EISDIR), ("link", errno.ELOOP)):
-        lock = quick_path / name / "telha.lock"
+        lock = tmpfs_path / name / "telha.lock"
         lock.parent.mkdir()
-        lock.mkdir() if name == "directory" else lock.symlink_to(quick_path)
+        lock.mkdir() if name == "directory" else lock.symlink_to(tmpfs_path)
         with pytest.raises(InvalidPath) as caught:
             Queue.open(lock.parent, OS_CONFIG)
         assert str(caught.value) == str(path_error(str(lock.parent), error_code))

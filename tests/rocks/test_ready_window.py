@@ -21,7 +21,7 @@ from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, QueueConfig,
 from telha_queue._arguments import kind_filter
 from telha_queue.errors import LeaseConflict
 from telha_queue.testing import ManualClock
-from tests.counted import oldest
+from tests.stats_checks import expected_oldest_ready
 
 EXAMPLES = int(os.environ.get("TELHA_WINDOW_EXAMPLES", "40"))
 MACHINE_CONFIG = QueueConfig(durability="os", window_jobs=16, backoff_base_secs=2, backoff_factor=2, max_attempts=4)
@@ -116,7 +116,7 @@ class ReadyWindowMachine(RuleBasedStateMachine):
 
     @rule(scope=st.none() | scopes, kinds=filters)
     def oldest_ready(self, scope, kinds):
-        assert self.queue.oldest_ready(scope, kinds) == oldest(self.queue, scope, kinds)
+        assert self.queue.oldest_ready(scope, kinds) == expected_oldest_ready(self.queue, scope, kinds)
 
     @rule(scope=scopes, kinds=filters, n=st.integers(2, 50))
     def lease_many(self, scope, kinds, n):

@@ -10,7 +10,7 @@ SYNC_CONFIG = QueueConfig(memtable_bytes=65536)
 ROUNDS = 60
 
 
-def test_reopen_during_late_completion_and_lease_does_not_deadlock(path, clock, together):
+def test_reopen_during_late_completion_and_lease_does_not_deadlock(path, clock, run_concurrently):
     def complete_late(lease):
         try:
             return queue.complete(lease, late="accept_if_unclaimed")
@@ -26,7 +26,7 @@ def test_reopen_during_late_completion_and_lease_does_not_deadlock(path, clock, 
             clock.advance(secs=100)
             queue.reap_expired()
             clock.advance(secs=100)
-            completed, next_lease, _ = together(
+            completed, next_lease, _ = run_concurrently(
                 lambda lease=late: complete_late(lease),
                 lambda lease=current: queue.complete_and_lease(lease, "late"),
                 queue.reopen,

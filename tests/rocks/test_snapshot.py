@@ -66,7 +66,7 @@ def test_snapshot_contains_all_jobs_and_index_rows(queue, tmp_path):
     assert report.size_bytes > 0
 
 
-def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_path, together):
+def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_path, run_concurrently):
     done = threading.Event()
     acknowledged = [0, 0, 0]
 
@@ -87,7 +87,7 @@ def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_pa
         return acknowledged_counts
 
     with Queue.open(path, OS_CONFIG) as queue:
-        *_, acknowledged_counts = together(*(lambda n=n: work(n) for n in range(3)), take_snapshot)
+        *_, acknowledged_counts = run_concurrently(*(lambda n=n: work(n) for n in range(3)), take_snapshot)
         done.set()
     assert len(acknowledged_counts) > 1
     for number, before in enumerate(acknowledged_counts):
@@ -182,7 +182,7 @@ def test_failed_snapshot_leaves_no_files(queue, tmp_path, monkeypatch, step, err
     queue.snapshot(tmp_path / "snapshot")
 
 
-def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, together):
+def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("x")] * 10)
 
     def take_snapshot():
@@ -193,7 +193,7 @@ def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, toge
 
     reports = [
         outcome
-        for outcome in together(take_snapshot, take_snapshot, take_snapshot)
+        for outcome in run_concurrently(take_snapshot, take_snapshot, take_snapshot)
         if not isinstance(outcome, Exception)
     ]
     assert len(reports) == 1

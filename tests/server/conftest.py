@@ -19,7 +19,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import ManualClock
-from tests.conftest import PATIENCE_SECS, QUICK
+from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 Serve = Callable[..., Server]
@@ -28,14 +28,14 @@ Dial = Callable[[Server], socket.socket]
 
 
 @pytest.fixture
-def directory(quick_path: Path) -> Path:
-    return quick_path / "queue"
+def directory(tmpfs_path: Path) -> Path:
+    return tmpfs_path / "queue"
 
 
 @pytest.fixture
 def jobs(directory: Path, clock: ManualClock) -> Iterator[Queue]:
     """The served queue. Tests also call it directly, as code in the server process can."""
-    with Queue.open(directory, QUICK, clock) as queue:
+    with Queue.open(directory, FAST_CONFIG, clock) as queue:
         yield queue
 
 
@@ -50,7 +50,7 @@ def serve(jobs: Queue, directory: Path) -> Iterator[Serve]:
     with ExitStack() as stack:
 
         def start(**settings: Any) -> Server:
-            options = {"http": "127.0.0.1:0", "grace_secs": 5, "header_secs": PATIENCE_SECS, **settings}
+            options = {"http": "127.0.0.1:0", "grace_secs": 5, "header_secs": TIMEOUT_SECS, **settings}
             return stack.enter_context(Server(jobs, directory, ServerSettings(**options)))
 
         yield start
@@ -71,7 +71,7 @@ def http_client(serve: Serve) -> Iterator[HttpClientFactory]:
             if url.startswith("unix:"):
                 options |= {"transport": httpx2.HTTPTransport(uds=url[5:]), "base_url": "http://localhost"}
             new_client = httpx2.Client(
-                **{"base_url": url, "headers": headers, "trust_env": False, "timeout": PATIENCE_SECS, **options}
+                **{"base_url": url, "headers": headers, "trust_env": False, "timeout": TIMEOUT_SECS, **options}
             )
             return stack.enter_context(new_client)
 
@@ -97,11 +97,11 @@ def dial() -> Iterator[Dial]:
         address = server.doors[-1].address
         if address.startswith("unix:"):
             sockets.append(socket.socket(socket.AF_UNIX))
-            sockets[-1].settimeout(PATIENCE_SECS)
+            sockets[-1].settimeout(TIMEOUT_SECS)
             sockets[-1].connect(address[5:])
         else:
             url = urlsplit(f"//{address.rpartition('//')[2]}")
-            sockets.append(socket.create_connection((url.hostname, url.port), PATIENCE_SECS))
+            sockets.append(socket.create_connection((url.hostname, url.port), TIMEOUT_SECS))
         return sockets[-1]
 
     yield connect

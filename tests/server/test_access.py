@@ -90,21 +90,23 @@ def test_every_session_member_is_covered() -> None:
 
 @pytest.mark.parametrize("operation", OPERATIONS)
 def test_operation_requires_exactly_its_permission(
-    queue: Queue, leased_job: JobRecord, refused: Any, operation: str
+    queue: Queue, leased_job: JobRecord, assert_rejected: Any, operation: str
 ) -> None:
     permission, call = OPERATIONS[operation]
     others = [each for each in Permission if each not in (permission, Permission.ADMIN)]
-    with refused(queue, PermissionDenied, case=operation):
+    with assert_rejected(queue, PermissionDenied, case=operation):
         call(session_of(queue, None, *others), leased_job)
     if operation not in ("retry", "reschedule", "wait"):  # These fail on a leased job for any caller.
         call(session_of(queue, frozenset({ACME}), permission), leased_job)
 
 
 @pytest.mark.parametrize("operation", [operation for operation in OPERATIONS if operation not in FILTERED])
-def test_operation_rejects_foreign_scope(queue: Queue, leased_job: JobRecord, refused: Any, operation: str) -> None:
+def test_operation_rejects_foreign_scope(
+    queue: Queue, leased_job: JobRecord, assert_rejected: Any, operation: str
+) -> None:
     call = OPERATIONS[operation][1]
     foreign = session_of(queue, frozenset({GLOBEX}), *(each for each in Permission if each is not Permission.ADMIN))
-    with refused(queue, JobNotFound if operation in BY_ID else PermissionDenied, case=operation):
+    with assert_rejected(queue, JobNotFound if operation in BY_ID else PermissionDenied, case=operation):
         call(foreign, leased_job)
 
 
@@ -141,16 +143,16 @@ def test_foreign_pauses_are_hidden(queue: Queue) -> None:
     assert [pause.scope for pause in seen] == [None, ACME]
 
 
-def test_lease_is_bound_to_its_token(queue: Queue, leased_job: JobRecord, refused: Any) -> None:
+def test_lease_is_bound_to_its_token(queue: Queue, leased_job: JobRecord, assert_rejected: Any) -> None:
     """Another token cannot use the lease in any operation, even with the same worker id."""
     handle = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
     packed = Token(ACME.key, leased_job.job_id.bytes, "w", leased_job.lease_generation)
     eve = Session(queue, Principal("eve", frozenset({ACME}), frozenset({Permission.LEASE})), ThroughputCounter())
     for operation in LEASE_OPERATIONS:
         for lease in (leased_job, handle):
-            with refused(queue, LeaseConflict, case=operation):
+            with assert_rejected(queue, LeaseConflict, case=operation):
                 raise_first_error(OPERATIONS[operation][1](eve, lease))  # type: ignore[arg-type]
-    with refused(queue, LeaseConflict):
+    with assert_rejected(queue, LeaseConflict):
         raise_first_error(eve.complete_many([packed]))  # type: ignore[list-item]
     bob = session_of(queue, None, Permission.LEASE)
     assert leased_job.worker_id == "bob/w"
@@ -166,12 +168,12 @@ def raise_first_error(outcome: Any) -> Any:
     return outcome
 
 
-def test_foreign_lease_rejects_whole_batch(queue: Queue, leased_job: JobRecord, refused: Any) -> None:
+def test_foreign_lease_rejects_whole_batch(queue: Queue, leased_job: JobRecord, assert_rejected: Any) -> None:
     queue.enqueue(GLOBEX, "x")
     own = queue.lease_next(GLOBEX, worker_id="w")
     assert own is not None
     foreign = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
-    with refused(queue, PermissionDenied):
+    with assert_rejected(queue, PermissionDenied):
         session_of(queue, frozenset({GLOBEX}), Permission.LEASE).complete_many([own, foreign])
 
 

@@ -93,7 +93,7 @@ def test_queue_wide_operation_requires_all_scopes(queue: Queue, operation: str) 
 
 
 @pytest.mark.parametrize("operation", TRANSACTION_OPERATIONS)
-def test_transaction_rejects_forbidden_operation(queue: Queue, refused: Any, operation: str) -> None:
+def test_transaction_rejects_forbidden_operation(queue: Queue, assert_rejected: Any, operation: str) -> None:
     needed, call = TRANSACTION_OPERATIONS[operation]
     queue.enqueue(ACME, "x")
     lease = session_of(queue, None, Permission.LEASE).lease_next(ACME, worker_id="w")
@@ -102,16 +102,19 @@ def test_transaction_rejects_forbidden_operation(queue: Queue, refused: Any, ope
         session_of(queue, None, *all_but(needed)),
         session_of(queue, frozenset({Scope.named("b")}), needed),
     ):
-        with refused(queue, PermissionDenied), session.transaction() as txn:
+        with assert_rejected(queue, PermissionDenied), session.transaction() as txn:
             call(txn, lease)
 
 
-def test_transaction_rejects_lease_of_other_token(queue: Queue, refused: Any) -> None:
+def test_transaction_rejects_lease_of_other_token(queue: Queue, assert_rejected: Any) -> None:
     queue.enqueue(ACME, "x")
     lease = queue.lease_next(ACME, worker_id="w")
     assert lease is not None
     for operation in ("complete", "fail", "release", "checkpoint"):
-        with refused(queue, LeaseConflict, case=operation), session_of(queue, None, *Permission).transaction() as txn:
+        with (
+            assert_rejected(queue, LeaseConflict, case=operation),
+            session_of(queue, None, *Permission).transaction() as txn,
+        ):
             TRANSACTION_OPERATIONS[operation][1](txn, lease)
 
 

@@ -21,7 +21,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.tokens import Tokens
-from tests.conftest import QUICK
+from tests.conftest import FAST_CONFIG
 from tests.server.conftest import HttpClientFactory, Serve
 
 
@@ -117,7 +117,7 @@ def test_close_after_directory_move_keeps_successor_sockets(
     with ExitStack() as stack:
         with Server(jobs, directory, settings):
             directory.rename(directory.with_name("moved"))
-            queue = stack.enter_context(Queue.open(directory, QUICK))
+            queue = stack.enter_context(Queue.open(directory, FAST_CONFIG))
             server = stack.enter_context(Server(queue, directory, settings))
         assert http_client(server=server).get("/readyz").text == "ready\n"
         with connect(server.doors[0].address) as remote:

@@ -7,7 +7,7 @@ import inspect
 
 import pytest
 
-from telha_queue._operations import OPERATIONS, Check, Operation
+from telha_queue._operations import OPERATIONS, Check, Declaration
 from telha_queue.client import AsyncQueue, engine
 from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests
@@ -37,7 +37,7 @@ def test_operation_has_the_same_name_everywhere(name: str) -> None:
     operation = OPERATIONS[name]
     assert operation.method is getattr(Queue, name)
     assert operation.rpc in (None, name.title().replace("_", ""))
-    assert not isinstance(getattr(Session, name), Operation)
+    assert not isinstance(getattr(Session, name), Declaration)
     assert inspect.iscoroutinefunction(getattr(AsyncQueue, name))
     assert inspect.signature(getattr(AsyncQueue, name)) == inspect.signature(operation.method)
 

@@ -22,12 +22,12 @@ Start = Callable[..., "subprocess.Popen[str]"]
 
 
 @pytest.fixture
-def start(quick_path: Path) -> Iterator[Start]:
+def start(tmpfs_path: Path) -> Iterator[Start]:
     """Start `telha serve` with extra arguments: `start("--http", ...)`."""
     processes: list[subprocess.Popen[str]] = []
 
     def run(*args: str) -> subprocess.Popen[str]:
-        command = [*COMMAND, "serve", "--path", str(quick_path / "jobs"), "--create", *args]
+        command = [*COMMAND, "serve", "--path", str(tmpfs_path / "jobs"), "--create", *args]
         processes.append(subprocess.Popen(command, stderr=subprocess.PIPE, text=True, env={**os.environ, "TZ": "UTC"}))
         return processes[-1]
 
@@ -46,25 +46,25 @@ def address_of(server: subprocess.Popen[str]) -> str:
     pytest.fail("the server exited without printing an address")
 
 
-def test_sigterm_exits_cleanly_and_keeps_jobs(start: Start, quick_path: Path) -> None:
+def test_sigterm_exits_cleanly_and_keeps_jobs(start: Start, tmpfs_path: Path) -> None:
     server = start("--http", "127.0.0.1:0")
     address = address_of(server)
     response = httpx2.post(f"{address}/v1/work-items", json={"kind": "mail"}, trust_env=False)
     assert response.status_code == 201
     server.send_signal(signal.SIGTERM)
     assert server.wait(20) == 0
-    with Queue.open(quick_path / "jobs") as queue:
+    with Queue.open(tmpfs_path / "jobs") as queue:
         assert [str(job.job_id) for job in queue.list(Scope.SYSTEM)] == [response.json()["job_id"]]
 
 
-def test_startup_prints_listener_addresses(start: Start, quick_path: Path) -> None:
+def test_startup_prints_listener_addresses(start: Start, tmpfs_path: Path) -> None:
     server = start("--http", "127.0.0.1:0")
     assert server.stderr is not None
     grpc_line, http_line = (server.stderr.readline().rpartition(" at ") for _ in range(2))
     assert grpc_line[0] == "serving telha_queue.connect and gRPC"
-    assert grpc_line[2] == f"unix:{quick_path}/jobs/telha.sock\n"
+    assert grpc_line[2] == f"unix:{tmpfs_path}/jobs/telha.sock\n"
     assert http_line[0] == "serving HTTP and the dashboard"
-    second = start("--path", str(quick_path / "other"), "--http", http_line[2].strip().removeprefix("http://"))
+    second = start("--path", str(tmpfs_path / "other"), "--http", http_line[2].strip().removeprefix("http://"))
     _, stderr = second.communicate(timeout=20)
     assert stderr.endswith(": Address already in use; use --http HOST:PORT or --http none\n")
 
@@ -91,20 +91,20 @@ def test_second_server_reports_owner(start: Start) -> None:
     assert "/jobs at unix:/" in stderr
 
 
-def test_extra_grpc_address_keeps_default_socket(start: Start, quick_path: Path) -> None:
+def test_extra_grpc_address_keeps_default_socket(start: Start, tmpfs_path: Path) -> None:
     """CLI commands find the server through the socket in the queue directory."""
     server = start("--grpc", "127.0.0.1:0", "--http", "none")
     with connect(address_of(server)) as queue:
         queue.enqueue(Scope.SYSTEM, "mail")
-    stats_command = [*COMMAND, "stats", "--path", str(quick_path / "jobs"), "--json"]
+    stats_command = [*COMMAND, "stats", "--path", str(tmpfs_path / "jobs"), "--json"]
     assert json.loads(subprocess.check_output(stats_command))["total"]["pending"] == 1
-    only = start("--path", str(quick_path / "other"), "--grpc", "none", "--grpc", "127.0.0.1:0", "--http", "none")
+    only = start("--path", str(tmpfs_path / "other"), "--grpc", "none", "--grpc", "127.0.0.1:0", "--http", "none")
     address_of(only)
-    assert not (quick_path / "other" / "telha.sock").exists()
+    assert not (tmpfs_path / "other" / "telha.sock").exists()
 
 
-def test_restart_after_kill_reuses_socket(start: Start, quick_path: Path) -> None:
-    address = quick_path / "jobs" / "http.sock"
+def test_restart_after_kill_reuses_socket(start: Start, tmpfs_path: Path) -> None:
+    address = tmpfs_path / "jobs" / "http.sock"
     for _ in range(2):
         server = start("--http", "unix:http.sock")
         assert address_of(server) == f"unix:{address}"

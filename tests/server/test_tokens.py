@@ -62,7 +62,7 @@ def test_revoke_invalidates_token_and_frees_name(tokens: Tokens, directory: Path
 def test_token_expires(tokens: Tokens, monkeypatch: pytest.MonkeyPatch) -> None:
     text = tokens.create("bob", [ACME], [Permission.READ], expires_secs=60)
     tokens.principal(text)
-    expires_at_us = tokens.listed()[0].expires_at
+    expires_at_us = tokens.read_all()[0].expires_at
     assert expires_at_us is not None
     monkeypatch.setattr("time.time_ns", lambda: expires_at_us * 1000)
     with pytest.raises(Unauthenticated):
@@ -89,7 +89,7 @@ def test_create_rejects_invalid_arguments(tokens: Tokens) -> None:
     ]:
         with pytest.raises(InvalidArgument, match=expected):
             tokens.create(name, scopes, permissions)
-    assert not tokens.are_used
+    assert not tokens.is_enabled
 
 
 def test_create_requires_queue_directory(tmp_path: Path) -> None:
@@ -104,7 +104,7 @@ def test_tokens_follow_moved_directory(tokens: Tokens, directory: Path) -> None:
     directory.mkdir()  # The server must ignore a new directory at the old path.
     assert server.principal(Tokens(moved).create("bob", [ACME], [Permission.READ])).name == "bob"
     assert server.revoke("bob")
-    assert Tokens(moved).listed() == []
+    assert Tokens(moved).read_all() == []
 
 
 @pytest.mark.parametrize("text", ["", "{}", '{"version": 2, "tokens": []}', '{"version": 1, "tokens": [{"name": 1}]}'])
@@ -114,7 +114,7 @@ def test_corrupt_token_file_denies_access(tokens: Tokens, directory: Path, text:
     with pytest.raises(StorageError, match="cannot be read"):
         Tokens(directory).principal(good)
     with pytest.raises(ConfigError, match="damaged"):
-        tokens.listed()
+        tokens.read_all()
 
 
 def test_first_token_permanently_ends_anonymous_access(

@@ -16,7 +16,7 @@ from telha_queue.server.grpc.wait_limiter import WaitLimiter
 from telha_queue.wire import messages
 from telha_queue.wire.headers import with_token
 from telha_queue.wire.messages import CALLS
-from tests.conftest import PATIENCE_SECS
+from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX, Serve
 
 
@@ -50,11 +50,11 @@ def test_one_token_cannot_take_all_slots(serve: Serve, make_token: Callable[...,
             stub = channel.unary_unary(call.path, call.encode_request, call.decode_reply)
             return stub.future(request, metadata=[with_token(token)])
 
-        waiting = [wait_ready(greedy, ACME, PATIENCE_SECS) for _ in range(8)]
+        waiting = [wait_ready(greedy, ACME, TIMEOUT_SECS) for _ in range(8)]
         for call in waiting:
             call.add_done_callback(rejections.put)
-        assert rejections.get(timeout=PATIENCE_SECS).code() is grpc.StatusCode.RESOURCE_EXHAUSTED
-        wait_ready(modest, GLOBEX, 0.01).result(PATIENCE_SECS)
+        assert rejections.get(timeout=TIMEOUT_SECS).code() is grpc.StatusCode.RESOURCE_EXHAUSTED
+        wait_ready(modest, GLOBEX, 0.01).result(TIMEOUT_SECS)
         assert [call.done() for call in waiting].count(True) == 1
         for call in waiting:
             call.cancel()

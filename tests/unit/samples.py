@@ -7,7 +7,7 @@ from typing import Any
 from hypothesis import strategies as st
 
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model.record import PROGRESS_SCALE, RecordFields, WiderEvent
+from telha_queue.model.record import PROGRESS_SCALE, ExtendedEvent, RecordFields
 
 NOW = 1_760_000_000_123_456
 JOB_ID = bytes.fromhex("0199c82cc07b71c88000000000003039")
@@ -66,7 +66,7 @@ ids = st.lists(st.binary(min_size=16, max_size=16), max_size=3).map(b"".join)
 extras = st.lists(plain_values(), max_size=3).map(tuple)
 plain_events = st.tuples(times, strings, st.none() | strings).map(lambda values: JobEvent(*values))
 merged_events = st.tuples(times, strings, st.none() | strings, uint64, times).map(lambda values: JobEvent(*values))
-extended_events = st.tuples(merged_events, extras.filter(bool)).map(lambda pair: WiderEvent.of((*pair[0], *pair[1])))
+extended_events = st.tuples(merged_events, extras.filter(bool)).map(lambda pair: ExtendedEvent.of((*pair[0], *pair[1])))
 
 
 @st.composite

@@ -22,7 +22,7 @@ from samples import NOW, fresh, leased
 from telha_queue._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import record as reference
-from telha_queue.model.record import WiderEvent
+from telha_queue.model.record import ExtendedEvent
 from telha_queue.scope import Scope
 
 GOLDEN_DIR = Path(__file__).parent / "golden"
@@ -101,7 +101,7 @@ JOBS = {
         Scope.named("acme"),
         fresh(
             state=JobState.COMPLETED,
-            events=(WiderEvent.of((NOW, "enqueued", None, 1, NOW, "host-7", (1, b"x"))),),
+            events=(ExtendedEvent.of((NOW, "enqueued", None, 1, NOW, "host-7", (1, b"x"))),),
             extra=("tag", None, True, -(2**63), (2**64 - 1, (b"", "é"))),
         ),
     ),

@@ -11,7 +11,7 @@ from telha_queue._codec import decode_record, encode_record
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import record as reference
-from telha_queue.model.record import RecordFields, WiderEvent
+from telha_queue.model.record import ExtendedEvent, RecordFields
 
 CODECS = [
     pytest.param((encode_record, decode_record), id="compiled"),
@@ -125,7 +125,7 @@ def test_unknown_event_fields_are_preserved(codec):
     values = values_of(fresh())
     values[14] = [[NOW, "enqueued", None, 1, NOW, "host-7", [1, 2]]]
     (event,) = decode(pack_record(values)).events
-    assert isinstance(event, WiderEvent)
+    assert isinstance(event, ExtendedEvent)
     assert event.extra == ("host-7", (1, 2))
     assert encode(decode(pack_record(values))) == pack_record(values)
 

@@ -43,7 +43,7 @@ def test_lease_rejects_expired_job():
 )
 def test_job_expiring_before_next_attempt_dies_immediately(command):
     policy = Policy(backoff_base_secs=0, max_attempts=9)
-    due_at = NOW if command.verb == Operation.REAP else NOW + 10
+    due_at = NOW if command.operation == Operation.REAP else NOW + 10
     dead = step_both(job(JobState.LEASED, expires_at=due_at), command, policy=policy)
     assert (dead.state, dead.dead_reason, dead.not_before) == (JobState.DEAD, "expired", None)
     assert step_both(job(JobState.LEASED, expires_at=due_at + 1), command, policy=policy).state == JobState.PENDING

@@ -6,7 +6,7 @@ import threading
 
 from rich.console import Console
 
-from telha_queue.cli.top import Answers, view
+from telha_queue.cli.top import WorkersSample, workers_view
 from telha_queue.job import JobState
 from telha_queue.scope import Scope
 from telha_queue.worker import Job, task
@@ -34,7 +34,9 @@ def test_pause_lets_running_job_finish_and_delays_next(queue, start_worker, wait
     assert (paused["scope"], paused["kind"], paused["actor"]) == (None, "hold", "alice")
     console = Console(width=100)
     with console.capture() as capture:
-        console.print(view(Answers([worker.status()] * 2, {}), Answers([worker.status()] * 2, {}), 1))
+        console.print(
+            workers_view(WorkersSample([worker.status()] * 2, {}), WorkersSample([worker.status()] * 2, {}), 1)
+        )
     lines = [line.split() for line in capture.get().splitlines()]
     assert lines.count(["all", "hold", "alice"]) == 1
     queue.resume(kind="hold")

@@ -76,8 +76,8 @@ def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode,
 
 
 def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker, wait_until):
-    job = worker_tasks.sleep.enqueue(queue, ACME)
-    worker = start_worker(worker_tasks.sleep)
+    job = worker_tasks.hang_forever.enqueue(queue, ACME)
+    worker = start_worker(worker_tasks.hang_forever)
     wait_until(lambda: [event for event in queue.get(ACME, job.job_id).events if event.transition == "stats"])
     [pid] = worker._executor._processes.pids
     os.kill(pid, signal.SIGKILL)
@@ -91,8 +91,8 @@ def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker
 
 
 def test_child_is_killed_on_timeout(queue, clock, start_worker, wait_until):
-    job = worker_tasks.sleep.enqueue(queue, ACME)
-    worker = start_worker(worker_tasks.sleep)
+    job = worker_tasks.hang_forever.enqueue(queue, ACME)
+    worker = start_worker(worker_tasks.hang_forever)
     wait_until(lambda: [event for event in queue.get(ACME, job.job_id).events if event.transition == "stats"])
     clock.advance(secs=3600)
     wait_until(lambda: queue.get(ACME, job.job_id).attempts == 1)

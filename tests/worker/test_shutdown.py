@@ -65,7 +65,7 @@ def test_stop_waits_for_handlers(queue, start_worker, wait_until):
     assert queue.get(ACME, job.job_id).state is JobState.COMPLETED
 
 
-def test_concurrent_stops_share_one_shutdown(queue, start_worker, blocking_task, together):
+def test_concurrent_stops_share_one_shutdown(queue, start_worker, blocking_task, run_concurrently):
     blocking_task.enqueue(queue, ACME)
     worker = start_worker(blocking_task, concurrency=1)
     blocking_task.started.acquire(timeout=20)
@@ -74,7 +74,7 @@ def test_concurrent_stops_share_one_shutdown(queue, start_worker, blocking_task,
         blocking_task.proceed.set()
         return True
 
-    assert together(lambda: worker.stop(20), lambda: worker.stop(20), unblock) == [True] * 3
+    assert run_concurrently(lambda: worker.stop(20), lambda: worker.stop(20), unblock) == [True] * 3
     assert worker.load()["general"].used == 0
     assert worker.stop() is True
 

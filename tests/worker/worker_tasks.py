@@ -64,7 +64,7 @@ def fail_with(job: Job, mode: str) -> None:
 
 
 @task("sleep", process=True, timeout_secs=3600, max_attempts=5)
-def sleep(job: Job) -> None:
+def hang_forever(job: Job) -> None:
     job.stats("asleep")
     threading.Event().wait(60)
 

@@ -99,7 +99,7 @@ class MemoryEngine:
 
     # Enqueueing and leasing
 
-    def name_scope(self, scope: bytes, name: str) -> None:
+    def set_scope_name(self, scope: bytes, name: str) -> None:
         with self._monitor.locked():
             self._scope_names[scope] = name
 
@@ -320,11 +320,11 @@ class MemoryEngine:
             rows = self._leasable(scope, kinds, now_us)
             return min((row.not_before for row in rows if row.not_before), default=None)
 
-    def ended_ticket(self, job_id: bytes) -> int:
+    def finished_ticket(self, job_id: bytes) -> int:
         with self._monitor.locked():
             return self._monitor.finished_count
 
-    def wait_ended(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
         self._monitor.wait_while(lambda: self._monitor.finished_count == ticket, timeout_us)
 
     def wake(self) -> None:
@@ -599,11 +599,11 @@ class MemoryEngine:
     def _apply(self, key: bytes, command: Command, now_us: int) -> JobRecord:
         """Apply a command to one job. Raises LeaseConflict, InvalidTransition or UniqueConflict if it is rejected."""
         record = self._rows[key]
-        if command.verb == Operation.RETRY:
+        if command.operation == Operation.RETRY:
             command = command._replace(waits_for=self._graph.blockers_on_retry(record))
         updated = step(record, command, now_us, policy_for(self._config, record.kind))
         if isinstance(updated, RecordFields):
-            if command.verb == Operation.RETRY:
+            if command.operation == Operation.RETRY:
                 self._keys.reacquire_unique(key[:SCOPE_BYTES], record, now_us)
             return self._update(key, updated, now_us)
         job_id = UUID(bytes=record.job_id)
@@ -611,7 +611,7 @@ class MemoryEngine:
             raise LeaseConflict(
                 job_id, held=record.lease_generation, presented=command.lease_generation, state=record.state
             )
-        raise InvalidTransition(job_id, verb=command.verb.name.lower(), state=record.state)
+        raise InvalidTransition(job_id, verb=command.operation.name.lower(), state=record.state)
 
     def _apply_with_undo(self, fields: RecordFields, command: Command, now_us: int) -> JobRecord:
         key = self._rows.key_of(None, fields.job_id)

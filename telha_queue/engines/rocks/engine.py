@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 
-from telha_queue._rocks import Store, refuse_in_child
+from telha_queue._rocks import Store, raise_if_forked
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
@@ -36,13 +36,13 @@ class RocksEngine(Store):
         and the lock file that marks it as a queue are fsynced before the store creates other files. After that, the
         store uses the directory's file descriptor, not its path.
         """
-        refuse_in_child()
+        raise_if_forked()
         directory = validate_path(path)
         prepare_directory(directory, create)
         return cls(os.fsencode(directory), config, recovers)
 
-    def name_scope(self, scope: bytes, name: str) -> None:
-        super().name_scope(scope, name)
+    def set_scope_name(self, scope: bytes, name: str) -> None:
+        super().set_scope_name(scope, name)
         self._scopes.put(scope, name)
 
     def scope_of(self, scope: bytes) -> Scope:

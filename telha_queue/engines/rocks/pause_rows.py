@@ -16,7 +16,7 @@ _TIME_BYTES = 8
 
 def read_pauses(store: Store, scope_of: Callable[[bytes], Scope]) -> list[Pause]:
     """Return the pauses in key order. Rows with a malformed key are skipped; fsck reports them."""
-    rows = store.list_notes(_PREFIX, _PREFIX, 2 * MAX_PAUSES)
+    rows = store.list_meta_rows(_PREFIX, _PREFIX, 2 * MAX_PAUSES)
     pauses = (_decode(key.removeprefix(_PREFIX), value, scope_of) for key, value in rows)
     return [pause for pause in pauses if pause is not None]
 

@@ -50,13 +50,13 @@ def check_scope_names(store: Store, repair: bool, report: FsckReport) -> FsckRep
     invalid_count = 0
     findings: list[Finding] = []
     after = PREFIX
-    while rows := store.list_notes(PREFIX, after, _PAGE_ROWS):
+    while rows := store.list_meta_rows(PREFIX, after, _PAGE_ROWS):
         for key, name in rows:
             if _is_valid_name(key, name):
                 continue
             invalid_count += 1
             if repair:
-                store.drop_name(key, name)
+                store.delete_scope_name(key, name)
             if len(findings) < _MAX_FINDINGS:
                 scope = key.removeprefix(PREFIX)
                 findings.append(
@@ -74,7 +74,7 @@ def check_scope_names(store: Store, repair: bool, report: FsckReport) -> FsckRep
 
 def _stored_name(scope: bytes, store: Store) -> str | None:
     before = (int.from_bytes(scope) - 1).to_bytes(SCOPE_BYTES) if any(scope) else b""
-    for key, name in store.list_notes(PREFIX, PREFIX + before, 1):
+    for key, name in store.list_meta_rows(PREFIX, PREFIX + before, 1):
         if key == PREFIX + scope:
             return name.decode(errors="replace")  # invalid UTF-8 then fails the hash check
     return None

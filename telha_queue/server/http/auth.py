@@ -8,7 +8,7 @@ from typing import Annotated
 from fastapi import Depends
 from starlette.requests import Request
 
-from telha_queue.errors import InvalidArgument, TooBusy, shown
+from telha_queue.errors import InvalidArgument, TooBusy, short_repr
 from telha_queue.server.address import Exposure
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire.headers import token_of
@@ -56,7 +56,9 @@ def check_parameters(names: Iterable[str], allowed: Collection[str]) -> None:
     """Raise InvalidArgument for an unknown parameter. Ignoring a misspelled filter would return wrong results."""
     for name in names:
         if name not in allowed:
-            raise InvalidArgument(f"unknown query parameter {shown(name)}; allowed: {', '.join(allowed) or 'none'}")
+            raise InvalidArgument(
+                f"unknown query parameter {short_repr(name)}; allowed: {', '.join(allowed) or 'none'}"
+            )
 
 
 async def check_route_parameters(request: Request, session: CurrentSession) -> None:

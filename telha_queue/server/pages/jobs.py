@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from telha_queue.errors import InvalidArgument, JobNotFound, shown
-from telha_queue.job import JobRecord, JobState
-from telha_queue.reasons import last_error
+from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
+from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.render import describe, parse
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
@@ -97,7 +96,7 @@ def job_link(ctx: PageContext, job: JobRecord) -> str:
 
 def _parse_state(name: str) -> JobState:
     if name not in parse.STATES:
-        raise InvalidArgument(f"state must be {', '.join(parse.STATES)} or {ARCHIVED}, not {shown(name)}")
+        raise InvalidArgument(f"state must be {', '.join(parse.STATES)} or {ARCHIVED}, not {short_repr(name)}")
     return parse.STATES[name]
 
 

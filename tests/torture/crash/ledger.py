@@ -29,7 +29,7 @@ class FaultLedger(Ledger):
     def add_output(self, lines: list[str]) -> None:
         """Parse the output of one process. Calls that were in flight when an earlier one died remain in flight."""
         self._processes += 1
-        self.under_way = {f"{self._processes} {thread}": call for thread, call in self.under_way.items()}
+        self.in_flight = {f"{self._processes} {thread}": call for thread, call in self.in_flight.items()}
         for line in lines:
             fields = line.split()
             if len(fields) > 1 and fields[1] in CALL_EVENTS:
@@ -55,11 +55,11 @@ class FaultLedger(Ledger):
 
     def _add_call(self, line: str, fields: list[str]) -> None:
         if fields[1] == "err":
-            under_way = self.under_way.pop(fields[0])
+            in_flight = self.in_flight.pop(fields[0])
             self.errors.append((fields[2], fields[3]))
             if fields[4] == "unknown":
                 self._unknown += 1
-                self.under_way[f"unknown {self._unknown}"] = under_way
+                self.in_flight[f"unknown {self._unknown}"] = in_flight
             return
         try:
             self.read(line)
@@ -70,7 +70,7 @@ class FaultLedger(Ledger):
 def count_lost_and_phantom(violations: list[str]) -> tuple[int, int]:
     """Return the numbers of lost and phantom writes, recognized by the assertion messages of `Ledger`."""
     lost = sum(any(phrase in text for phrase in ("are gone", "was acknowledged", "has lost")) for text in violations)
-    return lost, sum("nobody asked for" in text for text in violations)
+    return lost, sum("never requested" in text for text in violations)
 
 
 def _first_line(error: BaseException) -> str:

@@ -29,7 +29,7 @@ class Worker(Caller):
         self.acknowledged: dict[bytes, int] = {}
         """The number of events in the newest acknowledged record, by job id."""
 
-    def told(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
+    def run_and_report(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
         emit(self.name, "try", operation, detail)
         try:
             result = function()

@@ -4,7 +4,7 @@ It searches every nogil function and every `with nogil:` block. Any C API name i
 plain C. So is any Cython performance hint, and any nogil region missing from the generated C++, because that code is
 unused and cannot be checked.
 
-    python scripts/annotate_gate.py [source directory, default ext]
+    python scripts/check_nogil.py [source directory, default ext]
 """
 
 from __future__ import annotations

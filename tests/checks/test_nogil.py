@@ -1,4 +1,4 @@
-"""scripts/annotate_gate.py detects Python API use in nogil code. `make lint` runs the script on ext/."""
+"""scripts/check_nogil.py detects Python API use in nogil code. `make lint` runs the script on ext/."""
 
 import importlib.util
 from pathlib import Path
@@ -7,11 +7,11 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 
-spec = importlib.util.spec_from_file_location("annotate_gate", ROOT / "scripts" / "annotate_gate.py")
+spec = importlib.util.spec_from_file_location("check_nogil", ROOT / "scripts" / "check_nogil.py")
 assert spec is not None
 assert spec.loader is not None
-annotate_gate = importlib.util.module_from_spec(spec)
-spec.loader.exec_module(annotate_gate)
+check_nogil = importlib.util.module_from_spec(spec)
+spec.loader.exec_module(check_nogil)
 
 CLEAN_PXD = """
 from libc.stdint cimport uint64_t
@@ -48,7 +48,7 @@ def check(tmp_path):
     def run(pyx: str, pxd: str = CLEAN_PXD) -> str:
         (tmp_path / "maths.pxd").write_text(pxd)
         (tmp_path / "_planted.pyx").write_text(pyx)
-        return "\n".join(map(str, annotate_gate.check(tmp_path)))
+        return "\n".join(map(str, check_nogil.check(tmp_path)))
 
     return run
 
@@ -111,4 +111,4 @@ def test_checks_files_in_subfolders(check, tmp_path):
 
 
 def test_rejects_folder_without_modules(tmp_path):
-    assert "no .pyx file" in str(annotate_gate.check(tmp_path)[0])
+    assert "no .pyx file" in str(check_nogil.check(tmp_path)[0])

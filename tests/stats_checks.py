@@ -9,7 +9,7 @@ from uuid import UUID
 
 from telha_queue import JobRecord, JobState, Queue, Scope
 
-EMPTY = dict.fromkeys(JobState, 0)
+ZERO_COUNTS = dict.fromkeys(JobState, 0)
 
 
 def all_jobs(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> list[JobRecord]:
@@ -22,7 +22,7 @@ def all_jobs(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> lis
 
 def expected_counts(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> dict[JobState, int]:
     """Compute the expected result of `Queue.counts`."""
-    return EMPTY | Counter(job.state for job in all_jobs(queue, scope, kinds))
+    return ZERO_COUNTS | Counter(job.state for job in all_jobs(queue, scope, kinds))
 
 
 def expected_counts_by_kind(queue: Queue, scope: Scope | None = None) -> dict[str, dict[JobState, int]]:
@@ -30,10 +30,10 @@ def expected_counts_by_kind(queue: Queue, scope: Scope | None = None) -> dict[st
     result: dict[str, Counter[JobState]] = {}
     for job in all_jobs(queue, scope):
         result.setdefault(job.kind, Counter())[job.state] += 1
-    return {kind: EMPTY | result[kind] for kind in sorted(result, key=str.encode)}
+    return {kind: ZERO_COUNTS | result[kind] for kind in sorted(result, key=str.encode)}
 
 
-def oldest(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> int | None:
+def expected_oldest_ready(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> int | None:
     """Compute the expected result of `Queue.oldest_ready`."""
     now_us, paused = queue._now_us(), {(pause.scope, pause.kind) for pause in queue.paused()}
     return min(
@@ -49,11 +49,11 @@ def oldest(queue: Queue, scope: Scope | None = None, kinds: Any = None) -> int |
     )
 
 
-def agree(queue: Queue) -> None:
+def assert_stats_match(queue: Queue) -> None:
     """Assert that all statistics match the listed jobs. Requires that no other thread is writing."""
     for scope in (None, *queue.scopes()):
-        before, actual = oldest(queue, scope), queue.oldest_ready(scope)
-        assert actual in (before, oldest(queue, scope))  # a delayed job may become due between the calls
+        before, actual = expected_oldest_ready(queue, scope), queue.oldest_ready(scope)
+        assert actual in (before, expected_oldest_ready(queue, scope))  # a delayed job may become due between the calls
         assert queue.counts_by_kind(scope) == expected_counts_by_kind(queue, scope)
         assert queue.counts(scope) == expected_counts(queue, scope)
 
