@@ -60,7 +60,7 @@ class Caller:
         self.queue = queue
         self.name = name
         self.random = random.Random(seed)
-        self.run = seed
+        self.seed = seed
         self.count = 0
 
     def call(self, operation, *args, detail="-", **kwargs):
@@ -111,7 +111,7 @@ class Caller:
             self.count += 1
             if self.count % 6 == 0:
                 self.enqueue_unique()
-            scope, kind = self.random.choice(SCOPES), f"{self.run}:{self.name}:{self.count}"
+            scope, kind = self.random.choice(SCOPES), f"{self.seed}:{self.name}:{self.count}"
             payload = self.random.randbytes(5000 if self.count % 9 == 0 else 60)
             if self.count % 8 == 0:
                 self.call("enqueue_many", scope, [JobSpec(kind, payload)] * 5, detail=kind)

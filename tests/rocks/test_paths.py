@@ -110,7 +110,7 @@ def test_open_rejects_directory_with_unrelated_files(assert_rejected, tmp_path):
     foreign.mkdir()
     for name in (".hidden", "CURRENT"):
         (foreign / name).write_text("mine")
-        assert "not a queue's" in assert_rejected(foreign)
+        assert "do not belong to a queue" in assert_rejected(foreign)
     assert (foreign / "CURRENT").read_text() == "mine"
 
 

@@ -326,5 +326,5 @@ with Queue.open(PATH) as queue:
 def test_opening_snapshot_suggests_restore(path):
     with Queue.open(path) as queue:
         queue.snapshot(path.with_name("snapshot"))
-    with pytest.raises(InvalidPath, match="is a snapshot; telha restore makes a queue of it"):
+    with pytest.raises(InvalidPath, match="is a snapshot; use telha restore to create a queue from it"):
         Queue.open(path.with_name("snapshot"))

@@ -58,7 +58,7 @@ class Worker(Caller):
     def step(self) -> None:
         roll = self.random.random()
         self.count += 1
-        kind = f"{self.run}:{self.name}:{self.count}"
+        kind = f"{self.seed}:{self.name}:{self.count}"
         payload = self.random.randbytes(self.random.choice((20, 60, 600, 5000)))
         scope = self.random.choice(SCOPES)
         if roll < 0.4:
