@@ -135,9 +135,7 @@ def test_corruption_error_reports_lost_row_count(path, run_child):
     [wal] = path.glob("*.log")
     size = wal.stat().st_size
     os.truncate(wal, size // 2)
-    pattern = (
-        rf"{wal.name} has {size // 2} bytes, of which {size} were on disk; .* the last 30\d are gone or unreadable"
-    )
+    pattern = rf"{wal.name} has {size // 2} bytes, but {size} had been synced; .* the last 30\d are gone or unreadable"
     with pytest.raises(CorruptionError, match=pattern):
         Queue.open(path, SMALL_MEMTABLE_CONFIG)
 

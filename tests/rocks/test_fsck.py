@@ -180,7 +180,7 @@ def test_fsck_fails_after_too_many_restarts(path, run_concurrently):
         for number in range(10):
             queue.enqueue_many(ACME, [JobSpec("x", idempotency_key=f"{number} {i}") for i in range(1000)])
         (message, outcome), _ = run_concurrently(check, reopen)
-        assert "began anew 8 times, because the store was opened again" in message
+        assert "restarted 8 times because the store kept being reopened" in message
         assert outcome == "none"
         assert queue.fsck() == FsckReport(10_000, {}, {})
 

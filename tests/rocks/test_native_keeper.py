@@ -161,7 +161,7 @@ resource.setrlimit(resource.RLIMIT_NOFILE, (soft, hard))
 holds = keeper.hold(leases)
 wait_for_renewal(leases[0])
 """
-    assert run_child(KEEPER_PREAMBLE + program) == [f"no room for the thread of a keeper: {os.strerror(24)}"]
+    assert run_child(KEEPER_PREAMBLE + program) == [f"cannot start the lease keeper thread: {os.strerror(24)}"]
 
 
 def test_forked_child_cannot_use_or_affect_keeper(run_child):
