@@ -52,7 +52,8 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
             for holder in {record.worker_id or record.reaped_worker_id or "w", "other"}:
                 for choice, cause in product((False, True), Cause):
                     command = Command(
-                        operation, holder, record.lease_generation + (operation == Operation.LEASE), 60, "text", b"page 7",
+                        operation, holder, record.lease_generation + (operation == Operation.LEASE),
+                        60, "text", b"page 7",
                         retryable=choice, accept_late=choice, delay_us=int(choice), cause=cause,
                         not_before=0 if choice else START_US + 1, priority=7 if choice else None, durable=choice,
                         progress=1, result=b"four" if choice else None, result_bytes=4 if choice else None,

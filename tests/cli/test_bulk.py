@@ -105,8 +105,8 @@ def test_requires_either_ids_or_filter(telha: Telha, open_queue: Callable[..., Q
         ((job.job_id, "--all"), "not both"),
         ((job.job_id, "--limit", 1), "--limit"),
         ((job.job_id, "--older-secs", 1), "--older-secs"),
-        (("--state", "pending"), "retry is not for pending jobs, but dead"),
-        (("--all", "--after", "x"), "after is what"),
+        (("--state", "pending"), "retry applies to dead jobs, not pending jobs"),
+        (("--all", "--after", "x"), "after must come from"),
     ):
         result = telha("jobs", "retry", *args)
         assert (result.exit_code, result.stdout) == (2, "")

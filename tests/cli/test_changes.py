@@ -42,7 +42,7 @@ def test_unavailable_position_reports_valid_one(telha: Telha, open_queue: Callab
         queue.keep_changes()
     result = telha("changes", "--after", 7)
     assert (result.exit_code, result.stdout) == (1, "")
-    assert "behind 0 all of them are" in result.stderr
+    assert "resume after 0" in result.stderr
     assert json.loads(telha("changes", "--keep", 0, "--json").stdout) == {"after": 0}
     assert "keeps no changes" in telha("changes").stderr
     assert "telha changes --keep N" in telha("changes").stderr

@@ -75,7 +75,7 @@ def test_resume_without_pause_warns_and_target_is_required(telha: Telha) -> None
     for command in ("pause", "resume"):
         result = telha(command)
         assert result.exit_code == 2
-        assert "give a scope, a kind, or both" in result.stderr
+        assert "specify a scope, a kind, or both" in result.stderr
 
 
 def test_actor_falls_back_without_user_name(telha: Telha, monkeypatch: pytest.MonkeyPatch) -> None:

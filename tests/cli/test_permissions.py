@@ -112,7 +112,11 @@ def test_missing_or_wrong_token_error_names_variable(
     telha: Telha, queue: Queue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     token_required = f"the server at {os.environ['TELHA_SERVER']} requires a token; set TELHA_TOKEN to one "
-    for token, expected in ((None, token_required), ("", token_required), ("x", "not known here; check TELHA_TOKEN\n")):
+    for token, expected in (
+        (None, token_required),
+        ("", token_required),
+        ("x", "invalid, expired or revoked; check TELHA_TOKEN\n"),
+    ):
         if token is not None:
             monkeypatch.setenv("TELHA_TOKEN", token)
         result = telha("stats")
@@ -130,7 +134,7 @@ def test_forbidden_scope_is_reported_as_entered(
     for args in (("jobs", "list"), ("stats",), ("worker", "worker_tasks")):
         for scope_arg in ("globex", key):  # given the key, the error must not reveal the name
             result = telha(*args, "--scope", scope_arg)
-            assert result.stderr == f'telha: the token "ci" does not reach scope {scope_arg}\n'
+            assert result.stderr == f'telha: the token "ci" does not grant access to scope {scope_arg}\n'
 
 
 def jobs_and_pauses(queue: Queue) -> object:
@@ -158,7 +162,7 @@ def test_tenant_reads_own_jobs_without_scope_flag(
     ("scopes", "permission", "message"),
     [
         ([ACME], Permission.ENQUEUE, 'the token "ci" lacks the permission lease'),
-        ([ACME, Scope.named("globex")], Permission.LEASE, 'say which scope: the token "ci" reaches 2 of them'),
+        ([ACME, Scope.named("globex")], Permission.LEASE, 'specify a scope: the token "ci" has access to 2 scopes'),
     ],
 )
 def test_worker_unable_to_lease_exits_2(
@@ -192,7 +196,7 @@ def test_worker_exits_when_token_is_revoked(
         worker = Worker(served, tasks=[mail])
         assert worker.run() == exits.USAGE
     assert statuses[0]["paused"] == []  # status() works without read permission
-    assert "worker cannot continue: this token is not known here" in caplog.text
+    assert "worker cannot continue: the token is invalid, expired or revoked" in caplog.text
 
 
 def _lease_job(queue: Queue) -> JobRecord:

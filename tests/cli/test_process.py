@@ -101,9 +101,9 @@ def test_missing_cli_extra_is_reported(missing: str) -> None:
 @pytest.mark.parametrize(
     ("missing", "message"),
     [
-        ("grpc", "a server needs its extra: pip install 'telha-queue[server]' ("),
-        ("fastapi", "a server needs its extra: pip install 'telha-queue[server]' ("),
-        ("telha_queue._wire", "telha-queue was not compiled whole"),
+        ("grpc", "server dependencies are missing: pip install 'telha-queue[server]' ("),
+        ("fastapi", "server dependencies are missing: pip install 'telha-queue[server]' ("),
+        ("telha_queue._wire", "a compiled module of telha-queue is missing"),
     ],
 )
 def test_serve_reports_missing_dependency(path: Path, missing: str, message: str) -> None:

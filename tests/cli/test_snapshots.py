@@ -50,7 +50,7 @@ def test_snapshot_and_restore_json(telha: Telha, source: Path, tmp_path: Path) -
 def test_invalid_paths_exit_4_and_create_nothing(telha: Telha, source: Path, tmp_path: Path) -> None:
     for args, expected in (
         (("snapshot", tmp_path / "none", tmp_path / "s"), "no queue"),
-        (("snapshot", source, tmp_path), "exists already"),
+        (("snapshot", source, tmp_path), "already exists"),
         (("snapshot", source, source / "s"), "inside"),
         (("restore", source, tmp_path / "r"), "not a snapshot"),
         (("restore", tmp_path / "none", tmp_path / "r"), "not a snapshot"),

@@ -78,7 +78,7 @@ def test_unreachable_server_exits_4(telha: Telha, tmp_path: Path, monkeypatch: p
     monkeypatch.setattr("telha_queue.cli.connection._SERVER_TIMEOUT_SECS", 0.2)
     result = telha("stats", "--server", f"unix:{tmp_path}/none.sock")
     assert result.exit_code == exits.NO_QUEUE
-    assert "no server answers" in result.stderr
+    assert "cannot connect to" in result.stderr
 
 
 def test_watch_prints_events_until_job_finishes(telha: Telha, queue: Queue) -> None:

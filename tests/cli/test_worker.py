@@ -99,7 +99,7 @@ def test_unknown_setting_is_rejected_with_server(
     with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(http=None)):
         monkeypatch.setenv("TELHA_JOBS_LEASE_TTL", "60")
         result = telha("worker", f"{module}:nothing")
-    assert (result.exit_code, result.stderr) == (exits.USAGE, "telha: TELHA_JOBS_LEASE_TTL names no setting\n")
+    assert (result.exit_code, result.stderr) == (exits.USAGE, "telha: TELHA_JOBS_LEASE_TTL is not a known setting\n")
 
 
 @pytest.mark.parametrize(

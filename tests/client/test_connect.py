@@ -126,7 +126,7 @@ def test_snapshot_is_confined_to_server_snapshot_directory(
     report = queue.snapshot("monday")
     assert report.directory == served.directory.with_name("queue.snapshots") / "monday"
     assert report.size_bytes > 0
-    with pytest.raises(InvalidPath, match="exists already"):
+    with pytest.raises(InvalidPath, match="already exists"):
         queue.snapshot("monday")
     telha_queue.restore(report.directory, tmp_path / "restored")
     with Queue.open(tmp_path / "restored") as restored:

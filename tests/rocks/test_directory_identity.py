@@ -143,7 +143,9 @@ with Queue.open(jobs) as other:
 try:
     Queue.open(jobs + ".bad")
 except StoreLocked as error:
-    emit(error.pid == os.getpid())
+    assert error.pid == os.getpid()
+else:
+    raise AssertionError("the directory was opened twice")
 os.kill(os.getpid(), signal.SIGKILL)
 """,
         durability,

@@ -90,6 +90,8 @@ try:
     Queue.open(PATH)
 except StoreLocked as error:
     assert error.pid == os.getpid()
+else:
+    raise AssertionError("the directory was opened twice")
 assert queue.complete(lease).state == JobState.COMPLETED
 queue.enqueue(ACME, "late")
 waiter.join()

@@ -41,7 +41,6 @@ class Result(NamedTuple):
     """Acknowledged writes that are missing although the durability mode guarantees them."""
     phantom: int = 0
     """Jobs or transitions that no call requested."""
-    double_leases: int = 0
     aborts: int = 0
     """Processes that died of a signal that the harness did not send."""
     hangs: int = 0
@@ -73,7 +72,7 @@ def total(results: Iterable[Result]) -> Result:
         counters.update({name: count for name, count in result.counters.items() if count})
     sums = {
         field: sum(getattr(result, field) for result in parts)
-        for field in ("cycles", "acknowledged", "lost", "phantom", "double_leases", "aborts", "hangs", "seconds")
+        for field in ("cycles", "acknowledged", "lost", "phantom", "aborts", "hangs", "seconds")
     }
     return Result(
         **sums, counters=dict(counters), failures=tuple(failure for result in parts for failure in result.failures)

@@ -22,7 +22,6 @@ TOTALS = {
     "acknowledged": "Acknowledged calls",
     "lost": "Lost writes",
     "phantom": "Phantom writes",
-    "double_leases": "Double leases",
     "aborts": "Crashes",
     "hangs": "Hangs",
 }

@@ -53,7 +53,6 @@ def summarize(harness: Harness, result: Result, seed: int) -> str:
         "acknowledged": result.acknowledged,
         "lost": result.lost,
         "phantom": result.phantom,
-        "double leases": result.double_leases,
         "aborts": result.aborts,
         "hangs": result.hangs,
         **result.counters,

@@ -56,8 +56,7 @@ def test_status_codes_match_documentation():
         for name in quoted(row["error"])
     }
     for name, cls in inspect.getmembers(errors, inspect.isclass):
-        error = cls.__new__(cls, "text")
         if name in rows and name != "StorageError":
-            assert code_of(error).name in rows[name]
+            assert code_of(cls.__new__(cls, "text")).name in rows[name]
     assert code_of(errors.StorageError("", outcome="unknown")).name == "UNKNOWN"
     assert code_of(errors.StorageError("")).name == "UNAVAILABLE"
