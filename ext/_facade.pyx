@@ -136,12 +136,12 @@ cdef class NewJob:
 @cython.final
 @cython.freelist(256)
 @cython.no_gc
-cdef class Token:
+cdef class LeaseToken:
     """Identifies a lease in the engine interface. `scope` is None if only the job id is known."""
 
     def __init__(self, bytes scope, bytes job_id not None, str worker_id not None, uint64_t lease_generation):
         if self.id_bytes != NULL:  # a running call may be using the current pointers
-            raise TypeError("Token is already initialized")
+            raise TypeError("LeaseToken is already initialized")
         if scope is not None and PyBytes_GET_SIZE(scope) != SCOPE_BYTES or PyBytes_GET_SIZE(job_id) != JOB_ID_BYTES:
             raise ValueError(f"scope must be {SCOPE_BYTES} bytes and job_id must be {JOB_ID_BYTES} bytes")
         self._scope = scope
@@ -163,7 +163,7 @@ cdef class Token:
     def job_id(self):
         """The 16 bytes of the job's id."""
         if self.id_bytes == NULL:
-            raise TypeError("Token is not initialized")
+            raise TypeError("LeaseToken is not initialized")
         return PyBytes_FromStringAndSize(self.id_bytes, JOB_ID_BYTES)
 
     @property
@@ -254,7 +254,7 @@ def tokens(leases):
     if (type(leases) is list or type(leases) is tuple) and len(leases) <= MAX_BATCH_JOBS:
         leases = list(leases)
         for lease in leases:
-            if type(lease) is Token and (<Token>lease).scope_key != NULL:
+            if type(lease) is LeaseToken and (<LeaseToken>lease).scope_key != NULL:
                 lease_tokens.append(lease)
             elif _is_lease(lease):
                 lease_tokens.append(_fast_token(<JobRecord>lease))
@@ -466,8 +466,8 @@ cdef bint _is_lease(lease):
         and key_state((<JobRecord>lease)._row.key()) == LEASED
 
 
-cdef Token _fast_token(JobRecord lease):
-    cdef Token token = Token.__new__(Token)
+cdef LeaseToken _fast_token(JobRecord lease):
+    cdef LeaseToken token = LeaseToken.__new__(LeaseToken)
     token._row = lease._row
     token.scope_key = lease._row.key()
     token.id_bytes = lease._row.job_id()

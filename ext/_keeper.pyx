@@ -7,7 +7,7 @@ from libcpp.vector cimport vector
 
 from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, make_hold
 from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport Token
+from telha_queue._facade cimport LeaseToken
 
 import threading
 from os import strerror
@@ -77,7 +77,7 @@ cdef class Keeper:
         cdef vector[HoldPtr] holds
         cdef list handles = []
         cdef Held handle
-        cdef Token token
+        cdef LeaseToken token
         cdef int error
         self._check_usable()
         leases = tuple(leases)  # copy, so that other threads cannot modify it
@@ -95,7 +95,7 @@ cdef class Keeper:
             raise StorageError(f"cannot start the lease keeper thread: {strerror(error)}")
         return handles
 
-    cdef HoldPtr _new_hold(self, Token token, lease, int64_t timeout_us, int64_t progress_us) except *:
+    cdef HoldPtr _new_hold(self, LeaseToken token, lease, int64_t timeout_us, int64_t progress_us) except *:
         cdef Renewal renewal
         renewal.scope = token.scope_key
         renewal.job_id = token.id_bytes

@@ -58,7 +58,7 @@ from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, 
 from store.pauses cimport pause, resume
 from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores
 from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, Token
+from telha_queue._facade cimport NewJob, LeaseToken
 from telha_queue._keeper cimport Renewer
 
 import atexit
@@ -238,7 +238,7 @@ cdef class Store:
         _lease(self._c, scope, n, max_bytes, kinds, &command, now_us, &out)
         return records_of(&out, self)
 
-    def complete_and_lease(self, Token token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
+    def complete_and_lease(self, LeaseToken token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
         cdef JobUpdate update
         cdef Command command = make_command(LEASE)
         cdef Outcome completion
@@ -274,13 +274,13 @@ cdef class Store:
 
     # Operations under a lease.
 
-    def extend(self, Token token not None, int64_t ttl_us, int64_t now_us):
+    def extend(self, LeaseToken token not None, int64_t ttl_us, int64_t now_us):
         cdef Command command = make_command(EXTEND)
         command.ttl_us = ttl_us
         return self._update_leased(token, &command, now_us)
 
     def checkpoint(
-        self, Token token not None, bytes continuation not None, bint durable, int64_t ttl_us, int64_t now_us
+        self, LeaseToken token not None, bytes continuation not None, bint durable, int64_t ttl_us, int64_t now_us
     ):
         cdef Command command = make_command(CHECKPOINT)
         command.continuation = borrow_bytes(continuation)
@@ -288,7 +288,7 @@ cdef class Store:
         command.ttl_us = ttl_us
         return self._update_leased(token, &command, now_us)
 
-    def progress(self, Token token not None, int64_t millionths, str text, int64_t ttl_us, int64_t now_us):
+    def progress(self, LeaseToken token not None, int64_t millionths, str text, int64_t ttl_us, int64_t now_us):
         cdef Command command = make_command(PROGRESS)
         command.progress = millionths
         if text is not None:
@@ -296,23 +296,23 @@ cdef class Store:
         command.ttl_us = ttl_us
         return self._update_leased(token, &command, now_us)
 
-    def stats(self, Token token not None, str detail not None, int64_t now_us):
+    def stats(self, LeaseToken token not None, str detail not None, int64_t now_us):
         cdef Command command = make_command(STATS)
         command.detail = borrow_utf8(detail)
         return self._update_leased(token, &command, now_us)
 
-    def complete(self, Token token not None, bint accept_late, bytes result, int64_t now_us):
+    def complete(self, LeaseToken token not None, bint accept_late, bytes result, int64_t now_us):
         cdef Command command = make_command(COMPLETE)
         command.accept_late = accept_late
         read_result(result, &command)
         return self._update_leased(token, &command, now_us)
 
-    def fail(self, Token token not None, failure not None, int64_t now_us):
+    def fail(self, LeaseToken token not None, failure not None, int64_t now_us):
         cdef Command command = make_command(FAIL)
         read_failure(failure, &command)
         return self._update_leased(token, &command, now_us)
 
-    def release(self, Token token not None, int64_t delay_us, int64_t now_us):
+    def release(self, LeaseToken token not None, int64_t delay_us, int64_t now_us):
         cdef Command command = make_command(RELEASE)
         command.delay_us = delay_us
         return self._update_leased(token, &command, now_us)
@@ -360,7 +360,7 @@ cdef class Store:
                     raise rejection_of(out.at(i), token_list[i])
         return outcomes_of(&out, token_list, self)
 
-    cdef object _update_leased(self, Token token, const Command* command, int64_t now_us):
+    cdef object _update_leased(self, LeaseToken token, const Command* command, int64_t now_us):
         cdef JobUpdate update
         update.command = command[0]
         read_token(token, &update)

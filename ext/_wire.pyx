@@ -15,7 +15,7 @@ from libcpp.string cimport string
 from record.keys cimport JOB_ID_BYTES, KEY_BYTES, LEASED, SCOPE_BYTES, key_state
 from record.record cimport Bytes, archived_row_of, kind_of, row_of
 from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, Token
+from telha_queue._facade cimport NewJob, LeaseToken
 
 cdef extern from "Python.h":
     object PyType_GenericAlloc(type cls, Py_ssize_t size)
@@ -131,9 +131,9 @@ def unpack_jobs(bytes data not None, source, bint is_trusted=False):
 def pack_tokens(tokens not None):
     """Pack lease tokens. Each must have a scope."""
     cdef string out
-    cdef Token token
+    cdef LeaseToken token
     for item in tokens:
-        token = <Token?>item
+        token = <LeaseToken?>item
         if token.scope_key == NULL or token.worker.size > 255:
             raise ValueError("a packed token must have a scope and a worker_id of at most 255 bytes")
         _put_bytes(&out, token.scope_key, SCOPE_BYTES)
@@ -164,7 +164,7 @@ def unpack_tokens(bytes data not None):
         worker = _decode_cached(_read_bytes(&packed, size), size, &last_worker, worker)
         if scope is None or memcmp(PyBytes_AS_STRING(scope), scope_key, SCOPE_BYTES) != 0:
             scope = PyBytes_FromStringAndSize(scope_key, SCOPE_BYTES)
-        tokens.append(Token(scope, PyBytes_FromStringAndSize(job_id, JOB_ID_BYTES), worker, generation))
+        tokens.append(LeaseToken(scope, PyBytes_FromStringAndSize(job_id, JOB_ID_BYTES), worker, generation))
     return tokens
 
 

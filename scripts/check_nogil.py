@@ -161,7 +161,7 @@ def main() -> int:
     violations = check(Path(sys.argv[1]) if len(sys.argv) > 1 else ROOT / "ext")
     for violation in violations:
         print(violation)
-    print(f"annotate gate: {len(violations)} violation(s)" if violations else "annotate gate: clean")
+    print(f"nogil check: {len(violations)} violation(s)" if violations else "nogil check: clean")
     return bool(violations)
 
 

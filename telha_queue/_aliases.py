@@ -2,7 +2,7 @@
 
 import sys
 
-from telha_queue import _arguments, _clock, errors, job, queue, reports
+from telha_queue import _arguments, _clock, job, queue, reports
 from telha_queue.engines import interface
 from telha_queue.model import transitions
 
@@ -22,5 +22,3 @@ MOVED_MODULES = {
 for name, module in MOVED_MODULES.items():
     sys.modules[f"telha_queue.{name}"] = module
     setattr(sys.modules["telha_queue"], name, module)
-
-vars(errors)["_made_again"] = errors._unpickle  # the name in errors pickled by earlier releases

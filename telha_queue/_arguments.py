@@ -28,7 +28,7 @@ from telha_queue.config import (
     MAX_WORKER_ID_BYTES,
     QueueConfig,
 )
-from telha_queue.engines.interface import Engine, FailureInfo, Kinds, NewJob, Token
+from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, NewJob
 from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     BATCH_REFERENCE_PREFIX,
@@ -513,9 +513,9 @@ def _header_value(key: str, value: str) -> str:
 # Operations on leased jobs
 
 
-def token(lease: JobRecord | Lease | Token) -> Token:
+def token(lease: JobRecord | Lease | LeaseToken) -> LeaseToken:
     """Convert a leased record or a `Lease` to a fencing token."""
-    if type(lease) is Token:
+    if type(lease) is LeaseToken:
         return lease
     if type(lease) is JobRecord:
         worker_id = lease.worker_id
@@ -524,19 +524,19 @@ def token(lease: JobRecord | Lease | Token) -> Token:
                 f"this record of job {lease.job_id} is {lease.state.name.lower()} and holds no lease; "
                 "pass the record returned when the job was leased"
             )
-        return Token(lease.scope.key, lease.job_id.bytes, worker_id, lease.lease_generation)
+        return LeaseToken(lease.scope.key, lease.job_id.bytes, worker_id, lease.lease_generation)
     if not isinstance(lease, Lease):
         raise InvalidType(f"a lease must be a JobRecord or a Lease, not {type(lease).__name__}")
     if len(lease) != len(Lease._fields):
         raise InvalidType(f"a Lease must have {len(Lease._fields)} fields, not {len(lease)}")
-    return Token(scope_key(lease.scope), *holder(lease.job_id, lease.worker_id, lease.lease_generation))
+    return LeaseToken(scope_key(lease.scope), *holder(lease.job_id, lease.worker_id, lease.lease_generation))
 
 
-def tokens(leases: Iterable[JobRecord | Lease]) -> list[Token]:
+def tokens(leases: Iterable[JobRecord | Lease]) -> list[LeaseToken]:
     """Convert up to 1,000 leases. One malformed lease fails the whole call; stale ones are left to the engine."""
     if isinstance(leases, (JobRecord, Lease)):
         raise InvalidType("leases must be a list of leases, not a single lease")
-    result: list[Token] = []
+    result: list[LeaseToken] = []
     for lease in bounded_list("leases", leases):
         try:
             result.append(token(lease))
@@ -576,9 +576,9 @@ def failure_info(error: str, retryable: bool, delay_secs: float | None, cause: s
     return FailureInfo(error_text(error), flag("retryable", retryable), delay_us, cause_code)
 
 
-def failures(items: Failures, default_retryable: bool) -> tuple[list[Token], list[FailureInfo]]:
+def failures(items: Failures, default_retryable: bool) -> tuple[list[LeaseToken], list[FailureInfo]]:
     """Validate up to 1,000 failures. `default_retryable` applies to plain (lease, error) pairs."""
-    lease_tokens: list[Token] = []
+    lease_tokens: list[LeaseToken] = []
     infos: list[FailureInfo] = []
     for item in bounded_list("failures", items):
         try:

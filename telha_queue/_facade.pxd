@@ -1,4 +1,4 @@
-"""The C layout of NewJob and Token, shared with the other extension modules. The field types are declared in ext/."""
+"""The C layout of NewJob and LeaseToken, shared with the other extension modules. The field types are declared in ext/."""
 
 from libc.stdint cimport int64_t, uint64_t, uint8_t
 
@@ -21,7 +21,7 @@ cdef class NewJob:
     cdef readonly uint8_t dependency_policy
 
 
-cdef class Token:
+cdef class LeaseToken:
     # scope_key, id_bytes and worker point into _row if the token was built from a JobRecord. Otherwise _row is null
     # and they point into _scope, _job_id and _worker_id.
     cdef Row _row

@@ -20,7 +20,7 @@ class JobError(Exception):
 
     def __reduce__(self) -> tuple[Any, ...]:
         # The default calls cls(*args). That fails here: `args` holds the message, not the constructor's arguments.
-        return _unpickle, (type(self), self.args), self.__dict__
+        return _made_again, (type(self), self.args), self.__dict__
 
 
 class ConfigError(JobError, ValueError):
@@ -218,7 +218,7 @@ class StoreLocked(StorageError):
 
     def __init__(self, path: str, pid: int | None) -> None:
         owner = f"process {pid}" if pid else "another process"
-        rule = "only one process can open a queue directory at a time; run telha serve to share it"
+        rule = "only one process can open a queue directory at a time; others must connect through a server"
         super().__init__(f"{path} is in use by {owner}; {rule}")
         self.path = path
         self.pid = pid
@@ -278,5 +278,6 @@ def _state_name(state: int) -> str:
     return STATE_NAMES[state] if 0 <= state < len(STATE_NAMES) else str(state)
 
 
-def _unpickle(error_type: type[JobError], args: tuple[Any, ...]) -> JobError:
+# Serialized errors refer to this function by name, so the name must stay the same across releases.
+def _made_again(error_type: type[JobError], args: tuple[Any, ...]) -> JobError:
     return error_type.__new__(error_type, *args)  # sets `args` without running __init__

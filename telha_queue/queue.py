@@ -33,7 +33,7 @@ from telha_queue._waiting import (
 from telha_queue.bulk import Bulk, BulkReport, JobFilter, action_of
 from telha_queue.config import MAX_BATCH_JOBS, QueueConfig
 from telha_queue.data import Data
-from telha_queue.engines.interface import Engine, NewJob, Token, TransactionResult
+from telha_queue.engines.interface import Engine, LeaseToken, NewJob, TransactionResult
 from telha_queue.errors import InvalidArgument, InvalidType, StorageError, StoreClosed
 from telha_queue.job import (
     ID_BYTES,
@@ -225,7 +225,7 @@ class Queue(QueueBase):
         self, job_id: UUID, worker_id: str, lease_generation: int, *, lease_ttl_secs: float | None = None
     ) -> JobRecord:
         """Like `extend`, for a caller that has the job's id but not its scope."""
-        lease_token = Token(None, *check.holder(job_id, worker_id, lease_generation))
+        lease_token = LeaseToken(None, *check.holder(job_id, worker_id, lease_generation))
         return self._engine.extend(lease_token, check.heartbeat_us(lease_ttl_secs), self._now_us())
 
     def extend_many(self, leases: Leases, *, lease_ttl_secs: float | None = None, atomic: bool = False) -> Outcomes:

@@ -45,19 +45,19 @@ def _open_rocks(path: Path, config: QueueConfig) -> Engine:
 
 
 def _open_served(path: Path, config: QueueConfig) -> Engine:
-    from tests.served import open_served
+    from tests.server_engines import open_served
 
     return open_served(path, config)
 
 
 def _open_looped(path: Path, config: QueueConfig) -> Engine:
-    from tests.looped import open_looped
+    from tests.async_adapter import open_looped
 
     return open_looped(path, config)
 
 
 def _open_tls(path: Path, config: QueueConfig) -> Engine:
-    from tests.served import open_served
+    from tests.server_engines import open_served
 
     return open_served(path, config, is_tls=True)
 
@@ -114,7 +114,7 @@ class Engines:
         """Wrap an engine in the matching queue class."""
         if self._name != "async":
             return Queue(engine, config, clock)
-        from tests.looped import LoopedQueue
+        from tests.async_adapter import LoopedQueue
 
         return LoopedQueue(engine, config, clock)
 

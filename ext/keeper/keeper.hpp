@@ -185,7 +185,7 @@ struct Renewer {
   int64_t (*seen_us)(void* store) = nullptr;
 };
 
-// Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/keeper_thread.py
+// Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/model/keeper.py
 // is the reference implementation.
 //
 // Lease deadlines use queue time. Timeouts and stall detection use the monotonic clock, which stops during a suspend.

@@ -69,7 +69,7 @@ struct Retention {
   RetentionScan archived;
 };
 
-// A finished job that was due when it was scanned.
+// A finished job that was old enough to archive or purge when scanned.
 struct DueJob {
   std::string key;
   std::string idempotency_row;  // row key; empty unless the job has an idempotency key and is to be purged

@@ -19,7 +19,7 @@ from storage.storage cimport Durability, Settings
 from store.apply cimport MAX_INLINE_BYTES
 from store.lease_order cimport LeaseRequest
 from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, Token
+from telha_queue._facade cimport NewJob, LeaseToken
 
 cdef extern from *:
     const char* PyUnicode_AsUTF8AndSize(object text, Py_ssize_t* size) except NULL
@@ -64,9 +64,9 @@ cdef inline int read_job_ref(job, JobRef* out) except -1:
     return 0
 
 
-cdef inline int read_token(Token token, JobUpdate* update) except -1:
+cdef inline int read_token(LeaseToken token, JobUpdate* update) except -1:
     if token is None or token.id_bytes == NULL:
-        raise TypeError("token must be an initialized Token")
+        raise TypeError("token must be an initialized LeaseToken")
     update.scope = token.scope_key
     update.job_id = token.id_bytes
     update.known_key = NULL

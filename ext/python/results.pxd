@@ -15,7 +15,7 @@ from record.record cimport Row
 from storage.storage cimport CODE_IDEMPOTENCY_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, Status, StatusCode
 from store.store cimport CHANGE_JOB_ID_AT, CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT
 from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport Token
+from telha_queue._facade cimport LeaseToken
 
 
 cdef inline JobRecord record_of(const Row& row, source):
@@ -57,7 +57,7 @@ cdef inline object rejection_of_update(Outcome* outcome, const JobUpdate* update
     return error_of(&outcome.status, job_id, update.command.lease_generation, None, None, update.command.operation)
 
 
-cdef inline object rejection_of(Outcome* outcome, Token token):
+cdef inline object rejection_of(Outcome* outcome, LeaseToken token):
     """Return the exception for a rejected outcome. `token`, if not None, supplies the job id and generation."""
     if token is None:
         return error_of(&outcome.status, _related_job_id(outcome), 0)

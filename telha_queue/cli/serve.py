@@ -73,8 +73,8 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, lambda *_: server.stop())
         with server:
-            for position, listener in enumerate(server.doors, 1):
-                is_http = settings.http is not None and position == len(server.doors)
+            for position, listener in enumerate(server.listeners, 1):
+                is_http = settings.http is not None and position == len(server.listeners)
                 protocols = "HTTP and the dashboard" if is_http else "telha_queue.connect and gRPC"
                 click.echo(f"serving {protocols} at {listener.address}", err=True)
             server.wait()

@@ -24,10 +24,10 @@ from telha_queue.engines.interface import (
     JobRecords,
     JobUpdate,
     Kinds,
+    LeaseToken,
     NewJob,
     Outcomes,
     ScopeNames,
-    Token,
     TransactionResult,
 )
 from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
@@ -106,48 +106,48 @@ class ServerEngine:
         )
         return self._jobs("LeaseMany", request)
 
-    def complete_and_lease(self, token: Token, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
+    def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         request = messages.CompleteAndLeaseRequest(
             lease=lease_message(token), kinds=kinds_message(kinds), lease_ttl_us=ttl_us
         )
         leased = self._jobs("CompleteAndLease", request)
         return leased[0] if leased else None
 
-    def extend(self, token: Token, ttl_us: int, now_us: int) -> JobRecord:
+    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
         return self._job("Extend", messages.ExtendRequest(lease=lease_message(token), lease_ttl_us=ttl_us or None))
 
-    def extend_many(self, tokens: Sequence[Token], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
+    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
         request = messages.ExtendManyRequest(packed=pack_tokens(tokens), lease_ttl_us=ttl_us or None, atomic=atomic)
         return self._outcomes("ExtendMany", request)
 
-    def checkpoint(self, token: Token, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
+    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
         return self._job("Checkpoint", _checkpoint(lease_message(token), continuation, durable, ttl_us))
 
-    def progress(self, token: Token, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
+    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
         request = messages.ProgressRequest(
             lease=lease_message(token), fraction=millionths / _PROGRESS_SCALE, text=text, lease_ttl_us=ttl_us or None
         )
         return self._job("Progress", request)
 
-    def stats(self, token: Token, detail: str, now_us: int) -> JobRecord:
+    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         return self._job("Stats", messages.StatsRequest(lease=lease_message(token), detail=detail))
 
-    def complete(self, token: Token, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
+    def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         return self._job("Complete", _completion(lease_message(token), accept_late, result))
 
-    def complete_many(self, tokens: Sequence[Token], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
+    def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
         late = _ACCEPT_LATE if accept_late else None
         request = messages.CompleteManyRequest(packed=pack_tokens(tokens), late=late, atomic=atomic)
         return self._outcomes("CompleteMany", request)
 
-    def fail(self, token: Token, loss: FailureInfo, now_us: int) -> JobRecord:
+    def fail(self, token: LeaseToken, loss: FailureInfo, now_us: int) -> JobRecord:
         return self._job("Fail", _failure(lease_message(token), loss))
 
-    def fail_many(self, tokens: Sequence[Token], losses: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
+    def fail_many(self, tokens: Sequence[LeaseToken], losses: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
         failures = [_failure(lease_message(token), loss) for token, loss in zip(tokens, losses, strict=True)]
         return self._outcomes("FailMany", messages.FailManyRequest(failures=failures, atomic=atomic))
 
-    def release(self, token: Token, delay_us: int, now_us: int) -> JobRecord:
+    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._job("Release", messages.ReleaseRequest(lease=lease_message(token), delay_us=delay_us))
 
     def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:

@@ -16,8 +16,8 @@ import os
 from collections.abc import Sequence
 from typing import NamedTuple, Protocol
 
+from telha_queue._facade import LeaseToken as LeaseToken
 from telha_queue._facade import NewJob as NewJob
-from telha_queue._facade import Token as Token
 from telha_queue._keeper import Renewer
 from telha_queue.job import Cause, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
@@ -131,46 +131,48 @@ class Engine(Protocol):
 
     # Fenced operations
 
-    def extend(self, token: Token, ttl_us: int, now_us: int) -> JobRecord:
+    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
         """Move the deadline to now + TTL unless it is already later. A TTL of 0 selects the lease's original TTL."""
 
-    def extend_many(self, tokens: Sequence[Token], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
+    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
         """Extend several leases in one write."""
 
-    def checkpoint(self, token: Token, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
+    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
         """Save a continuation for the duration of the lease, and extend the lease in the same write.
 
         A `durable` continuation is stored in a separate field until the job is completed.
         """
 
-    def progress(self, token: Token, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
+    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
         """Record progress, which the next lease clears, and extend the lease in the same write."""
 
-    def stats(self, token: Token, detail: str, now_us: int) -> JobRecord:
+    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         """Append a "stats" event to the job's event trail."""
 
-    def complete(self, token: Token, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
+    def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         """Complete a job and store its result in one write.
 
         `accept_late` also accepts a lease that was reaped, provided that the job has not been leased since.
         """
 
-    def complete_many(self, tokens: Sequence[Token], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
+    def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
         """Complete several jobs in one write."""
 
-    def complete_and_lease(self, token: Token, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
+    def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         """Complete a job and lease the next one in its scope, if any, for the same worker in one write.
 
         Raises only if the completion failed or its outcome is unknown, not if only the lease failed.
         """
 
-    def fail(self, token: Token, failure: FailureInfo, now_us: int, /) -> JobRecord:
+    def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int, /) -> JobRecord:
         """Record a failed attempt. The job is delayed, or dies if it is not retryable or has no attempts left."""
 
-    def fail_many(self, tokens: Sequence[Token], failures: list[FailureInfo], atomic: bool, now_us: int, /) -> Outcomes:
+    def fail_many(
+        self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int, /
+    ) -> Outcomes:
         """Fail several jobs in one write, with one failure per token."""
 
-    def release(self, token: Token, delay_us: int, now_us: int) -> JobRecord:
+    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         """Make the job pending and due after the delay, without counting an attempt."""
 
     # Transactions and application data

@@ -45,7 +45,8 @@ class Server:
         self._settings = settings if settings is not None else ServerSettings()
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
         self._exit_stack = ExitStack()
-        self.doors = _create_listeners(queue, os.fspath(directory), self._settings)
+        self.listeners = _create_listeners(queue, os.fspath(directory), self._settings)
+        self.doors = self.listeners  # the name in release 0.1.0
         """The listeners: one per gRPC address, followed by the HTTP listener."""
 
     def wait(self) -> None:
@@ -63,7 +64,7 @@ class Server:
         opened: list[Listener] = []
         with ExitStack() as stack:
             stack.callback(_close, opened, self._settings.grace_secs)
-            for listener in self.doors:
+            for listener in self.listeners:
                 listener.open()
                 opened.append(listener)
             self._exit_stack = stack.pop_all()

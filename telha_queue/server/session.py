@@ -12,7 +12,7 @@ from typing import Any, Concatenate, ParamSpec
 from uuid import UUID
 
 from telha_queue import Outcomes
-from telha_queue._facade import Token
+from telha_queue._facade import LeaseToken
 from telha_queue._operations import OPERATIONS, Check, Operations
 from telha_queue.bulk import BulkReport, JobFilter
 from telha_queue.config import QueueConfig
@@ -43,18 +43,18 @@ _TICKET_TIME_SHIFT = 64
 _cached_scope = lru_cache(4096)(Scope)
 
 
-def _bind_lease(principal: Principal, lease: JobRecord | Lease | Token) -> Any:
+def _bind_lease(principal: Principal, lease: JobRecord | Lease | LeaseToken) -> Any:
     """Return the lease with the principal's worker id prefix. Raises PermissionDenied for an inaccessible scope.
 
-    Another token's lease then no longer matches its job, and the queue rejects it as lost. A `Token` stays a `Token`.
+    Another token's lease then no longer matches its job, and the queue rejects it as lost. The type is preserved.
     """
-    scope = _cached_scope(lease.scope) if type(lease) is Token else lease.scope
+    scope = _cached_scope(lease.scope) if type(lease) is LeaseToken else lease.scope
     principal.require_scope(scope)
     worker_id = principal.worker_id(lease.worker_id or "")
     if worker_id == lease.worker_id:
         return lease
-    if type(lease) is Token:
-        return Token(lease.scope, lease.job_id, worker_id, lease.lease_generation)
+    if type(lease) is LeaseToken:
+        return LeaseToken(lease.scope, lease.job_id, worker_id, lease.lease_generation)
     return Lease(scope, lease.job_id, worker_id, lease.lease_generation)
 
 

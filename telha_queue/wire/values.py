@@ -15,7 +15,7 @@ from telha_queue.scope import Scope
 from telha_queue.wire import messages
 
 if TYPE_CHECKING:
-    from telha_queue._facade import Token
+    from telha_queue._facade import LeaseToken
 
 ID_BYTES = 16
 US_PER_SEC = 1_000_000
@@ -48,7 +48,7 @@ def lease_of(message: Any) -> Lease:
     return Lease(Scope(message.scope_key), job_id_of(message.job_id), message.worker_id, message.lease_generation)
 
 
-def lease_message(token: Token) -> Any:
+def lease_message(token: LeaseToken) -> Any:
     """Encode a lease token."""
     return messages.Lease(
         scope_key=token.scope,

@@ -28,7 +28,7 @@ def queue_args(request: pytest.FixtureRequest, path: Path, monkeypatch: pytest.M
             queue.cancel(ACME, job.job_id)  # type: ignore[union-attr]
         queue.enqueue(ACME, "report", depends_on=[queue.list(ACME)[0].job_id])
         with Server(queue, path, ServerSettings(http=None)) as server:
-            yield [request.param, str(path) if request.param == "--path" else server.doors[0].address]
+            yield [request.param, str(path) if request.param == "--path" else server.listeners[0].address]
 
 
 def run_hint(telha: Telha, result: Result) -> Result:

@@ -67,7 +67,7 @@ def queue(path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Queue]:
     with Queue.open(path, FAST_CONFIG) as queue:
         Tokens(path).create("first", None, [Permission.READ])
         with Server(queue, path, ServerSettings(grpc="127.0.0.1:0", http=None)) as server:
-            monkeypatch.setenv("TELHA_SERVER", server.doors[0].address)
+            monkeypatch.setenv("TELHA_SERVER", server.listeners[0].address)
             monkeypatch.delenv("TELHA_QUEUE_PATH")
             yield queue
 

@@ -34,8 +34,8 @@ class RestartableServer:
         self.queue = self._stack.enter_context(Queue.open(self.directory, FAST_CONFIG))
         server_settings = ServerSettings(**{"http": None, "grace_secs": 1, **settings})
         server = self._stack.enter_context(Server(self.queue, self.directory, server_settings))
-        self.address = server.doors[0].address
-        self.http = server.doors[-1].address.rpartition("/")[2]
+        self.address = server.listeners[0].address
+        self.http = server.listeners[-1].address.rpartition("/")[2]
 
     def stop(self) -> None:
         self._stack.close()

@@ -16,9 +16,9 @@ from telha_queue.data import Data
 from telha_queue.errors import InvalidArgument, LeaseConflict, ServerUnreachable, StorageError, StoreClosed
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.worker import Job, task
+from tests.async_adapter import in_loop
 from tests.client.conftest import RestartableServer
 from tests.conftest import TIMEOUT_SECS
-from tests.looped import in_loop
 
 ACME = Scope.named("acme")
 LARGE_PAYLOAD = b"x" * 10_000

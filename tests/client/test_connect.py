@@ -58,7 +58,7 @@ def test_worker_needs_only_lease_permission(tmpfs_path: Path, caplog: pytest.Log
         job = send.enqueue(server_queue, ACME, b"x")
         with (
             Server(server_queue, directory, ServerSettings(grpc="127.0.0.1:0", http=None)) as server,
-            telha_queue.connect(server.doors[0].address, token=token) as queue,
+            telha_queue.connect(server.listeners[0].address, token=token) as queue,
             Worker(queue, tasks=[send], scope=ACME),
         ):
             assert server_queue.wait(ACME, job.job_id, TIMEOUT_SECS).result == b"X"

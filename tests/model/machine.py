@@ -145,7 +145,7 @@ class Machine:
     def check_end(self) -> None:
         """Run the checks that are too slow for every step."""
         assert_stats_match(self.queue)
-        assert_stats_match(self.reference)  # reads the clock, so both queues must do it
+        assert_stats_match(self.reference)  # advances queue time; keep both in step
         _assert_equal("fsck findings", self.queue.fsck().found, {})
         if self.all_features:
             # Per job, because engines may process the jobs of a bulk operation in different orders.

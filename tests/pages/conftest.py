@@ -36,7 +36,7 @@ def directory(tmp_path: Path) -> Path:
 def server(queue: Queue, directory: Path) -> Iterator[str]:
     """The base URL of a running server."""
     with Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")) as server:
-        yield server.doors[0].address
+        yield server.listeners[0].address
 
 
 @pytest.fixture

@@ -35,7 +35,7 @@ def main() -> None:
     clock = ManualClock()
     with memory_queue(clock=clock) as queue, TemporaryDirectory() as directory:
         server = Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0"))
-        (listener,) = server.doors
+        (listener,) = server.listeners
         state = listener._app.state
         job = Workload(state.auth.sessions.open(None, Exposure.OWNER), clock, state.site.histories).run()
         with server, sync_playwright() as playwright:

@@ -31,7 +31,7 @@ def test_overview_shows_worker_lanes(queue: Queue, directory: Path, monkeypatch:
     with (
         Worker(queue, tasks=[send], lanes=lanes, concurrency=3, worker_id="host-a:1", health=reachable),
         Server(queue, directory, settings) as server,
-        DashboardClient(base_url=server.doors[0].address, timeout=TIMEOUT_SECS) as client,
+        DashboardClient(base_url=server.listeners[0].address, timeout=TIMEOUT_SECS) as client,
     ):
         page = client.get("/").text
         assert all(text in page for text in ("urgent", "host-a:1", "general"))

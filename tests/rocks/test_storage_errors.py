@@ -8,7 +8,7 @@ import shutil
 import pytest
 
 from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope
-from telha_queue.engines.interface import Token
+from telha_queue.engines.interface import LeaseToken
 from telha_queue.errors import CorruptionError, CorruptRecord, StorageError, StorageFull, StoreLocked
 
 ACME = Scope.named("acme")
@@ -125,8 +125,8 @@ def test_engine_rejects_id_and_scope_of_wrong_length(path, size):
             lambda: engine.find(invalid),
             lambda: engine.load_payload(invalid),
             lambda: engine.retry(ACME.key, invalid, None, 1),
-            lambda: Token(ACME.key, invalid, "w", 1),
-            lambda: Token(invalid, valid_id, "w", 1),
+            lambda: LeaseToken(ACME.key, invalid, "w", 1),
+            lambda: LeaseToken(invalid, valid_id, "w", 1),
             lambda: engine.get(invalid, valid_id),
             lambda: engine.lease_next(invalid, None, "w", 1, 1),
             lambda: engine.counts(invalid, None),

@@ -67,7 +67,7 @@ def http_client(serve: Serve) -> Iterator[HttpClientFactory]:
                 server = servers[0] if servers else serve()
                 servers.append(server)
             headers = {} if token is None else {"Authorization": f"Bearer {token}"}
-            url = server.doors[-1].address
+            url = server.listeners[-1].address
             if url.startswith("unix:"):
                 options |= {"transport": httpx2.HTTPTransport(uds=url[5:]), "base_url": "http://localhost"}
             new_client = httpx2.Client(
@@ -94,7 +94,7 @@ def dial() -> Iterator[Dial]:
     sockets: list[socket.socket] = []
 
     def connect(server: Server) -> socket.socket:
-        address = server.doors[-1].address
+        address = server.listeners[-1].address
         if address.startswith("unix:"):
             sockets.append(socket.socket(socket.AF_UNIX))
             sockets[-1].settimeout(TIMEOUT_SECS)

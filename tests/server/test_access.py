@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import pytest
 
-from telha_queue._facade import Token
+from telha_queue._facade import LeaseToken
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.job import Failure, JobRecord, JobSpec, Lease
@@ -146,7 +146,7 @@ def test_foreign_pauses_are_hidden(queue: Queue) -> None:
 def test_lease_is_bound_to_its_token(queue: Queue, leased_job: JobRecord, assert_rejected: Any) -> None:
     """Another token cannot use the lease in any operation, even with the same worker id."""
     handle = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
-    packed = Token(ACME.key, leased_job.job_id.bytes, "w", leased_job.lease_generation)
+    packed = LeaseToken(ACME.key, leased_job.job_id.bytes, "w", leased_job.lease_generation)
     eve = Session(queue, Principal("eve", frozenset({ACME}), frozenset({Permission.LEASE})), ThroughputCounter())
     for operation in LEASE_OPERATIONS:
         for lease in (leased_job, handle):

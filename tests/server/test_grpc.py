@@ -25,7 +25,7 @@ LEASE = (Permission.LEASE, Permission.ENQUEUE)
 @pytest.fixture
 def channel(serve: Serve) -> Iterator[grpc.Channel]:
     """A plain gRPC channel, as a client in another language would use."""
-    with grpc.insecure_channel(serve().doors[0].address) as channel:
+    with grpc.insecure_channel(serve().listeners[0].address) as channel:
         yield channel
 
 

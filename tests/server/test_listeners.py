@@ -82,7 +82,7 @@ def test_tls_requires_trusted_certificate(
     with pytest.raises(httpx2.ConnectError):
         http_client(server=server).get("/healthz")
     with pytest.raises(httpx2.TransportError):
-        http_client(server=server, base_url=server.doors[-1].address.replace("https", "http")).get("/healthz")
+        http_client(server=server, base_url=server.listeners[-1].address.replace("https", "http")).get("/healthz")
 
 
 def test_unusable_certificate_reported(serve: Serve, tmp_path: Path) -> None:
@@ -120,7 +120,7 @@ def test_close_after_directory_move_keeps_successor_sockets(
             queue = stack.enter_context(Queue.open(directory, FAST_CONFIG))
             server = stack.enter_context(Server(queue, directory, settings))
         assert http_client(server=server).get("/readyz").text == "ready\n"
-        with connect(server.doors[0].address) as remote:
+        with connect(server.listeners[0].address) as remote:
             assert remote.list() == []
     assert not [*directory.with_name("moved").glob("*.sock")]
 
@@ -146,11 +146,11 @@ def test_failed_start_does_not_block_next_start(serve: Serve, directory: Path) -
     with pytest.raises(ConfigError):
         serve(http=None)
     obstacle.unlink()
-    assert serve(http=None).doors[0].address
+    assert serve(http=None).listeners[0].address
 
 
 def test_port_in_use_reported(serve: Serve) -> None:
-    address = serve().doors[-1].address.removeprefix("http://")
+    address = serve().listeners[-1].address.removeprefix("http://")
     with pytest.raises(ConfigError, match=f"cannot listen at {address}"):
         serve(http=address, grpc=None)
 

@@ -30,7 +30,7 @@ def is_accepted(connection: socket.socket) -> bool:
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:telha.sock"])
 def test_excess_connections_are_closed(serve: Serve, dial: Dial, address: str) -> None:
     server = serve(grpc=address, http=None, max_connections=3)
-    with connect(server.doors[0].address) as queue:
+    with connect(server.listeners[0].address) as queue:
         first, second = (dial(server) for _ in range(2))
         assert is_accepted(first)
         assert is_accepted(second)
@@ -44,7 +44,7 @@ def test_excess_connections_are_closed(serve: Serve, dial: Dial, address: str) -
 
 def test_malformed_request_rejected_without_logging(serve: Serve, dial: Dial, caplog: pytest.LogCaptureFixture) -> None:
     server, path = serve(grpc="127.0.0.1:0", http=None), CALLS["Get"].path
-    with grpc.insecure_channel(server.doors[0].address) as channel, pytest.raises(grpc.RpcError) as caught:
+    with grpc.insecure_channel(server.listeners[0].address) as channel, pytest.raises(grpc.RpcError) as caught:
         channel.unary_unary(path)(b"\xff")
     assert caught.value.code() is grpc.StatusCode.INVALID_ARGUMENT
     connection = dial(server)

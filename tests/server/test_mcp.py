@@ -37,7 +37,7 @@ def call_tools(server: Server, token: str | None, *calls: tuple[str, dict[str, A
     async def run_client() -> tuple[list[str], list[Any]]:
         headers = {} if token is None else {"Authorization": f"Bearer {token}"}
         async with httpx2.AsyncClient(headers=headers, trust_env=False) as http:
-            transport = streamable_http_client(f"{server.doors[-1].address}/mcp", http_client=http)
+            transport = streamable_http_client(f"{server.listeners[-1].address}/mcp", http_client=http)
             async with Client(transport) as client:
                 tools = await client.list_tools()
                 return sorted(tool.name for tool in tools.tools), [await client.call_tool(*call) for call in calls]

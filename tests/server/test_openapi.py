@@ -20,7 +20,7 @@ EXCLUDED_CHECKS = [positive_data_acceptance]
 def test_responses_conform_to_schema(jobs: Queue, serve: Serve) -> None:
     for _ in range(3):
         jobs.enqueue(ACME, "ingest:pdf", b"{}")
-    schema = schemathesis.openapi.from_url(f"{serve().doors[-1].address}/openapi.json")
+    schema = schemathesis.openapi.from_url(f"{serve().listeners[-1].address}/openapi.json")
     results = [fuzz_operation(entry.ok()) for entry in schema.get_all_operations()]
     assert len(results) == OPERATIONS
 

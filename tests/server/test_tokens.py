@@ -152,7 +152,7 @@ def test_both_listeners_log_denials(
     monkeypatch.setattr(DENIAL_LOG, "_next_at", 0)
     assert http_client("telha_0_0", server=server).get("/v1/counts").status_code == 401
     with pytest.raises(Unauthenticated):
-        connect(server.doors[0].address, token="telha_0_0")
+        connect(server.listeners[0].address, token="telha_0_0")
     assert sum("the token is invalid, expired or revoked" in record.getMessage() for record in caplog.records) >= 2
 
 

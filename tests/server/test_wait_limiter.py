@@ -42,7 +42,7 @@ def test_one_token_cannot_take_all_slots(serve: Serve, make_token: Callable[...,
         make_token(name, scope, permissions=[Permission.LEASE]) for name, scope in (("a", ACME), ("g", GLOBEX))
     )
     rejections: SimpleQueue[grpc.Future] = SimpleQueue()
-    with grpc.insecure_channel(server.doors[0].address) as channel:
+    with grpc.insecure_channel(server.listeners[0].address) as channel:
 
         def wait_ready(token: str, scope: Scope, wait_secs: float) -> grpc.Future:
             call = CALLS["WaitReady"]

@@ -68,9 +68,9 @@ def comparable(result):
         return type(result), str(result)
     names = ("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at")
     names += ("unique", "depends_on", "dependency_policy")
-    if isinstance(result, _facade.Token):
+    if isinstance(result, _facade.LeaseToken):
         names = ("scope", "job_id", "worker_id", "lease_generation")
-    if isinstance(result, (_facade.Token, _facade.NewJob)):
+    if isinstance(result, (_facade.LeaseToken, _facade.NewJob)):
         return [(type(getattr(result, name)), getattr(result, name)) for name in names]
     return type(result), result
 

@@ -27,10 +27,10 @@ from telha_queue.engines.interface import (
     JobRecords,
     JobUpdate,
     Kinds,
+    LeaseToken,
     NewJob,
     Outcomes,
     ScopeNames,
-    Token,
     TransactionResult,
 )
 from telha_queue.engines.memory.change_feed import ChangeFeed
@@ -147,46 +147,48 @@ class MemoryEngine:
 
     # Fenced operations
 
-    def extend(self, token: Token, ttl_us: int, now_us: int) -> JobRecord:
+    def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.EXTEND, ttl_us=ttl_us), now_us)
 
-    def extend_many(self, tokens: Sequence[Token], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
+    def extend_many(self, tokens: Sequence[LeaseToken], ttl_us: int, atomic: bool, now_us: int) -> Outcomes:
         return self._fenced_many(tokens, [Command(Operation.EXTEND, ttl_us=ttl_us)] * len(tokens), atomic, now_us)
 
-    def checkpoint(self, token: Token, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
+    def checkpoint(self, token: LeaseToken, continuation: bytes, durable: bool, ttl_us: int, now_us: int) -> JobRecord:
         command = Command(Operation.CHECKPOINT, continuation=continuation, durable=durable, ttl_us=ttl_us)
         return self._fenced(token, command, now_us)
 
-    def progress(self, token: Token, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
+    def progress(self, token: LeaseToken, millionths: int, text: str | None, ttl_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.PROGRESS, progress=millionths, detail=text, ttl_us=ttl_us), now_us)
 
-    def stats(self, token: Token, detail: str, now_us: int) -> JobRecord:
+    def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.STATS, detail=detail), now_us)
 
-    def complete(self, token: Token, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
+    def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         command = _with_result(Command(Operation.COMPLETE, accept_late=accept_late), result)
         with self._writing():
             completed = self._fenced(token, command, now_us)
             self._store_external_result(token.job_id, result)
             return completed
 
-    def complete_many(self, tokens: Sequence[Token], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
+    def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
         commands = [Command(Operation.COMPLETE, accept_late=accept_late)] * len(tokens)
         return self._fenced_many(tokens, commands, atomic, now_us)
 
-    def complete_and_lease(self, token: Token, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
+    def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         with self._monitor.locked():
             completed = self.complete(token, False, None, now_us)
             return self.lease_next(completed.scope.key, kinds, token.worker_id, ttl_us, now_us)
 
-    def fail(self, token: Token, failure: FailureInfo, now_us: int) -> JobRecord:
+    def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.FAIL, **failure._asdict()), now_us)
 
-    def fail_many(self, tokens: Sequence[Token], failures: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
+    def fail_many(
+        self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int
+    ) -> Outcomes:
         commands = [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
         return self._fenced_many(tokens, commands, atomic, now_us)
 
-    def release(self, token: Token, delay_us: int, now_us: int) -> JobRecord:
+    def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
 
     # Transactions and application data
@@ -474,12 +476,14 @@ class MemoryEngine:
                         with suppress(InvalidTransition):
                             self._apply(key, command, now_us)
 
-    def _fenced(self, token: Token, command: Command, now_us: int) -> JobRecord:
+    def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         command = command._replace(worker_id=token.worker_id, lease_generation=token.lease_generation)
         with self._writing():
             return self._apply(self._rows.key_of(token.scope, token.job_id), command, now_us)
 
-    def _fenced_many(self, tokens: Sequence[Token], commands: Sequence[Command], atomic: bool, now_us: int) -> Outcomes:
+    def _fenced_many(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+    ) -> Outcomes:
         outcomes: Outcomes = []
         with self._writing(), self._atomic() as before:
             for token, command in zip(tokens, commands, strict=True):

@@ -76,7 +76,7 @@ def _stored_name(scope: bytes, store: Store) -> str | None:
     before = (int.from_bytes(scope) - 1).to_bytes(SCOPE_BYTES) if any(scope) else b""
     for key, name in store.list_meta_rows(PREFIX, PREFIX + before, 1):
         if key == PREFIX + scope:
-            return name.decode(errors="replace")  # invalid UTF-8 then fails the hash check
+            return name.decode(errors="replace")  # a corrupt name is rejected later
     return None
 
 

@@ -13,7 +13,7 @@ from typing import Any
 
 import grpc
 
-from telha_queue._facade import Token, tokens
+from telha_queue._facade import LeaseToken, tokens
 from telha_queue._wire import pack_tokens, unpack_tokens
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
@@ -106,7 +106,7 @@ class LeaseSupplier:
         """Release unacknowledged jobs after the client has closed or disconnected, except during server shutdown."""
         self._release([] if self._caller.is_stopping() else self.abort())
 
-    def abort(self) -> list[Token]:
+    def abort(self) -> list[LeaseToken]:
         """Stop sending without releasing anything. Returns the unacknowledged leases."""
         with self._changed:
             self._is_closed = True
@@ -119,7 +119,7 @@ class LeaseSupplier:
         while self._unacked and self._unacked[0][0] <= self._acked_count:
             self._unacked.popleft()
 
-    def _release(self, leases: Sequence[JobRecord | Token]) -> None:
+    def _release(self, leases: Sequence[JobRecord | LeaseToken]) -> None:
         session = self._caller.session
         for first in range(0, len(leases), MAX_BATCH_JOBS):
             batch: Any = leases[first : first + MAX_BATCH_JOBS]

@@ -49,11 +49,11 @@ class RequestFuzzer:
         self.queue = queue
         self.request = request
         self.token = tokens[0]
-        endpoint = urlsplit(server.doors[-1].address)
+        endpoint = urlsplit(server.listeners[-1].address)
         self.endpoint = endpoint.hostname, endpoint.port
         self.foreign = list(queue.enqueue_many(FOREIGN, [JobSpec("bank", SECRET.encode())] * 5))
         self.before = rows(queue, FOREIGN)
-        self.grpc = GrpcFuzzer(server.doors[0].address, tokens, OWN, self.foreign)
+        self.grpc = GrpcFuzzer(server.listeners[0].address, tokens, OWN, self.foreign)
         self.stored: set[UUID] = set()
         self.counters = Counter[str]()
         self.failures: list[str] = []

@@ -18,7 +18,7 @@ from telha_queue.client.greenlets import run
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
-from tests.served import ServedEngine, serve
+from tests.server_engines import ServedEngine, serve
 
 
 @cache
