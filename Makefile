@@ -25,7 +25,7 @@ help: ## List the targets
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB)
 	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
-	@$(PIP) install "setuptools>=77" "Cython>=3.2,<4"
+	@$(PIP) install "setuptools>=77.0.3" "Cython>=3.2,<4"
 	@touch $@
 
 .venv/.installed: pyproject.toml .venv/.made
@@ -57,6 +57,10 @@ demo: build ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
 # The full suite runs in two processes. With ARGS it runs in one, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run every test: make test [ARGS="tests/unit -k keys"]
 	@$(PY) -m pytest $(or $(ARGS),--numprocesses=2 --dist=worksteal)
+
+.PHONY: test-matrix
+test-matrix: .venv/.browser ## Test with the lowest declared dependencies and the newest RocksDB (needs micromamba)
+	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
 # Results are saved and the report is updated after each harness. One harness is skipped if clang is missing.
 .PHONY: torture

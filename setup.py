@@ -1,6 +1,7 @@
 """Compiles the extension modules. Package metadata and tool settings are in pyproject.toml.
 
 TELHA_ROCKSDB=system|bundled      which RocksDB to link; scripts/build-rocksdb.sh builds the bundled one
+TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment
 TELHA_SANITIZE=address,undefined  instrument the extensions
 TELHA_WERROR=1                    C++ and Cython warnings are errors
 TELHA_BUILD=build                 build directory; use a separate one to avoid invalidating other builds
@@ -20,6 +21,7 @@ from setuptools import Extension, setup
 from setuptools.command.build_ext import build_ext
 
 MODE = os.environ.get("TELHA_ROCKSDB") or "system"
+PREFIX = os.environ.get("TELHA_ROCKSDB_PREFIX")
 SANITIZE = os.environ.get("TELHA_SANITIZE", "")
 WERROR = os.environ.get("TELHA_WERROR") == "1"
 ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
@@ -75,8 +77,9 @@ def rocksdb_options() -> dict[str, list]:
         }
     if MODE != "system":
         sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be system or bundled")
-    library = find_library("librocksdb.so")
-    if library is None or not compiles("#include <rocksdb/version.h>\n"):
+    library = Path(PREFIX, "lib/librocksdb.so") if PREFIX else find_library("librocksdb.so")
+    includes = ["-isystem", f"{PREFIX}/include"] if PREFIX else []
+    if library is None or not library.exists() or not compiles("#include <rocksdb/version.h>\n", *includes):
         sys.exit(
             "telha-queue: RocksDB headers not found; install librocksdb-dev (Debian/Ubuntu), "
             'or build the bundled one with "make rocksdb" and set TELHA_ROCKSDB=bundled'
@@ -84,7 +87,12 @@ def rocksdb_options() -> dict[str, list]:
     # A RocksDB built with assertions aborts on some errors instead of returning them, so record which kind is linked.
     asserts = str(int(b"__assert_fail" in library.read_bytes()))
     macros = [("TELHA_ROCKSDB_MODE", '"system"'), ("TELHA_ROCKSDB_ASSERTS", asserts)]
-    return {"libraries": ["rocksdb"], "define_macros": macros}
+    return {
+        "extra_compile_args": includes,
+        "extra_objects": [str(library)],
+        "runtime_library_dirs": [str(library.parent)] if PREFIX else [],
+        "define_macros": macros,
+    }
 
 
 class BuildExt(build_ext):

@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Runs the tests with the lowest declared version of each Python dependency and the newest RocksDB on conda-forge.
+# Works on a copy of the checkout in build/versions/, so .venv and the in-place build are untouched.
+#
+#   scripts/test-versions.sh [PYTEST-ARGUMENT...]
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+command -v micromamba >/dev/null || { echo "telha-queue: micromamba not found; install it first" >&2; exit 1; }
+work=$PWD/build/versions
+export TELHA_ROCKSDB=system TELHA_ROCKSDB_PREFIX=$work/rocksdb
+micromamba create --quiet --yes --prefix "$TELHA_ROCKSDB_PREFIX" --override-channels --channel conda-forge rocksdb
+
+mkdir -p "$work/source"
+find "$work/source" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
+git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -cT - | tar -xC "$work/source"
+cd "$work/source"
+
+"${PYTHON:-python3}" -m venv "$work/venv"
+export PATH=$work/venv/bin:$PATH
+python scripts/lowest_versions.py >"$work/constraints.txt"
+pip install -qq --constraint "$work/constraints.txt" setuptools Cython
+TELHA_COMPILE=0 pip install -qq --constraint "$work/constraints.txt" --no-build-isolation --editable ".[test]"
+python setup.py --quiet build_ext --inplace
+
+# conda-forge's RocksDB needs its own libstdc++, which must be found before another module loads the system's.
+export LD_LIBRARY_PATH=$TELHA_ROCKSDB_PREFIX/lib
+python -c 'import telha_queue; print(telha_queue.build_info())'
+python -m pytest "$@"
