@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import atexit
 import os
+from contextlib import ExitStack
 from typing import Protocol
 from weakref import WeakSet
 
@@ -32,8 +33,9 @@ def unwatch(queue: OpenQueue) -> None:
 @atexit.register
 def _close_all() -> None:
     """Close the remaining queues while their threads and the interpreter can still shut down cleanly."""
-    for queue in list(_open_queues):
-        queue.close()
+    with ExitStack() as queues:  # one failure must not leave the others open
+        for queue in list(_open_queues):
+            queues.callback(queue.close)
 
 
 def _abandon_all() -> None:

@@ -11,7 +11,8 @@ from __future__ import annotations
 
 import builtins
 import os
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from contextlib import ExitStack
 from threading import RLock
 from typing import Self
 from uuid import UUID
@@ -94,6 +95,8 @@ class Queue(QueueBase):
         self._reaper: Reaper | None = None
         self._reaper_lock = RLock()  # reentrant: a signal handler may call close() while this thread holds it
         self._keepers: set[LeaseKeeper] = set()
+        # close() calls each of these while the queue is still usable. Workers release their jobs this way.
+        self._before_close: set[Callable[[], object]] = set()
         self._clock = clock
         self._is_closed = False
         subscribe = getattr(clock, "subscribe", None)
@@ -126,6 +129,13 @@ class Queue(QueueBase):
 
     def close(self) -> None:
         """Stop the reaper and keepers, wake waiters, wait for running calls and unlock the directory. Idempotent."""
+        with ExitStack() as steps:  # runs every step, last one first, even if one raises
+            steps.callback(self._close)
+            for callback in tuple(self._before_close):
+                steps.callback(callback)
+
+    def _close(self) -> None:
+        self._before_close.clear()
         with self._reaper_lock:
             reaper, self._reaper = self._reaper, None
             keepers, self._is_closed = tuple(self._keepers), True
@@ -813,6 +823,7 @@ class Queue(QueueBase):
         self._now_us = ForkedClock()
         self._reaper_lock = type(self._reaper_lock)()
         self._reaper = None
+        self._before_close.clear()
         for keeper in tuple(self._keepers):
             keeper.abandon()
 
