@@ -1,4 +1,4 @@
-// Durability mode `group`: a background thread fsyncs the WAL every group_sync_ms. The same thread updates the sync
+// Durability mode `group`: a background thread fsyncs the WAL every group_sync_ms. The same thread fsyncs the sync
 // mark about once a second, in mode `sync` too.
 #pragma once
 
@@ -8,7 +8,9 @@
 #include <atomic>
 #include <chrono>
 #include <condition_variable>
+#include <exception>
 #include <mutex>
+#include <string>
 #include <thread>
 
 #include "storage/database.hpp"
@@ -22,9 +24,15 @@ class SyncThread {
   SyncThread(const Settings* settings, Database* database, WriteFailure* failure) noexcept
       : settings_(settings), database_(database), failure_(failure) {}
 
-  void start() noexcept {
+  rocksdb::Status start() noexcept {
     is_stopping_ = false;
-    if (settings_->durability != Durability::kOs) thread_ = std::thread([this] { run(); });
+    try {
+      if (settings_->durability != Durability::kOs) thread_ = std::thread([this] { run(); });
+    } catch (const std::exception& error) {
+      return rocksdb::Status::IOError(std::string("cannot start the WAL sync thread: ") + error.what() +
+                                      "; raise the limit on threads (ulimit -u, pids.max) or memory");
+    }
+    return rocksdb::Status::OK();
   }
 
   void stop() noexcept {
@@ -53,7 +61,7 @@ class SyncThread {
   }
 
  private:
-  static constexpr std::chrono::milliseconds kMarkInterval{1000};  // minimum time between periodic sync mark updates
+  static constexpr std::chrono::milliseconds kMarkInterval{1000};  // minimum time between periodic sync mark fsyncs
 
   void run() noexcept {
     const bool is_group_mode = settings_->durability == Durability::kGroup;

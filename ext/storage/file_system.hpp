@@ -217,7 +217,8 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   IOStatus NewDirectory(const std::string& path, const rocksdb::IOOptions& options,
                         std::unique_ptr<rocksdb::FSDirectory>* out, Debug* debug) override {
     IOStatus status = target()->NewDirectory(path, options, out, debug);
-    if (status.ok()) *out = std::make_unique<TrackingDirectory>(std::move(*out), synced_files_);
+    if (!status.ok() || !synced_files_->is_store_directory(path)) return status;  // a snapshot has its own directory
+    *out = std::make_unique<TrackingDirectory>(std::move(*out), synced_files_);
     return status;
   }
   IOStatus LockFile(const std::string& path, const rocksdb::IOOptions& options, rocksdb::FileLock** lock,

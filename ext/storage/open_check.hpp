@@ -38,7 +38,7 @@ struct OpenCheck {
     uint64_t readable = 0;  // highest sequence number readable from the WALs
     bool is_intact = true;
     for (const MarkedFile& wal : wals) {
-      const WalCheck check = result.check_file(directory, wal);
+      const WalCheck check = result.check_file(directory, wal, mark.sequence);
       is_intact = is_intact && result.damage.empty();
       if (check.last_sequence > 0 && (is_intact || readable == 0)) readable = check.last_sequence;
       if (!is_intact) break;
@@ -90,7 +90,7 @@ struct OpenCheck {
       if (manifest.kind != FileKind::kManifest) continue;
       is_newer = is_newer && name->number > manifest.number;
       if (name->number != manifest.number) continue;
-      const WalCheck check = check_file(directory, manifest);
+      const WalCheck check = check_file(directory, manifest, 0);
       if (!check.is_valid || check.error != 0 || check.valid_bytes == check.size) continue;
       torn_manifest = directory + '/' + FileName::of(manifest.kind, manifest.number);
       torn_offset = check.valid_bytes;
@@ -98,7 +98,7 @@ struct OpenCheck {
     is_stale = is_newer;
   }
 
-  WalCheck check_file(const std::string& directory, const MarkedFile& file) noexcept {
+  WalCheck check_file(const std::string& directory, const MarkedFile& file, uint64_t synced_sequence) noexcept {
     const std::string name = FileName::of(file.kind, file.number);
     const WalCheck check = WalCheck::of(directory + '/' + name, file.bytes, file.kind);
     const std::string synced = std::to_string(file.bytes);
@@ -108,7 +108,7 @@ struct OpenCheck {
       error = check.error;
     } else if (check.size < file.bytes) {
       damage.push_back(name + " has " + std::to_string(check.size) + " bytes, but " + synced + " had been synced");
-    } else if (!check.is_valid) {
+    } else if (!check.is_valid || (check.valid_bytes < file.bytes && check.ends_before(synced_sequence))) {
       damage.push_back(name + " is damaged at byte " + std::to_string(check.valid_bytes));
     }
     return check;

@@ -1,7 +1,9 @@
 // The sync mark (`telha.mark`) records which data is known to be durable, so that its loss can be detected at open.
 //
-// The file has two 4 KiB slots, which are overwritten alternately. A torn write leaves the previous mark intact in the
-// other slot. The file stays open and never grows, so updates work even when disk space or descriptors run out.
+// The file has two 4 KiB slots. One holds the last fsynced mark; updates overwrite the other, the spare, and the two
+// swap roles at each fsync. An update therefore survives a process crash at once, and a power failure that loses or
+// tears it leaves an earlier mark intact. The file stays open and never grows, so updates work even when disk space or
+// descriptors run out. It is not memory-mapped, because an I/O error or a truncation would then raise SIGBUS.
 // docs/internals/format.md specifies the layout.
 #pragma once
 
@@ -35,6 +37,9 @@ struct SyncMark {
   bool operator==(const SyncMark&) const = default;
 };
 
+// How far an update of the mark is written. The page cache survives a process crash, but not a power failure.
+enum class MarkTarget { kPageCache, kDisk };
+
 // Fsyncs a file, or with O_DIRECTORY the entries of a directory. Returns 0 or an errno.
 inline int sync_file(const std::string& path, int flags) noexcept {
   const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | flags);
@@ -60,16 +65,23 @@ class SyncMarkFile {
     const std::string path = directory + '/' + kName;
     fd_ = ::open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW);
     if (fd_ < 0 && errno == ENOENT) return create(directory, path);
-    return fd_ < 0 ? errno : read(out);
+    // A crashed owner may have left the newer slot unsynced. It must be durable before the older one is overwritten.
+    return fd_ < 0 || ::fdatasync(fd_) != 0 ? errno : read(out);
   }
 
-  // Overwrites the older slot and fsyncs it. Returns 0 or an errno. After a failure, the next call reuses that slot.
-  int write(const SyncMark& mark) noexcept {
+  // Overwrites the spare slot. Returns 0 or an errno. The slot remains the spare until it has been fsynced.
+  int write(const SyncMark& mark, MarkTarget target = MarkTarget::kDisk) noexcept {
+    is_synced_ = false;
     const int error = write_slot(mark, generation_ + 1);
-    if (error == 0 && ::fdatasync(fd_) != 0) return errno;
-    if (error == 0) ++generation_;
-    return error;
+    if (error != 0 || target == MarkTarget::kPageCache) return error;
+    if (::fdatasync(fd_) != 0) return errno;
+    ++generation_;
+    is_synced_ = true;
+    return 0;
   }
+
+  // False if the last write failed or went only to the page cache.
+  bool is_synced() const noexcept { return is_synced_; }
 
   void close() noexcept {
     if (fd_ >= 0) ::close(fd_);
@@ -160,7 +172,8 @@ class SyncMarkFile {
   }
 
   int fd_ = -1;
-  uint64_t generation_ = 0;
+  uint64_t generation_ = 0;  // of the last fsynced slot
+  bool is_synced_ = true;
 };
 
 }  // namespace telha

@@ -101,8 +101,8 @@ struct FileName {
 //
 // Invariant: the mark never lists data that a power failure could lose or that RocksDB has deleted. A file therefore
 // counts only up to its length at the start of its last successful fsync, and a WAL only once its directory entry is
-// durable. The mark is written after each MANIFEST fsync (before RocksDB acts on the new contents), before a WAL is
-// created or deleted, and periodically by SyncThread.
+// durable. The mark is fsynced after each MANIFEST fsync (before RocksDB acts on the new contents), before a WAL is
+// created or deleted, and periodically by SyncThread. In between, each commit's fsync updates it in the page cache.
 class SyncedFiles {
  public:
   // The error from opening CURRENT for reading. RocksDB tries that first, and misreports a failure as InvalidArgument.
@@ -166,6 +166,10 @@ class SyncedFiles {
     }
     for (const auto& [wal, bytes] : unsynced) wal->advance_synced(bytes);
     return rocksdb::Status::OK();
+  }
+
+  bool is_store_directory(const std::string& path) const noexcept {
+    return trim_slashes(path) == trim_slashes(directory_);
   }
 
   // Makes the directory's entries durable.
@@ -247,8 +251,8 @@ class SyncedFiles {
     sequence_ = sequence;
   }
 
-  // Writes and fsyncs the sync mark if it has changed.
-  rocksdb::Status write_mark() noexcept {
+  // Writes the sync mark, unless the one on disk is up to date.
+  rocksdb::Status write_mark(MarkTarget target = MarkTarget::kDisk) noexcept {
     std::lock_guard io_lock(write_mutex_);
     SyncMark mark;
     {
@@ -260,8 +264,8 @@ class SyncedFiles {
         if (bytes > 0 && is_entry_synced) mark.files.push_back({file.kind, file.number, bytes});
       }
     }
-    if (mark == last_mark_) return rocksdb::Status::OK();
-    const int error = file_.write(mark);
+    if (mark == last_mark_ && file_.is_synced()) return rocksdb::Status::OK();
+    const int error = file_.write(mark, target);
     if (error != 0) return status_of(error);
     last_mark_ = std::move(mark);
     return rocksdb::Status::OK();
@@ -296,8 +300,7 @@ class SyncedFiles {
   // Returns nullopt unless `path` is a WAL or MANIFEST directly inside the store's directory.
   std::optional<FileName> name_of(const std::string& path) const noexcept {
     const size_t slash = path.rfind('/');
-    if (slash == std::string::npos || trim_slashes(path.substr(0, slash)) != trim_slashes(directory_))
-      return std::nullopt;
+    if (slash == std::string::npos || !is_store_directory(path.substr(0, slash))) return std::nullopt;
     return FileName::parse(std::string_view(path).substr(slash + 1));
   }
 

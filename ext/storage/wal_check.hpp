@@ -48,6 +48,10 @@ struct WalCheck {
     return check;
   }
 
+  // Whether the verified prefix is known to lack rows up to `sequence`. This distinguishes a synced record whose length
+  // field is damaged from a torn one that straddles the end of the synced prefix.
+  bool ends_before(uint64_t sequence) const noexcept { return last_sequence > 0 && last_sequence < sequence; }
+
  private:
   static constexpr size_t kBlockBytes = 32 * 1024;
   static constexpr size_t kHeaderBytes = 7;
