@@ -1,10 +1,11 @@
-"""Closes open queues at interpreter exit and disables them after fork."""
+"""Process-wide safeguards: closes queues at exit, disables them after fork and reserves the standard descriptors."""
 
 from __future__ import annotations
 
 import atexit
 import os
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
+from functools import cache
 from typing import Protocol
 from weakref import WeakSet
 
@@ -36,6 +37,37 @@ def _close_all() -> None:
     with ExitStack() as queues:  # one failure must not leave the others open
         for queue in list(_open_queues):
             queues.callback(queue.close)
+
+
+@cache
+def close_queues_before_stores() -> None:
+    """Call after importing the compiled core, whose exit handler closes the stores. The latest handler runs first."""
+    atexit.register(_close_all)
+
+
+def reserve_standard_descriptors() -> None:
+    """Open /dev/null on any closed descriptor from 0 to 2. Call before opening a socket or a file for writing.
+
+    A new file gets the lowest free descriptor, so it would receive whatever a library prints to a closed stream.
+    ext/storage/process.hpp does the same for RocksDB's files.
+    """
+    for standard in range(3):
+        try:
+            os.get_inheritable(standard)
+        except OSError:
+            with suppress(OSError):  # out of descriptors, which the caller is about to report
+                _occupy_lowest_descriptor()
+
+
+def _occupy_lowest_descriptor() -> None:
+    try:
+        descriptor = os.open(os.devnull, os.O_RDWR)
+    except OSError:  # a chroot without /dev
+        descriptor = os.open("/", os.O_PATH)
+    if descriptor in range(3):
+        os.set_inheritable(descriptor, os.path.exists(os.devnull))  # Python cannot start with a directory as stdin
+    else:  # another thread took the free descriptor first
+        os.close(descriptor)
 
 
 def _abandon_all() -> None:

@@ -214,11 +214,13 @@ class StoreForked(StoreClosed):
 
 
 class StoreLocked(StorageError):
-    """The directory is already open. `pid` is the owner's process id, or None if it is unknown."""
+    """The directory is already open. `pid` is the owner's process id, or None if unknown or in another container."""
 
     def __init__(self, path: str, pid: int | None) -> None:
-        owner = f"process {pid}" if pid else "another process"
+        owner = f"process {pid}" if pid else "another process, possibly in another container"
         rule = "only one process can open a queue directory at a time; others must connect through a server"
+        if pid == os.getpid():
+            rule = "that is this process, so share the open Queue or close it first"
         super().__init__(f"{path} is in use by {owner}; {rule}")
         self.path = path
         self.pid = pid

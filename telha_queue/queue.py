@@ -21,7 +21,7 @@ from telha_queue import _arguments as check
 from telha_queue._arguments import Failures
 from telha_queue._clock import Clock, ForkedClock, GuardedClock
 from telha_queue._facade import QueueBase, new_jobs, scope_key, token, tokens, worker
-from telha_queue._process import unwatch, watch
+from telha_queue._process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
 from telha_queue._waiting import (
     MAX_TICKET,
     LeaseRequest,
@@ -125,6 +125,8 @@ class Queue(QueueBase):
         check.queue_components(None, config, clock)  # fail before creating or locking the directory
         recovers = check.recover(recover)
         settings = QueueConfig.from_env() if config is None else config
+        close_queues_before_stores()
+        reserve_standard_descriptors()
         return cls(RocksEngine.open(path, settings, create=create, recovers=recovers), settings, clock)
 
     def close(self) -> None:
@@ -254,6 +256,7 @@ class Queue(QueueBase):
         with self._reaper_lock:
             if self._is_closed:
                 raise StoreClosed
+            reserve_standard_descriptors()
             backend = create_backend(self._engine, self._clock, self._now_us, self.extend_many, self._lease_ttl_us)
             keeper = LeaseKeeper(backend, self._keepers.discard)
             self._keepers.add(keeper)
@@ -759,6 +762,7 @@ class Queue(QueueBase):
         The directory is complete and fsynced if the call returns, and absent if it raises. Raises InvalidPath if the
         path exists or is inside the queue, and StorageError. `telha_queue.restore` creates a queue from the snapshot.
         """
+        reserve_standard_descriptors()
         return self._engine.snapshot(directory)
 
     # Private methods. The compiled base calls the first four.

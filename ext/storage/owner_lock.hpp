@@ -65,7 +65,7 @@ class DirectoryHandle {
 //
 // RocksDB's LOCK is an fcntl lock, which is released when any code in the process opens and closes that file, such as a
 // backup or a recursive copy. An flock belongs to the open file description and is not affected. The lock file also
-// identifies the directory as a queue, and stores the owner's PID for error messages only.
+// identifies the directory as a queue, and stores the owner's PID and PID namespace for error messages only.
 class OwnerLock {
  public:
   static constexpr const char* kName = "telha.lock";
@@ -80,6 +80,7 @@ class OwnerLock {
   int acquire(const char* directory) noexcept {
     const std::lock_guard lock(fork::locks_mutex);
     if (fd_ >= 0) return EALREADY;
+    reserve_standard_descriptors();
     if (const int error = directory_.open(directory); error != 0) return error;
     const int error = try_lock();
     if (error != 0) directory_.close();
@@ -120,18 +121,31 @@ class OwnerLock {
     return 0;
   }
 
+  // Identifies this process's PID namespace, as in "pid:[4026531836]". Empty without /proc.
+  static std::string pid_namespace() noexcept {
+    char name[32];
+    const ssize_t size = ::readlink("/proc/self/ns/pid", name, sizeof name);
+    return std::string(name, size > 0 ? static_cast<size_t>(size) : 0);
+  }
+
+  // A PID from another namespace would name an unrelated process here, so it is reported as unknown.
   void read_owner() noexcept {
-    char text[16];
+    char text[64];
     const ssize_t size = ::pread(fd_, text, sizeof text, 0);
-    if (size > 0) std::from_chars(text, text + size, owner_pid_);
+    if (size <= 0) return;
+    const char* const end = text + size;
+    const std::string suffix(std::from_chars(text, end, owner_pid_).ptr, end);
+    // Earlier releases, and owners without /proc, record no namespace.
+    const bool is_local =
+        owner_pid_ == ::getpid() ? fork::holds_lock_on(fd_) : suffix.size() <= 1 || suffix == '\n' + pid_namespace();
+    if (!is_local) owner_pid_ = 0;
   }
 
   // Best effort: the PID only improves the error message of a second opener.
   void write_owner() noexcept {
-    char text[16];
-    const auto end = std::to_chars(text, text + sizeof text, ::getpid()).ptr;
+    const std::string text = std::to_string(::getpid()) + '\n' + pid_namespace();
     if (::ftruncate(fd_, 0) != 0) return;
-    const ssize_t written = ::pwrite(fd_, text, static_cast<size_t>(end - text), 0);
+    const ssize_t written = ::pwrite(fd_, text.data(), text.size(), 0);
     (void)written;
   }
 

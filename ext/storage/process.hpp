@@ -1,7 +1,9 @@
-// Process-wide state: fork detection, and the registry that closes open stores at exit.
+// Process-wide state: fork detection, the standard descriptors, and the registry that closes open stores at exit.
 #pragma once
 
+#include <fcntl.h>
 #include <pthread.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <array>
@@ -77,9 +79,32 @@ inline void untrack_lock(int descriptor) noexcept {
   }
 }
 
+// True if this process holds the owner lock on the file that `descriptor` refers to. Requires locks_mutex.
+inline bool holds_lock_on(int descriptor) noexcept {
+  struct stat file{}, held{};
+  if (::fstat(descriptor, &file) != 0) return false;
+  for (const auto& slot : tracked_locks) {
+    const int stored = slot.load();
+    if (stored == 0 || ::fstat(stored - 1, &held) != 0) continue;
+    if (held.st_dev == file.st_dev && held.st_ino == file.st_ino) return true;
+  }
+  return false;
+}
+
 }  // namespace telha::fork
 
 namespace telha {
+
+// Opens /dev/null on any closed descriptor from 0 to 2. A new file gets the lowest free descriptor, so it would receive
+// whatever a library prints to a closed stream. Call before each open: a program can close its streams at any time.
+inline void reserve_standard_descriptors() noexcept {
+  for (int standard = 0; standard <= STDERR_FILENO; ++standard) {
+    if (::fcntl(standard, F_GETFD) >= 0) continue;
+    int descriptor = ::open("/dev/null", O_RDWR);
+    if (descriptor < 0) descriptor = ::open("/", O_PATH | O_CLOEXEC);  // a chroot without /dev
+    if (descriptor > STDERR_FILENO) ::close(descriptor);               // another thread took the free one first
+  }
+}
 
 // Tracks every store in the process, so that all can be closed before RocksDB's static destructors run. Those crash if
 // a store is still open, or is being opened by a daemon thread. Thread-safe.
