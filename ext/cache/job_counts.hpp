@@ -55,7 +55,7 @@ class CountDeltas {
   const std::vector<Entry>& entries() const noexcept { return entries_; }
 
   void clear() noexcept {
-    if (entries_.capacity() > kMaxRetainedEntries) entries_ = {};
+    if (entries_.capacity() > kMaxRetainedEntries) entries_ = std::vector<Entry>();  // `= {}` keeps the capacity
     entries_.clear();
   }
 
