@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from telha_queue import _aliases  # noqa: F401
 from telha_queue._clock import Clock, GuardedClock
+from telha_queue._process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
 from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
 from telha_queue.queue import Queue
@@ -91,4 +92,5 @@ def restore(
     """
     from telha_queue.engines.rocks.snapshots import restore_snapshot
 
+    _reserve_standard_descriptors()
     return restore_snapshot(snapshot, directory, GuardedClock(clock)())

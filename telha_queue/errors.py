@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import errno
 import os
+from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
@@ -236,10 +237,24 @@ def path_error(path: str, number: int | None) -> InvalidPath | StorageError:
     Returns InvalidPath if this process cannot use the path, and StorageError if the disk is at fault, for example
     because it is full, read-only or failing.
     """
-    text = f"{path}: {os.strerror(number) if number else 'unknown error'}"
+    text = f"{path}: {os.strerror(number) if number else 'unknown error'}{_path_remedy(path, number)}"
     if number in _DISK_FULL_ERRNOS:
         return StorageFull(text)
     return InvalidPath(text) if number in _INVALID_PATH_ERRNOS else StorageError(text)
+
+
+def _path_remedy(path: str, number: int | None) -> str:
+    if number == errno.ENOENT and not os.path.isabs(path):
+        try:
+            os.getcwd()
+        except OSError:
+            return "; the working directory was deleted, so use an absolute path"
+    if number == errno.EACCES:
+        with suppress(OSError):
+            existing = path if os.path.lexists(path) else os.path.dirname(os.path.abspath(path))
+            if (owner := os.stat(existing).st_uid) != os.geteuid():
+                return f"; {existing} belongs to uid {owner}, so run as that user or give uid {os.geteuid()} access"
+    return ""
 
 
 _DISK_FULL_ERRNOS = (errno.ENOSPC, errno.EDQUOT)

@@ -12,6 +12,7 @@ from typing import Protocol
 
 from telha_queue import _arguments as check
 from telha_queue._clock import Clock
+from telha_queue._green import green_library, poll
 from telha_queue._keeper import Keeper
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, StoreForked
@@ -79,7 +80,10 @@ class LeaseKeeper:
         Blocks for up to `wait_secs` until there is one. Ctrl-C interrupts the wait within 50 ms. Raises StoreClosed
         once the keeper is closed and has nothing left to report.
         """
-        return self._backend.wait(check.duration_us("wait_secs", wait_secs))
+        wait_us = check.duration_us("wait_secs", wait_secs)
+        if isinstance(self._backend, Keeper) and (library := green_library()):
+            return poll(library, lambda: self._backend.wait(0), wait_us)
+        return self._backend.wait(wait_us)
 
     def close(self) -> None:
         """End all holds, wake waiters and stop the thread. Idempotent."""

@@ -11,9 +11,9 @@ from __future__ import annotations
 
 import builtins
 import os
+import threading
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack
-from threading import RLock
 from typing import Self
 from uuid import UUID
 
@@ -93,7 +93,7 @@ class Queue(QueueBase):
         self._lease_ttl_us = round(self._config.lease_ttl_secs * 1_000_000)
         self._named_scopes = set()
         self._reaper: Reaper | None = None
-        self._reaper_lock = RLock()  # reentrant: a signal handler may call close() while this thread holds it
+        self._reaper_lock = threading.RLock()  # a signal handler may call close() while this thread holds it
         self._keepers: set[LeaseKeeper] = set()
         # close() calls each of these while the queue is still usable. Workers release their jobs this way.
         self._before_close: set[Callable[[], object]] = set()

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import os
 
+from telha_queue._green import green_library, poll
 from telha_queue._rocks import Store, raise_if_forked
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities
+from telha_queue.engines.interface import Capabilities, Kinds
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache, check_scope_names
@@ -40,6 +41,18 @@ class RocksEngine(Store):
         directory = validate_path(path)
         prepare_directory(directory, create)
         return cls(os.fsencode(directory), config, recovers)
+
+    def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
+        if library := green_library():
+            poll(library, lambda: self.ready_ticket(scope) != ticket, timeout_us)
+        else:
+            super().wait_ready(scope, kinds, ticket, timeout_us)
+
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+        if library := green_library():
+            poll(library, lambda: self.finished_ticket(job_id) != ticket, timeout_us)
+        else:
+            super().wait_finished(job_id, ticket, timeout_us)
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
         super().set_scope_name(scope, name)

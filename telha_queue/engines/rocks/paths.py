@@ -15,6 +15,10 @@ LOCK_NAME = "telha.lock"
 """Locked by the owning process. Its presence marks a directory as a queue."""
 SNAPSHOT_NAME = "telha.snapshot"
 """Marks a directory as a snapshot and contains its latest recorded time."""
+IGNORED_NAMES = frozenset(
+    ("lost+found", ".snapshot", ".snapshots", ".zfs", ".trashcan", ".DS_Store", ".gitignore", ".gitkeep", ".keep")
+)
+"""Entries that file systems and version control put in a directory that is otherwise empty."""
 _GROUP_AND_OTHER_BITS = 0o077
 
 
@@ -56,18 +60,24 @@ def prepare_directory(directory: str, create: bool) -> None:
             raise InvalidPath(f"{directory}: is a symbolic link; use the directory it points to")
         if not stat.S_ISDIR(mode):
             raise InvalidPath(f"{directory}: is not a directory")
-        names = os.listdir(directory)
+        names = set(os.listdir(directory)) - IGNORED_NAMES
         # If another process is creating the queue, the listing may miss the lock file but include later files.
         if names and LOCK_NAME not in names and not os.path.lexists(os.path.join(directory, LOCK_NAME)):
             if SNAPSHOT_NAME in names:
                 raise InvalidPath(f"{directory}: is a snapshot; use telha restore to create a queue from it")
-            raise InvalidPath(f"{directory}: contains files that do not belong to a queue; use an empty directory")
+            raise InvalidPath(
+                f"{directory}: contains files that do not belong to a queue; use an empty directory "
+                f"(found {min(names)!r})"
+            )
         if "CURRENT" in names:  # the last file that RocksDB creates
             return
         if not create:
             raise InvalidPath(f"{directory}: there is no queue here")
         if not names and mode & _GROUP_AND_OTHER_BITS:
-            os.chmod(directory, mode & DIRECTORY_MODE)  # remove group and other access, but never add owner permissions
+            with suppress(PermissionError):  # the root of a volume often belongs to another user
+                os.chmod(directory, mode & DIRECTORY_MODE)  # never add owner permissions
+        if os.path.ismount(directory):  # the parent is on another file system, which may not support fsync
+            return
         with suppress(PermissionError):  # an unreadable parent belongs to another user and cannot be fsynced
             sync(os.path.dirname(os.path.realpath(directory)))
     except OSError as error:

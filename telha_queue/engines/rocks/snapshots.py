@@ -17,7 +17,15 @@ from pathlib import Path
 from telha_queue._clock import MAX_TIME_US
 from telha_queue._rocks import Store, crc32c, mark_copy
 from telha_queue.config import QueueConfig
-from telha_queue.engines.rocks.paths import DIRECTORY_MODE, LOCK_NAME, SNAPSHOT_NAME, reject_nested, sync, validate_path
+from telha_queue.engines.rocks.paths import (
+    DIRECTORY_MODE,
+    IGNORED_NAMES,
+    LOCK_NAME,
+    SNAPSHOT_NAME,
+    reject_nested,
+    sync,
+    validate_path,
+)
 from telha_queue.errors import CorruptionError, InvalidPath, StorageError, path_error
 from telha_queue.reports import RestoreReport, SnapshotReport
 
@@ -127,7 +135,7 @@ def _list_files(source: str) -> list[os.DirEntry[str]]:
     """List the files of a snapshot. Raises InvalidPath if the directory is not a snapshot."""
     try:
         with os.scandir(source) as entries:
-            files = {entry.name: entry for entry in entries}
+            files = {entry.name: entry for entry in entries if entry.name not in IGNORED_NAMES}
         # The target of a symbolic link can change at any time, so the sync mark cannot vouch for it.
         irregular = sorted(name for name, entry in files.items() if not entry.is_file(follow_symlinks=False))
     except (FileNotFoundError, NotADirectoryError):
