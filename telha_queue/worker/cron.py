@@ -12,6 +12,15 @@ from telha_queue.scope import Scope
 from telha_queue.worker.extras import import_extra
 
 MISFIRE_POLICIES = ("one", "all", "none")
+_NICKNAMES = {
+    "@yearly": "0 0 1 1 *",
+    "@annually": "0 0 1 1 *",
+    "@monthly": "0 0 1 * *",
+    "@weekly": "0 0 * * 0",
+    "@daily": "0 0 * * *",
+    "@midnight": "0 0 * * *",
+    "@hourly": "0 * * * *",
+}
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
@@ -26,7 +35,7 @@ class Schedule(Protocol):
 
 
 class Cron:
-    """A five-field cron expression (minute, hour, day, month, weekday) in a time zone.
+    """A five-field cron expression (minute, hour, day, month, weekday), or a nickname such as @daily, in a time zone.
 
     Daylight saving time is handled as in Debian's cron: a tick in the skipped hour runs right after it, a tick in the
     repeated hour runs once, and schedules that fire at least hourly continue at their normal rate.
@@ -34,16 +43,28 @@ class Cron:
 
     def __init__(self, expression: str, zone: str = "UTC") -> None:
         self._cronsim = import_extra("cronsim", "worker")
+        if not isinstance(expression, str) or not isinstance(zone, str):
+            raise ConfigError(f"a cron expression and its zone must be strings, not {expression!r} and {zone!r}")
+        zone = zone.strip()
         try:
-            self._zone = ZoneInfo(zone)
+            self._zone = UTC if zone == "UTC" else ZoneInfo(zone)  # minimal images have no time zone database
         except (ZoneInfoNotFoundError, ValueError, OSError):
-            raise ConfigError(f"unknown time zone {zone!r}; use an IANA name such as 'Europe/Berlin'") from None
-        self._expression = expression
-        self.text = f"{expression} {zone}"
+            raise ConfigError(
+                f"unknown time zone {zone!r}; use an IANA name such as 'Europe/Berlin', "
+                "and install tzdata if the system has no time zone database"
+            ) from None
+        if not expression.isprintable():  # otherwise keep the spacing, which is part of the stored keys of ticks
+            expression = " ".join(expression.removeprefix("\ufeff").split())
+        self._expression = _NICKNAMES.get(expression.strip().lower(), expression)
+        self.text = f"{self._expression} {zone}"
         try:
-            self._cronsim.CronSim(expression, datetime.now(UTC))
+            next(self._cronsim.CronSim(self._expression, datetime.now(UTC)))
         except self._cronsim.CronSimError as error:
-            raise ConfigError(f"invalid cron expression {expression!r}: {error}") from None
+            raise ConfigError(
+                f"invalid cron expression {expression!r}: {error}; use five fields or one of {', '.join(_NICKNAMES)}"
+            ) from None
+        except StopIteration:
+            raise ConfigError(f"cron expression {expression!r} matches no date; check its day and weekday") from None
 
     def after(self, at_us: int) -> Iterator[int]:
         start = (_EPOCH + timedelta(microseconds=at_us)).astimezone(self._zone)

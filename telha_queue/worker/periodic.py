@@ -1,8 +1,11 @@
 """Periodic tasks: the `@periodic` decorator and the scheduler that enqueues their jobs.
 
-A tick is one scheduled run. Its job is enqueued in advance with an idempotency key that identifies the tick, so any
-number of workers create exactly one job. Starting that job enqueues the next tick, and each worker also checks
-regularly that the next tick exists. The schedule therefore lives in the queue and survives restarts.
+A tick is one scheduled run. Its job is enqueued in advance with a unique key that identifies the tick, so any number
+of workers create exactly one job. Starting that job enqueues the next tick, and each worker also checks regularly that
+the next tick exists. The schedule therefore lives in the queue and survives restarts.
+
+Earlier releases identify a tick only by an idempotency key, which can expire, so jobs carry that key too. The scheduler
+needs no permission besides `enqueue` and `lease`.
 """
 
 from __future__ import annotations
@@ -13,22 +16,27 @@ from contextlib import suppress
 from itertools import takewhile
 from typing import TypeVar
 
-from telha_queue.errors import ConfigError, IdempotencyConflict
-from telha_queue.job import JobRecord
+from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS
+from telha_queue.errors import ConfigError, IdempotencyConflict, JobError
+from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import Queue
+from telha_queue.render.text import duration
 from telha_queue.scope import Scope
-from telha_queue.worker.cron import Cron, Interval, Recurrence
+from telha_queue.worker.cron import Cron, Interval, Recurrence, Schedule
+from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
 T = TypeVar("T")
 
 LATE_US = 60_000_000
-"""A tick is missed if it starts more than this late, or after the next tick is due."""
+"""A tick is missed if it first starts more than this late, or after the next tick is due."""
 MAX_MISSED = 1000
 """misfire="all" catches up on at most this many of the most recent ticks."""
 MAX_MISSED_US = 31 * 86_400 * 1_000_000
 """misfire="all" does not catch up on ticks older than this."""
 TICK_HEADER, SCHEDULE_HEADER = "telha-tick", "telha-schedule"
+_HANDOVER_SECS = 2
+_SCHEDULING_FAILED = "cannot enqueue the following ticks: "
 
 
 def periodic(
@@ -43,6 +51,7 @@ def periodic(
 
     Each tick creates exactly one job, however many workers have the task. `misfire` handles ticks that passed while no
     worker was running: "one" runs once for all of them, "all" runs each of the last 1,000, and "none" skips them.
+    A skipped tick's job is dead, with the reason as its error; retrying it runs the handler.
     `scope` defaults to the worker's scope, or the system scope if it has none. Raises ConfigError for invalid settings.
     """
     if (cron is None) == (every_secs is None):
@@ -80,34 +89,89 @@ class PeriodicScheduler:
             self._enqueue(task, recurrence, next(recurrence.schedule.after(self._queue.now_us())))
 
     def advance(self, record: JobRecord) -> bool:
-        """Enqueue the ticks that follow a job about to start. Returns False if its handler must be skipped.
+        """Like `prepare`, but return only whether the handler must run."""
+        return self.prepare(record) is None
+
+    def prepare(self, record: JobRecord) -> Outcome | None:
+        """Enqueue the ticks that follow a job about to start. Returns an outcome if its handler must be skipped.
 
         A job without the tick header, such as a manually enqueued one, always runs and schedules nothing.
         """
         if record.kind not in self._recurring or TICK_HEADER not in record.headers:
-            return True
+            return None
+        if _is_retry(record):
+            return None  # the following ticks were enqueued before, and may since have run and been purged
+        try:
+            return self._prepare_tick(record)
+        except JobError as error:
+            return Failed(_SCHEDULING_FAILED + format_error(error))
+
+    def _prepare_tick(self, record: JobRecord) -> Outcome | None:
         task, recurrence = self._recurring[record.kind]
         schedule = recurrence.schedule
-        if record.headers.get(SCHEDULE_HEADER) != schedule.text:
-            return False  # the schedule has changed since this tick was enqueued
         now_us, tick_us = self._queue.now_us(), int(record.headers[TICK_HEADER])
-        since_us = max(tick_us, now_us - MAX_MISSED_US)
-        missed = takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us))
-        is_late = now_us - tick_us > LATE_US
+        is_rescheduled = any(event.transition == "rescheduled" for event in record.events)
+        if (stored := record.headers.get(SCHEDULE_HEADER)) != schedule.text:
+            if record.crashes or is_rescheduled:
+                return None
+            if abs(now_us - tick_us) < LATE_US:
+                return Requeued(_HANDOVER_SECS)  # in a rolling deploy, another worker may have that schedule
+            return _skipped(f"its schedule is {stored!r}, but the task now has {schedule.text!r}")
+
+        leased_at = [event.at for event in record.events if event.transition == "leased"]
+        is_resumed = len(leased_at) > 1
         if recurrence.misfire == "all":
-            for at_us in deque(missed, maxlen=MAX_MISSED):
+            # An interrupted attempt may have enqueued some ticks, so omit those that can have been purged since.
+            since_us = max(tick_us, now_us - MAX_MISSED_US)
+            retention_us = round(self._queue.config.purge_after_secs * 1_000_000)
+            if is_resumed and 0 < retention_us < now_us - leased_at[0]:
+                since_us = max(since_us, now_us - retention_us)
+            for at_us in deque(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)), MAX_MISSED):
                 self._enqueue(task, recurrence, at_us)
-        else:
-            is_late = is_late or next(missed, None) is not None
         self._enqueue(task, recurrence, next(schedule.after(now_us)))
-        return not (is_late and recurrence.misfire == "none")
+        if is_rescheduled:
+            return None
+
+        started_us = leased_at[0] if is_resumed else now_us
+        if recurrence.misfire == "none" and started_us >= min(tick_us + LATE_US + 1, next(schedule.after(tick_us))):
+            return _skipped(f"it is {duration(started_us - tick_us)} late and misfire is 'none'")
+        if record.unique_key is None and not is_resumed and self._key_can_expire(schedule, tick_us):
+            # An earlier release enqueued this tick, perhaps several times. All copies yield to the unique job.
+            job = _tick_task(task, schedule, tick_us).options(idempotency_key=None).enqueue(self._queue, record.scope)
+            return _skipped(f"job {job.job_id} runs it instead")
+        return None
+
+    def _key_can_expire(self, schedule: Schedule, tick_us: int) -> bool:
+        """Whether an idempotency key created at the previous tick expires before this one."""
+        lifetime_us = round(self._queue.config.idempotency_secs * 1_000_000)
+        return lifetime_us > 0 and next(schedule.after(tick_us - lifetime_us - 1)) >= tick_us
 
     def _enqueue(self, task: AnyTask, recurrence: Recurrence, tick_us: int) -> None:
-        text = recurrence.schedule.text
-        tick_task = task.options(
-            not_before=tick_us,
-            idempotency_key=f"tick {tick_us} of {task.kind} {text}"[:250],
-            headers={TICK_HEADER: str(tick_us), SCHEDULE_HEADER: text},
-        )
+        scope = recurrence.scope or self._scope or Scope.SYSTEM
         with suppress(IdempotencyConflict):  # already enqueued by a worker that uses a different codec
-            tick_task.enqueue(self._queue, recurrence.scope or self._scope or Scope.SYSTEM)
+            _tick_task(task, recurrence.schedule, tick_us).enqueue(self._queue, scope)
+
+
+def _tick_task(task: AnyTask, schedule: Schedule, tick_us: int) -> AnyTask:
+    """Return the task with the options of one tick."""
+    key = f"tick {tick_us} of {task.kind} {schedule.text}"[:250]
+    key = key.encode()[:MAX_IDEMPOTENCY_KEY_BYTES].decode(errors="ignore")
+    return task.options(
+        not_before=tick_us,
+        idempotency_key=key,
+        unique=task.defaults.get("unique") or Unique(key, until=MAX_SECS),
+        headers={TICK_HEADER: str(tick_us), SCHEDULE_HEADER: schedule.text},
+    )
+
+
+def _is_retry(record: JobRecord) -> bool:
+    """Whether the handler has run and failed, or an operator has retried the job. A truncated trail implies a run."""
+    return record.events_dropped > 0 or any(
+        event.transition == "retried"
+        or (event.transition == "failed" and not (event.detail or "").startswith(_SCHEDULING_FAILED))
+        for event in record.events
+    )
+
+
+def _skipped(reason: str) -> Failed:
+    return Failed(f"tick skipped: {reason}", retryable=False)
