@@ -14,6 +14,7 @@ from typing import TypeVar
 from uuid import UUID
 
 from telha_queue._clock import MAX_TIME_US, Clock
+from telha_queue._text import unprintable
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
@@ -26,6 +27,7 @@ from telha_queue.config import (
     MAX_SECS,
     MAX_UNIQUE_KEY_BYTES,
     MAX_WORKER_ID_BYTES,
+    TRACE_HEADERS,
     QueueConfig,
 )
 from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, NewJob
@@ -96,8 +98,10 @@ def choice(label: str, value: str, choices: Mapping[str, T]) -> T:
 def name(label: str, value: str, limit_bytes: int) -> str:
     """Validate a short printable string, such as a kind, worker id or idempotency key."""
     text = value if type(value) is str else _text(label, value)
-    if not text or not text.isprintable():  # rejects NUL, control characters and lone surrogates
-        raise InvalidArgument(f"{label} must be non-empty printable text, not {short_repr(text)}")
+    if not text:
+        raise InvalidArgument(f"{label} must be non-empty printable text, not ''")
+    if not text.isprintable() and (char := unprintable(text)):
+        raise InvalidArgument(f"{label} must be non-empty printable text, not {short_repr(text)}; remove {char}")
     if len(text) > limit_bytes or (not text.isascii() and len(text.encode()) > limit_bytes):
         raise InvalidArgument(f"{label} is longer than {limit_bytes} bytes")
     return text
@@ -483,19 +487,22 @@ def _dependency_ids(
 def _headers(headers: Mapping[str, str]) -> tuple[str, ...] | None:
     """Flatten headers to alternating names and values. Returns None if there are none."""
     items = _header_items(headers)
-    if len(items) > MAX_HEADERS:
-        raise InvalidArgument(f"headers has more than {MAX_HEADERS} items")
     valid = {name("a header name", key, MAX_HEADERS_BYTES): _header_value(key, value) for key, value in items}
-    size_bytes = sum(len(text.encode()) for header in valid.items() for text in header)
-    if size_bytes > MAX_HEADERS_BYTES:
-        raise InvalidArgument(f"headers total {size_bytes} bytes; the limit is {MAX_HEADERS_BYTES} bytes")
+    if len(items) > MAX_HEADERS and len(items) - len(valid.keys() & TRACE_HEADERS) > MAX_HEADERS:
+        raise InvalidArgument(f"headers has more than {MAX_HEADERS} items")
+    total_bytes = sum(len(text.encode()) for header in valid.items() for text in header)
+    if total_bytes > MAX_HEADERS_BYTES:
+        trace_bytes = sum(len(key) + len(valid[key].encode()) for key in TRACE_HEADERS if key in valid)
+        for label, size_bytes in (("headers", total_bytes - trace_bytes), ("trace headers", trace_bytes)):
+            if size_bytes > MAX_HEADERS_BYTES:
+                raise InvalidArgument(f"{label} total {size_bytes} bytes; the limit is {MAX_HEADERS_BYTES} bytes")
     return tuple(text for header in valid.items() for text in header) or None
 
 
 def _header_items(headers: Mapping[str, str]) -> list[tuple[str, str]]:
     try:
         if isinstance(headers, Mapping):
-            return [(key, value) for key, value in islice(headers.items(), MAX_HEADERS + 1)]
+            return [(key, value) for key, value in islice(headers.items(), MAX_HEADERS + len(TRACE_HEADERS) + 1)]
     except MemoryError:
         raise
     except Exception as error:  # noqa: BLE001  # a user-defined mapping can raise anything
@@ -505,8 +512,8 @@ def _header_items(headers: Mapping[str, str]) -> list[tuple[str, str]]:
 
 def _header_value(key: str, value: str) -> str:
     text = _text("a header value", value)
-    if not text.isprintable():
-        raise InvalidArgument(f"header {short_repr(key)} must be printable text, not {short_repr(text)}")
+    if not text.isprintable() and (char := unprintable(text)):
+        raise InvalidArgument(f"header {short_repr(key)} must be printable text, not {short_repr(text)}; remove {char}")
     return text
 
 

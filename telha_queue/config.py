@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from telha_queue._text import DURATION_EXAMPLES, parse_duration, unprintable, unquote
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.scope import exact_text
 
 ENV_PREFIX = "TELHA_JOBS_"
+# Kubernetes and Docker links set these for any service whose name is, or starts with, telha-jobs.
+_SERVICE_VARIABLE = r"(.+_)?(service_host|service_port(_.+)?|port(_[0-9]+_(tcp|udp|sctp).*)?|name|env_.+)"
 DURABILITIES = ("sync", "group", "os")
 
 MAX_SECS = 10 * 365 * 24 * 3600
@@ -22,6 +26,8 @@ MAX_UNIQUE_KEY_BYTES = 255
 MAX_DETAIL_BYTES = 4096
 MAX_HEADERS = 16
 MAX_HEADERS_BYTES = 1024
+TRACE_HEADERS = ("traceparent", "tracestate")
+"""W3C trace context. It does not count against the header limits, and has MAX_HEADERS_BYTES of its own."""
 MAX_BATCH_JOBS = 1000
 MAX_BATCH_BYTES = 16 * 1024 * 1024
 MAX_CONTINUATION_BYTES = 1024 * 1024
@@ -110,14 +116,16 @@ class QueueConfig(_Settings):
     def from_env(cls, environ: Mapping[str, str] | None = None) -> QueueConfig:
         """Return the defaults overridden by TELHA_JOBS_* variables, such as TELHA_JOBS_LEASE_TTL_SECS=60.
 
-        Raises ConfigError if such a variable matches no setting or has an invalid value.
+        Durations may have units, as in 1h30m. Raises ConfigError if a variable has an invalid value or matches no
+        setting, except for those that Kubernetes and Docker set to describe a service.
         """
         variables = os.environ if environ is None else environ
         values: dict[str, Any] = {}
         for variable, text in variables.items():
             if variable.startswith(ENV_PREFIX):
                 field = variable[len(ENV_PREFIX) :].lower()
-                values[field] = _parse(variable, field, text)
+                if field in cls._fields or not re.fullmatch(_SERVICE_VARIABLE, field):
+                    values[field] = _parse(variable, field, unquote(text))
         return cls(**values)
 
     def replace(self, **changes: Any) -> QueueConfig:
@@ -135,10 +143,15 @@ def _parse(variable: str, field: str, text: str) -> float | str:
         return int(text)
     except ValueError:
         pass
+    unit = {"secs": "s", "ms": "ms"}.get(field.rpartition("_")[2])
     try:
-        return float(text)
+        if unit is None:
+            return float(text)
+        value = parse_duration(text, unit)
     except ValueError:
-        raise ConfigError(f"{variable} is not a number: {short_repr(text)}") from None
+        hint = f"; use a number or {DURATION_EXAMPLES}" if unit else ""
+        raise ConfigError(f"{variable} is not a number: {short_repr(text)}{hint}") from None
+    return int(value) if value.is_integer() else value
 
 
 def _validate(config: QueueConfig) -> dict[str, Any]:
@@ -181,10 +194,11 @@ def _validate_backoff_bases(by_kind: Mapping[str, int]) -> dict[str, int]:
     bases = {}
     for kind, base in by_kind.items():
         text = exact_text(kind)
-        if not text or not text.isprintable() or len(text.encode()) > MAX_KIND_BYTES:
+        char = unprintable(text or "")
+        if not text or char or len(text.encode()) > MAX_KIND_BYTES:
             raise ConfigError(
                 f"a kind in backoff_base_secs_by_kind must be printable text of 1 to {MAX_KIND_BYTES} bytes, "
-                f"not {short_repr(kind)}"
+                f"not {short_repr(kind)}" + (f"; remove {char}" if char else "")
             )
         if type(base) is not int or not 0 <= base <= MAX_SECS:
             raise ConfigError(

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import unicodedata
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID, uuid5
 
-from telha_queue.errors import InvalidScope
+from telha_queue._text import unprintable
+from telha_queue.errors import InvalidScope, short_repr
 
 NIL = UUID(int=0)
 SCOPE_BYTES = 32
@@ -121,6 +124,28 @@ def scope_as_stored(key: bytes, name: str | None) -> Scope:
         return Scope(key)
 
 
+def warn_if_lookalike(name: str, scope_of: Callable[[bytes], Scope]) -> None:
+    """Log a warning if `name` is new and differs from a stored name only by normalization or outer spaces.
+
+    `scope_of` looks up a key. Only likely spellings are tried, so the cost is independent of the number of scopes.
+    """
+    if scope_of(_key_of(name)).name is not None:
+        return
+    bare = name.strip()
+    forms = {bare, *(unicodedata.normalize(form, bare) for form in ("NFC", "NFD", "NFKC"))}
+    for other in sorted({spelling for form in forms for spelling in (form, f"{form} ", f" {form}")} - {name}):
+        if scope_of(_key_of(other)).name is not None:
+            import logging  # slow to import, and rarely needed
+
+            logging.getLogger("telha_queue").warning(
+                "new scope %a differs from scope %a only by Unicode normalization or outer spaces; "
+                "they are separate scopes, so use one spelling if they are the same tenant",
+                name,
+                other,
+            )
+            return
+
+
 _uuid_int = vars(UUID)["int"].__get__
 
 
@@ -144,8 +169,9 @@ def _validate_name(name: str) -> str:
     text = exact_text(name)
     if text is None:
         raise InvalidScope(f"a scope name must be a str, not {type(name).__name__}")
-    # isprintable() must come first: it rejects lone surrogates, which cannot be encoded.
-    if not text.isprintable() or not 0 < len(text.encode()) <= _MAX_NAME_BYTES:
+    if not text.isprintable() and (char := unprintable(text)):
+        raise InvalidScope(f"a scope name must be printable text, not {short_repr(text)}; remove {char}")
+    if not 0 < len(text.encode()) <= _MAX_NAME_BYTES:
         raise InvalidScope(f"a scope name must be printable text of 1 to {_MAX_NAME_BYTES} bytes")
     return text
 

@@ -1,14 +1,17 @@
-"""Argument parsers for click's `type=`. Invalid input raises CommandError."""
+"""Argument parsers for click's `type=`. Invalid input raises CommandError or a usage error."""
 
 from __future__ import annotations
 
+import os
+import re
 from collections.abc import Callable
 from datetime import datetime
 from typing import TypeVar
 
 import click
 
-from telha_queue.cli.exits import CommandError
+from telha_queue._text import DURATION_EXAMPLES, parse_duration, unquote
+from telha_queue.cli.exits import CommandError, print_error
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import UNTIL
 from telha_queue.render import parse
@@ -68,12 +71,38 @@ def integer(option: str, low: int, high: int | None = None) -> Callable[[str], i
     return convert
 
 
+def secs(text: str | float) -> float:
+    """Parse a number of seconds or a duration with units. Raises click's usage error, which names the option."""
+    try:
+        return parse_duration(str(text))
+    except ValueError:
+        raise click.BadParameter(f"{text!r} is not a number of seconds or {DURATION_EXAMPLES}") from None
+
+
+def path(text: str) -> str:
+    """Parse a path that may not have passed through a shell: remove outer whitespace and quotes, and expand `~`.
+
+    A path that exists as written is never changed, because it may hold jobs.
+    """
+    cleaned = os.path.expanduser(unquote(text))
+    if os.path.lexists(text):
+        if cleaned != text:
+            print_error(f"warning: using {text!r}, which exists and is not the same as {cleaned!r}")
+        return text
+    if not os.path.lexists(cleaned) and re.search(r"^\$[A-Z_]|\$[{(]|\s#\s", cleaned):
+        raise click.BadParameter(
+            f"{text!r} contains an unexpanded variable or a comment; "
+            "write the plain path, or create the directory first if this is its name"
+        )
+    return cleaned
+
+
 def unique_until(text: str) -> str | float:
     """Parse the lifetime of a unique key: a keyword or a number of seconds."""
     if text in UNTIL:
         return text
     try:
-        return float(text)
+        return parse_duration(text)
     except ValueError:
         raise CommandError(f"--unique-until must be {', '.join(UNTIL)} or a number of seconds, got {text!r}") from None
 
@@ -81,6 +110,6 @@ def unique_until(text: str) -> str | float:
 def timestamp(text: str) -> int:
     """Parse an ISO 8601 timestamp (UTC if it has no offset) into microseconds since the epoch."""
     try:
-        return microseconds(datetime.fromisoformat(text))
+        return microseconds(datetime.fromisoformat(text.strip()))
     except ValueError:
         raise CommandError(f"invalid timestamp {text!r}; use ISO 8601, such as 2026-12-01T08:30:00Z") from None

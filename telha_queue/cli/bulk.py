@@ -41,7 +41,7 @@ _OPTIONS = (
         help="Select jobs in this state.",
     ),
     click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Select kinds with this prefix; repeatable."),
-    click.option("--older-secs", type=float, metavar="SECS", help="Select jobs enqueued at least SECS ago."),
+    click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Select jobs enqueued at least SECS ago."),
     click.option("--error", metavar="TEXT", help="Select jobs whose last error or dead reason contains TEXT."),
     click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
     click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Process at most N jobs."),

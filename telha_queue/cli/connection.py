@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import click
 
+from telha_queue._text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
 from telha_queue.errors import CorruptionError, InvalidPath, Unauthenticated
@@ -72,6 +73,19 @@ def resolve_server(path: str | None) -> str | None:
     return server_at(require_path(path))
 
 
+def positional_path(directory: str) -> str:
+    """Treat a positional queue directory like --path: it overrides the environment, and conflicts with other flags."""
+    ctx = click.get_current_context()
+    command_line = click.core.ParameterSource.COMMANDLINE
+    if ctx.get_parameter_source("server") is command_line:
+        raise CommandError(f"pass the directory {directory} or --server, not both")
+    flag = ctx.params["path"] if ctx.get_parameter_source("path") is command_line else directory
+    if os.path.realpath(flag) != os.path.realpath(directory):
+        raise CommandError(f"pass the directory {directory} or --path {flag}, not both")
+    ctx.set_parameter_source("path", command_line)
+    return directory
+
+
 def server_at(directory: str) -> str | None:
     """Return the address of the server listening on the directory's default socket, or None."""
     socket = os.path.join(directory, _SOCKET_NAME)
@@ -84,7 +98,7 @@ def server_at(directory: str) -> str | None:
 
 def require_path(path: str | None) -> str:
     """Return `path`, or raise CommandError if none was configured."""
-    if not path and os.environ.get(SERVER_VARIABLE):  # only commands that cannot use a server get here
+    if not path and environment_value(SERVER_VARIABLE):  # only commands that cannot use a server get here
         raise directory_required(SERVER_VARIABLE)
     if not path:
         raise CommandError(f"no queue specified; pass --path DIR or set {PATH_VARIABLE}")
@@ -100,8 +114,8 @@ def directory_required(source: str) -> CommandError:
 def _connect(server: str) -> Queue:
     from telha_queue import connect
 
-    tls = os.environ.get(TLS_CA_VARIABLE, False)
-    token = os.environ.get(TOKEN_VARIABLE)
+    tls = unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
+    token = environment_value(TOKEN_VARIABLE)
     try:
         return connect(server, token=token, tls=tls, patience_secs=_SERVER_TIMEOUT_SECS)
     except Unauthenticated as error:
@@ -120,11 +134,7 @@ def _path_hint(path: str) -> str:
             return f"; run: mkdir -p {shlex.quote(parent)}"
     elif "create" in ctx.params and _is_missing_or_empty(path):
         return "; pass --create to create the queue"
-    from_environment = (
-        ctx.get_parameter_source("path") is click.core.ParameterSource.ENVIRONMENT
-        and ctx.params["path"] == path
-        and path not in ctx.params.get("locations", ())  # the arguments of telha snapshot
-    )
+    from_environment = ctx.get_parameter_source("path") is click.core.ParameterSource.ENVIRONMENT
     return f"; the path is from {PATH_VARIABLE if from_environment else 'the command line'}"
 
 

@@ -52,7 +52,7 @@ def result(path: str | None, as_json: bool, job_id: UUID, output: IO[bytes] | No
 @click.command()
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
-@click.option("--timeout-secs", type=float, metavar="SECS", help="Maximum time to wait; unlimited by default.")
+@click.option("--timeout-secs", type=arguments.secs, metavar="SECS", help="Maximum time to wait; unlimited by default.")
 def wait(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | None) -> None:
     """Wait for a job to finish.
 
@@ -73,7 +73,9 @@ def wait(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | No
 @click.command()
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
-@click.option("--timeout-secs", type=float, metavar="SECS", help="Maximum time to watch; unlimited by default.")
+@click.option(
+    "--timeout-secs", type=arguments.secs, metavar="SECS", help="Maximum time to watch; unlimited by default."
+)
 def watch(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | None) -> None:
     """Print a job's events as they happen, until it finishes.
 

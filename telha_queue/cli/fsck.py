@@ -6,17 +6,18 @@ import json
 
 import click
 
-from telha_queue.cli import exits, tables
-from telha_queue.cli.connection import open_queue
+from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.connection import open_queue, positional_path
 from telha_queue.cli.options import queue_options
 from telha_queue.render import scopes
+from telha_queue.render.text import plural
 from telha_queue.reports import Finding, FsckReport
 from telha_queue.scope import SCOPE_BYTES, scope_as_stored
 
 
 @click.command()
 @queue_options
-@click.argument("directory", metavar="[PATH]", required=False)
+@click.argument("directory", metavar="[PATH]", type=arguments.path, required=False)
 @click.option("--repair", is_flag=True, help="Rebuild index rows from the jobs and delete orphaned rows.")
 def fsck(path: str | None, as_json: bool, directory: str | None, repair: bool) -> None:
     """Check the consistency of the queue in PATH or --path.
@@ -24,7 +25,7 @@ def fsck(path: str | None, as_json: bool, directory: str | None, repair: bool) -
     Read-only unless --repair is given. Job rows are never changed or deleted. Exits with 0 if the queue is clean or
     fully repaired, and with 1 if problems remain.
     """
-    with open_queue(directory or path) as queue:
+    with open_queue(path if directory is None else positional_path(directory)) as queue:
         report = queue.fsck(repair=repair)
         names = scopes.ScopeNames.of(queue)
     if as_json:
@@ -50,7 +51,7 @@ def _show(report: FsckReport, names: scopes.ScopeNames) -> None:
         )
     remaining = sum(report.found.values()) - sum(report.repaired.values())
     summary = "clean" if not report.found else f"{sum(report.repaired.values())} repaired, {remaining} left"
-    click.echo(f"{report.jobs} jobs checked: {summary}")
+    click.echo(f"{plural(report.jobs, 'job')} checked: {summary}")
     if report.is_partial:
         exits.print_error("orphan check skipped: too many index rows are wrong; run with --repair, then check again")
 

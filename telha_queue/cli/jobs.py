@@ -34,7 +34,11 @@ _STATE_HELP = "pending, leased, completed or dead (aliases: runnable, running, d
 _LIST_HEADER = ("ID", "STATE", "PRI", "FAILS", "AGE", "KIND")
 
 _delay_option = click.option(
-    "--delay-secs", "--delay", type=float, metavar="SECS", help="Delay the job by SECS from now; 0 makes it due now."
+    "--delay-secs",
+    "--delay",
+    type=arguments.secs,
+    metavar="SECS",
+    help="Delay the job by SECS from now; 0 makes it due now.",
 )
 _not_before_option = click.option(
     "--not-before",
@@ -80,7 +84,7 @@ _not_before_option = click.option(
     type=arguments.integer("--max-attempts", 1, MAX_ATTEMPTS),
     help="Attempt limit for this job.",
 )
-@click.option("--expires-secs", type=float, metavar="SECS", help="Stop leasing the job SECS from now.")
+@click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Stop leasing the job SECS from now.")
 @click.option(
     "--depends-on", multiple=True, metavar="ID", type=arguments.job_id, help="Wait for job ID to complete; repeatable."
 )

@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import getpass
+import io
+import sys
 from collections.abc import Callable
 from typing import Any, TypeVar
 
 import click
 
+from telha_queue._text import environment_value
+from telha_queue.cli import arguments
 from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
 
 Command = TypeVar("Command", bound=Callable[..., Any])
@@ -15,6 +19,14 @@ Command = TypeVar("Command", bound=Callable[..., Any])
 ACTOR_VARIABLE = "TELHA_ACTOR"
 FALLBACK_ACTOR = "telha"
 _GROUP_KEY_PREFIX = "telha_queue.cli.group_option."  # in click's Context.meta
+
+
+class EnvironmentOption(click.Option):
+    """An option whose environment variable may have outer whitespace or quotes."""
+
+    def resolve_envvar_value(self, ctx: click.Context) -> str | None:
+        """Return the variable's value, or None if it is unset or empty."""
+        return environment_value(str(self.envvar))
 
 
 def _save_group_value(ctx: click.Context, param: click.Parameter, value: Any) -> None:
@@ -49,11 +61,17 @@ def _current_user() -> str:
 
 
 path_option = click.option(
-    "--path", metavar="DIR", envvar=PATH_VARIABLE, callback=_inherit, help=f"Queue directory (or ${PATH_VARIABLE})."
+    "--path",
+    metavar="DIR",
+    type=arguments.path,
+    envvar=PATH_VARIABLE,
+    callback=_inherit,
+    help=f"Queue directory (or ${PATH_VARIABLE}).",
 )
 server_option = click.option(
     "--server",
     metavar="ADDRESS",
+    cls=EnvironmentOption,
     envvar=SERVER_VARIABLE,
     callback=_save_server,
     expose_value=False,  # open_queue() reads it from the context
@@ -64,6 +82,7 @@ create_option = click.option("--create", is_flag=True, help="Create the queue if
 actor_option = click.option(
     "--actor",
     metavar="NAME",
+    cls=EnvironmentOption,
     envvar=ACTOR_VARIABLE,
     default=_current_user,
     help=f"Operator name to record. Defaults to ${ACTOR_VARIABLE}, then to the current user.",
@@ -92,17 +111,19 @@ def directory_options(command: Command) -> Command:
 def group_options(group: Command) -> Command:
     """Accept --path, --server and --json before the command name, as in `telha --path DIR jobs list`."""
     attributes: dict[str, Any] = {"callback": _save_group_value, "expose_value": False, "hidden": True}
-    for name in ("--path", "--server"):
-        group = click.option(name, **attributes)(group)
+    group = click.option("--path", type=arguments.path, **attributes)(group)
+    group = click.option("--server", **attributes)(group)
     return click.option("--json", "as_json", is_flag=True, **attributes)(group)
 
 
 def configure_logging(log_format: str) -> None:
-    """Log to stderr at INFO level, in the format chosen by --log-format."""
+    """Log to stderr in UTF-8 at INFO level, in the format chosen by --log-format."""
     import logging
 
     from telha_queue.worker.logs import JsonFormatter, KeyValueFormatter
 
+    if isinstance(sys.stderr, io.TextIOWrapper):
+        sys.stderr.reconfigure(encoding="utf-8", errors="backslashreplace")
     handler = logging.StreamHandler()
     handler.setFormatter(JsonFormatter() if log_format == "json" else KeyValueFormatter())
     logging.basicConfig(level=logging.INFO, handlers=[handler])

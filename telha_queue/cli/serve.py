@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
+from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_directory, server_at
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import configure_logging, create_option, log_option, path_option
@@ -47,7 +48,9 @@ NO_ADDRESS = "none"
     type=click.Path(file_okay=False),
     help="Directory for snapshots (default: next to the queue directory).",
 )
-@click.option("--grace-secs", type=float, help="Time for in-flight requests to finish after SIGTERM (default 30).")
+@click.option(
+    "--grace-secs", type=arguments.secs, help="Time for in-flight requests to finish after SIGTERM (default 30)."
+)
 @log_option
 def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple[str, ...], **options: Any) -> None:
     """Serve a queue to other processes until SIGTERM or Ctrl-C.

@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING
 
 import click
 
-from telha_queue.cli.connection import open_directory, served_queue, server_at
+from telha_queue.cli import arguments
+from telha_queue.cli.connection import open_directory, positional_path, served_queue, server_at
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import json_option, queue_options
-from telha_queue.render.text import size, timestamp
+from telha_queue.render.text import plural, size, timestamp
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -20,7 +21,7 @@ if TYPE_CHECKING:
 
 @click.command()
 @queue_options
-@click.argument("locations", metavar="SRC DST | NAME", nargs=-1, required=True)
+@click.argument("locations", metavar="SRC DST | NAME", type=arguments.path, nargs=-1, required=True)
 def snapshot(path: str | None, as_json: bool, locations: tuple[str, ...]) -> None:
     """Create a point-in-time snapshot for telha restore.
 
@@ -30,7 +31,7 @@ def snapshot(path: str | None, as_json: bool, locations: tuple[str, ...]) -> Non
     *source, name = locations
     if len(source) > 1:
         raise CommandError("too many arguments; pass SRC DST, or NAME for a snapshot taken by the server")
-    if source and (server := server_at(source[0])) is not None:
+    if source and (server := server_at(positional_path(source[0]))) is not None:
         command = shlex.join(["telha", "snapshot", os.path.basename(name), "--server", server])
         raise CommandError(f"a server has {source[0]} open; to snapshot through it: {command}", LOCKED)
     with open_directory(source[0]) if source else _connect(path, name) as queue:
@@ -51,8 +52,8 @@ def _connect(path: str | None, name: str) -> Queue:
 
 @click.command()
 @json_option
-@click.argument("snapshot", metavar="SNAPSHOT")
-@click.argument("directory", metavar="DST")
+@click.argument("snapshot", metavar="SNAPSHOT", type=arguments.path)
+@click.argument("directory", metavar="DST", type=arguments.path)
 def restore(as_json: bool, snapshot: str, directory: str) -> None:
     """Create a queue in DST from a snapshot.
 
@@ -65,6 +66,6 @@ def restore(as_json: bool, snapshot: str, directory: str) -> None:
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))
         return
-    jobs = f"{report.jobs} jobs, {report.leases_ended} leases ended"
-    damaged = f", {report.corrupt} undecodable rows" if report.corrupt else ""
+    jobs = f"{plural(report.jobs, 'job')}, {plural(report.leases_ended, 'lease')} ended"
+    damaged = f", {plural(report.corrupt, 'undecodable row')}" if report.corrupt else ""
     click.echo(f"{report.directory}: {jobs}{damaged}; leases start at generation {report.generation_floor}")

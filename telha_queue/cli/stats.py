@@ -16,7 +16,7 @@ from telha_queue.job import JobState
 from telha_queue.render import counts, scopes
 from telha_queue.render.counts import STATES, ScopeCounts
 from telha_queue.render.pauses import as_json_of
-from telha_queue.render.text import age
+from telha_queue.render.text import age, plural
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -75,7 +75,7 @@ def _show(entries: list[ScopeCounts], kinds: dict[Scope, list[ScopeCounts]], tot
     for entry in entries:
         rows += [_row(entry), *map(_kind_row, kinds.get(entry.scope, []))]
     jobs = sum(total.values())
-    rows.append(tables.Row((*_cells(total), "", f"{_plural(len(entries), 'scope')}, {_plural(jobs, 'job')}")))
+    rows.append(tables.Row((*_cells(total), "", f"{plural(len(entries), 'scope')}, {plural(jobs, 'job')}")))
     header = (*(state.name for state in STATES), "WAIT", "SCOPE")
     tables.show(tables.Table(header, rows, right=(0, 1, 2, 3, 4), min_last_width=tables.ID_CHARS))
 
@@ -98,7 +98,3 @@ def _row(entry: ScopeCounts) -> tables.Row:
 
 def _cells(by_state: dict[JobState, int]) -> list[str]:
     return [str(by_state[state]) for state in STATES]
-
-
-def _plural(count: int, noun: str) -> str:
-    return f"{count} {noun}{'' if count == 1 else 's'}"

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
     show_default=True,
     help="Permission to grant; repeatable.",
 )
-@click.option("--expires-secs", type=float, metavar="SECS", help="Expire the token SECS from now.")
+@click.option("--expires-secs", type=arguments.secs, metavar="SECS", help="Expire the token SECS from now.")
 def create(
     path: str | None,
     as_json: bool,

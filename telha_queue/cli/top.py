@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
+from telha_queue.cli import arguments
 from telha_queue.cli.connection import served_queue
-from telha_queue.cli.exits import NO_QUEUE, print_error
+from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses
@@ -34,7 +35,7 @@ _PIPE_CHARS = 1000  # console width in a pipe, wide enough that nothing wraps
 
 
 @click.command()
-@click.option("--every-secs", default=1.0, show_default=True, help="Refresh interval.")
+@click.option("--every-secs", type=arguments.secs, default=1.0, show_default=True, help="Refresh interval.")
 @click.option("--once", is_flag=True, help="Print once and exit.")
 @queue_options
 @click.argument("addresses", metavar="[ADDRESS...]", nargs=-1)
@@ -48,6 +49,8 @@ def top(
     of the workers at those health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or
     Worker(health=...)). Press Ctrl-C to exit.
     """
+    if not 0.001 <= every_secs <= 86_400:
+        raise CommandError(f"--every-secs must be from 1ms to 1d, got {every_secs:g}; pass --once to print once")
     if not addresses:
         with served_queue(path) as queue:
             if as_json:

@@ -13,7 +13,14 @@ import click
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import LOCKED, CommandError, code_of
-from telha_queue.cli.options import configure_logging, create_option, log_option, path_option, server_option
+from telha_queue.cli.options import (
+    EnvironmentOption,
+    configure_logging,
+    create_option,
+    log_option,
+    path_option,
+    server_option,
+)
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import JobError, StoreLocked
 
@@ -30,10 +37,17 @@ if TYPE_CHECKING:
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
 @click.option("--concurrency", default=16, show_default=True, help="Maximum number of jobs running at once.")
 @click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful for short jobs.")
-@click.option("--grace-secs", default=30.0, show_default=True, help="Time for handlers to finish after SIGTERM.")
+@click.option(
+    "--grace-secs",
+    type=arguments.secs,
+    default=30.0,
+    show_default=True,
+    help="Time for handlers to finish after SIGTERM.",
+)
 @click.option(
     "--lease-ttl-secs",
-    type=float,
+    cls=EnvironmentOption,
+    type=arguments.secs,
     metavar="SECS",
     envvar=f"{ENV_PREFIX}LEASE_TTL_SECS",
     help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the queue's setting.",
@@ -56,9 +70,12 @@ def worker(
     queue and returns a Worker. A second signal ends the grace period early. Exits with 6 if unfinished jobs were
     released at shutdown, and with 7 after a fatal error.
     """
+    from telha_queue.worker.logs import enable_loggers
+
     configure_logging(log_format)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
     source = _import_target(target)
+    enable_loggers()
     with _open(path, create, target) as queue:
         instance = _build_worker(queue, source, scope=scope, health=health, **options)
         code = instance.run()

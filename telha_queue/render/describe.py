@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, last_error
 from telha_queue.render import scopes
 from telha_queue.render.parse import STATUSES
-from telha_queue.render.text import age, clipped, duration, size, timestamp
+from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
 from telha_queue.scope import Scope
 
 _PREVIEW_CHARS = 200
@@ -65,7 +65,7 @@ def _expiry_note(job: JobRecord, now_us: int) -> str:
 
 def dead_job_note(job: DeadJob, scope: Scope) -> str:
     """Describe a job that the reaper marked dead. `scope` is the job's scope with its name resolved."""
-    attempts = "1 attempt" if job.attempts == 1 else f"{job.attempts} attempts"
+    attempts = plural(job.attempts, "attempt")
     return (
         f"scope {scopes.label(scope)}; {dead_reason_label(job.dead_reason)}: {attempts}, last held by {job.worker_id}"
     )
@@ -106,7 +106,7 @@ def fields(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int 
     if job.unique_key is not None:
         rows.append(("unique", f"{job.unique_key}, {_until(job.unique_until or 0)}"))
     if job.depends_on:
-        dependencies = "1 job" if len(job.depends_on) == 1 else f"{len(job.depends_on)} jobs"
+        dependencies = plural(len(job.depends_on), "job")
         rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
     rows += [("header", f"{name}: {value}") for name, value in job.headers.items()]
     if job.continuation is not None:
@@ -164,7 +164,7 @@ def trail(job: JobRecord) -> list[TrailEntry]:
         since = "" if previous is None else _signed(event.at - _end(previous))
         entries.append(TrailEntry(timestamp(event.at), since, event.transition, _detail(event)))
         if previous is None and job.events_dropped:
-            entries.append(TrailEntry("", "", "…", f"{job.events_dropped} events dropped here"))
+            entries.append(TrailEntry("", "", "…", f"{plural(job.events_dropped, 'event')} dropped here"))
         previous = event
     return entries
 

@@ -37,8 +37,10 @@ def scope_of(text: str) -> Scope:
 
 
 def job_id_of(text: str) -> UUID:
-    """Parse `UUID` or `work_item:UUID`. Raises InvalidArgument."""
-    bare = text.removeprefix(_ID_PREFIX)
+    """Parse `UUID`, `{UUID}`, `urn:uuid:UUID` or `work_item:UUID`, in either case. Raises InvalidArgument."""
+    bare = text.strip().lower().removeprefix(_ID_PREFIX).removeprefix("urn:uuid:")
+    if bare.startswith("{") and bare.endswith("}"):
+        bare = bare[1:-1]
     if not _UUID.fullmatch(bare):
         raise InvalidArgument(f"{text!r} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab")
     return UUID(bare)

@@ -18,6 +18,13 @@ current_job: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None
 """The job whose handler is running in this thread or asyncio task."""
 
 
+def enable_loggers() -> None:
+    """Re-enable this package's loggers. By default, `dictConfig` and `fileConfig` disable all that already exist."""
+    for name, logger in logging.root.manager.loggerDict.copy().items():
+        if name.partition(".")[0] == "telha_queue" and isinstance(logger, logging.Logger):
+            logger.disabled = False
+
+
 def _fields(record: logging.LogRecord) -> dict[str, object]:
     fields: dict[str, object] = {
         "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
@@ -39,7 +46,7 @@ class JsonFormatter(logging.Formatter):
     """Formats each record as a single-line JSON object."""
 
     def format(self, record: logging.LogRecord) -> str:
-        return json.dumps(_fields(record), ensure_ascii=True, default=str)
+        return _to_json(_fields(record))
 
 
 class KeyValueFormatter(logging.Formatter):
@@ -51,4 +58,12 @@ class KeyValueFormatter(logging.Formatter):
 
 def _quote(text: str) -> str:
     plain = text.isprintable() and text and not set(' "=') & set(text)
-    return text if plain else json.dumps(text)
+    return text if plain else _to_json(text)
+
+
+def _to_json(value: object) -> str:
+    """Encode as JSON that keeps every script readable, and escapes whatever could break a line or affect a terminal."""
+    text = json.dumps(value, ensure_ascii=False, default=str)
+    if text.isprintable():
+        return text
+    return "".join(char if char.isprintable() else json.dumps(char)[1:-1] for char in text)

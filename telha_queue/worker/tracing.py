@@ -11,10 +11,11 @@ from collections.abc import Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any
 
+from telha_queue.config import MAX_HEADERS_BYTES, TRACE_HEADERS
 from telha_queue.job import JobRecord
+from telha_queue.worker.outcome import Failed, Outcome
 
 SYSTEM = "telha_queue"
-_HEADER_NAMES = ("traceparent", "tracestate")
 
 
 def current_headers() -> dict[str, str] | None:
@@ -25,12 +26,29 @@ def current_headers() -> dict[str, str] | None:
 
     headers: dict[str, str] = {}
     propagate.inject(headers)
-    return _trace_headers(headers) or None
+    headers = _trace_headers(headers)
+    if sum(len(name) + len(value) for name, value in headers.items()) > MAX_HEADERS_BYTES:
+        headers.pop("tracestate", None)  # optional vendor data
+    return headers or None
 
 
 def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[None]:
     """Return a span to wrap a handler in, or a no-op if tracing is inactive or `worker_id` is None."""
     return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else nullcontext()
+
+
+def record_outcome(outcome: Outcome) -> Outcome:
+    """Mark the current span as failed if a child process failed, which raises nothing here. Returns `outcome`."""
+    if isinstance(outcome, Failed) and _is_enabled():
+        from opentelemetry import trace
+
+        summary = outcome.error.partition("\n")[0]
+        name = summary.partition(":")[0]
+        error_type = outcome.cause if outcome.cause != "error" else "_OTHER" if " " in name else name
+        current = trace.get_current_span()
+        current.set_attribute("error.type", error_type)
+        current.set_status(trace.Status(trace.StatusCode.ERROR, summary))
+    return outcome
 
 
 def _is_enabled() -> bool:
@@ -46,18 +64,23 @@ def _consumer_span(record: JobRecord, worker_id: str) -> Iterator[None]:
     context = propagate.extract(_trace_headers(record.headers))
     attributes: dict[str, Any] = {
         "messaging.system": SYSTEM,
+        "messaging.operation.name": "process",
         "messaging.operation.type": "process",
         "messaging.destination.name": record.kind,
         "messaging.message.id": str(record.job_id),
-        "messaging.consumer.group.name": worker_id,
+        "messaging.client.id": worker_id,
         "telha.job.attempt": record.attempts + 1,
         "telha.scope": str(record.scope),
     }
     with tracer.start_as_current_span(
         f"process {record.kind}", context=context, kind=trace.SpanKind.CONSUMER, attributes=attributes
-    ):
-        yield
+    ) as current:
+        try:
+            yield
+        except BaseException as error:
+            current.set_attribute("error.type", type(error).__qualname__)
+            raise
 
 
 def _trace_headers(headers: Mapping[str, str]) -> dict[str, str]:
-    return {name: headers[name] for name in _HEADER_NAMES if name in headers}
+    return {name: headers[name] for name in TRACE_HEADERS if name in headers}

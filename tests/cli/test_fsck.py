@@ -33,7 +33,7 @@ def test_consistent_queue_is_clean(telha: Telha, open_queue: OpenQueue, path: Pa
         queue.enqueue(ACME, "x")
     for args in (("fsck",), ("fsck", path), ("fsck", "--repair")):
         result = telha(*args)
-        assert (result.exit_code, result.stdout, result.stderr) == (0, "1 jobs checked: clean\n", "")
+        assert (result.exit_code, result.stdout, result.stderr) == (0, "1 job checked: clean\n", "")
     document = json.loads(telha("fsck", "--json").stdout)
     assert document == {"clean": True, "jobs": 1, "partial": False, "found": {}, "repaired": {}, "findings": []}
 

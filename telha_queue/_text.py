@@ -1,0 +1,50 @@
+"""Rules for text that people type: the characters of a name, durations and environment values."""
+
+from __future__ import annotations
+
+import os
+import re
+import unicodedata
+
+# Characters of ordinary text that str.isprintable() rejects. None moves the cursor or changes the text direction.
+_ALSO_PRINTABLE = (
+    "[\u00a0\u1680\u2000-\u200a\u202f\u205f\u3000"  # no-break and other spaces
+    "\u180e\u200c\u200d"  # joiners
+    "\U000e0020-\U000e007f"  # tags, which spell regional flags
+    "\U0001f000-\U0001faff]"  # emoji, including those newer than this Python's Unicode database
+)
+_UNIT_MS = {"w": 604_800_000, "d": 86_400_000, "h": 3_600_000, "min": 60_000, "ms": 1, "m": 60_000, "s": 1000}
+_DURATION_PART = rf"([0-9]+(?:\.[0-9]+)?) ?({'|'.join(_UNIT_MS)}) ?"
+DURATION_EXAMPLES = "a duration such as 500ms, 90s, 5m, 1h30m or 1d"
+
+
+def unprintable(text: str) -> str | None:
+    """Describe the first character that a name must not contain, or return None if there is none."""
+    if text.isprintable():
+        return None
+    for index, char in enumerate(text):
+        if not char.isprintable() and not re.match(_ALSO_PRINTABLE, char):
+            categories = {"Cc": "a control character", "Cs": "a surrogate, from bytes that are not UTF-8"}
+            name = unicodedata.name(char, categories.get(unicodedata.category(char), "private or unassigned"))
+            return f"U+{ord(char):04X} ({name}) at index {index}"
+    return None
+
+
+def parse_duration(text: str, unit: str = "s") -> float:
+    """Convert a bare number of `unit`, or a duration such as 1h30m, to `unit`. Raises ValueError."""
+    text = text.strip()
+    if not re.fullmatch(f"(?:{_DURATION_PART})+", text):
+        return float(text)
+    total_ms = sum(float(number) * _UNIT_MS[suffix] for number, suffix in re.findall(_DURATION_PART, text))
+    return round(total_ms / _UNIT_MS[unit], 6)
+
+
+def unquote(text: str) -> str:
+    """Remove outer whitespace and quotes, which `docker --env-file` and files with CRLF line ends leave in a value."""
+    text = text.strip()
+    return text[1:-1] if len(text) > 1 and text[0] == text[-1] and text[0] in "'\"" else text
+
+
+def environment_value(variable: str) -> str | None:
+    """Return an environment variable after `unquote`, or None if it is unset or empty."""
+    return unquote(os.environ.get(variable, "")) or None
