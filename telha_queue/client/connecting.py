@@ -11,7 +11,8 @@ from typing import Any
 
 import grpc
 
-from telha_queue.client.address import ServerAddress
+from telha_queue._unix_socket import LENGTH_RULE, is_addressable
+from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import Connecting
 from telha_queue.client.async_transport import AsyncTransport
@@ -49,6 +50,10 @@ def _parse_address(address: str, token: str | None, tls: bool | str, patience_se
         raise ConfigError(
             f"an address must be unix:PATH or HOST:PORT, not {short_repr(address)}{_address_hint(address)}"
         )
+    if address.startswith(UNIX) and not is_addressable(address.removeprefix(UNIX)):
+        raise ConfigError(f"cannot connect to {address}: {LENGTH_RULE}")
+    if address.startswith(UNIX) and "," in os.path.basename(address):
+        raise ConfigError(f"cannot connect to {address}: gRPC does not allow a comma in a socket's name; rename it")
     return ServerAddress(address, token, _credentials(tls), patience_secs, None if isinstance(tls, bool) else tls)
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import os
 import select
-import socket
 import threading
 import time
 from collections import deque
@@ -16,6 +15,7 @@ from typing import Any, Self
 
 import grpc
 
+from telha_queue import _unix_socket
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.transport import Transport
 from telha_queue.wire import messages
@@ -104,11 +104,12 @@ class LocalTransport(Transport):
         if not self.greeting.local_socket:
             return None
         directory = os.path.dirname(self._address.target.removeprefix(UNIX))
-        sock = socket.socket(socket.AF_UNIX)
+        try:
+            sock = _unix_socket.connect(os.path.join(directory, self.greeting.local_socket), self._address.timeout_secs)
+        except OSError:
+            return None
         frames = FramedSocket(sock)
         try:
-            sock.settimeout(self._address.timeout_secs)
-            sock.connect(os.path.join(directory, self.greeting.local_socket))
             server_id = frames.receive()  # None if the server accepts no more connections
         except OSError:
             server_id = None

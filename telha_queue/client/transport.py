@@ -18,7 +18,8 @@ from weakref import WeakSet
 
 import grpc
 
-from telha_queue.client.address import ServerAddress
+from telha_queue._unix_socket import ShortPath, grpc_target
+from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.errors import (
     PayloadTooLarge,
     ServerUnreachable,
@@ -59,6 +60,7 @@ class Transport:
 
     def __init__(self, address: ServerAddress) -> None:
         self._address = address
+        self._socket_path = ShortPath(address.target.removeprefix(UNIX)) if address.target.startswith(UNIX) else None
         options = [
             ("grpc.max_receive_message_length", -1),
             ("grpc.max_send_message_length", -1),
@@ -139,6 +141,7 @@ class Transport:
 
     def _attempt(self, name: str, data: bytes, metadata: tuple[tuple[str, str], ...], **options: Any) -> Any:
         """Make one attempt. Raises grpc.RpcError if the call is rejected or the connection breaks."""
+        self._resolve_socket_path()
         return self._calls[name](data, metadata=metadata, **options)
 
     def wait(self, name: str, request: Any, wake_count: int) -> None:
@@ -238,9 +241,16 @@ class Transport:
 
     def _open_channel(self, options: list[tuple[str, int]]) -> Any:
         address = self._address
+        target = address.target if self._socket_path is None else grpc_target(self._socket_path.address)
         if address.credentials is None:
-            return self._grpc.insecure_channel(address.target, options)
-        return self._grpc.secure_channel(address.target, address.credentials, options)
+            return self._grpc.insecure_channel(target, options)
+        return self._grpc.secure_channel(target, address.credentials, options)
+
+    def _resolve_socket_path(self) -> None:
+        """Let the channel find a socket whose directory was created or replaced after the channel was opened."""
+        if self._socket_path is not None:
+            with suppress(OSError):  # the connection then fails and is diagnosed
+                self._socket_path.resolve()
 
     def _raise_unless_broken(self, rpc_error: grpc.RpcError) -> None:
         """Raise the queue error for a failed RPC. Returns only if the failure is a broken connection."""
@@ -287,6 +297,7 @@ class Transport:
         """Call Greet, retrying until the server replies or the timeout expires."""
         deadline = time.monotonic() + self._address.timeout_secs
         while True:
+            self._resolve_socket_path()
             remaining_secs = max(deadline - time.monotonic(), 0)
             options = {"metadata": self._headers, "timeout": remaining_secs, "wait_for_ready": True}
             greeting = self._start(
@@ -299,6 +310,7 @@ class Transport:
                     except grpc.FutureTimeoutError:
                         if self.is_closed:
                             raise StoreClosed from None
+                        self._resolve_socket_path()
             except grpc.RpcError as error:
                 rejection = queue_error_of(error)
                 if rejection is not None:

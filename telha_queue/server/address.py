@@ -7,10 +7,8 @@ import os
 from enum import Enum
 from typing import NamedTuple
 
+from telha_queue._unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.errors import ConfigError
-
-MAX_SOCKET_PATH_BYTES = 107
-"""The Linux limit for a Unix socket path."""
 
 
 class Exposure(Enum):
@@ -36,8 +34,10 @@ class Address(NamedTuple):
         """Parse `unix:PATH`, relative to the queue directory, or `HOST:PORT`. Port 0 picks a free port."""
         if text.startswith("unix:"):
             path = os.path.join(os.path.abspath(directory), text[5:])
-            if not text[5:] or "\0" in text or len(os.fsencode(path)) > MAX_SOCKET_PATH_BYTES:
-                raise ConfigError(f"a socket path must be 1 to {MAX_SOCKET_PATH_BYTES} bytes, not {path!r}")
+            if not text[5:] or "\0" in text:
+                raise ConfigError(f"unix: must be followed by a path without NUL characters, not {text[5:]!r}")
+            if not is_addressable(path):
+                raise ConfigError(f"cannot listen at unix:{path}: {LENGTH_RULE}")
             return cls(path)
         host, _, port = text.rpartition(":")
         if not host or not port.isascii() or not port.isdigit() or int(port) > 65535:

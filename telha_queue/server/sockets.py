@@ -3,59 +3,17 @@
 from __future__ import annotations
 
 import logging
-import os
 import resource
 import socket
 from contextlib import suppress
 
+from telha_queue._unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
-from telha_queue.server.directory import DirectoryHandle
-from telha_queue.worker.health import is_dead_socket
 
-BACKLOG = 128
-_SOCKET_MODE = 0o600
 _MAX_OPEN_FILES = 65_536
 
 _log = logging.getLogger("telha_queue.server")
-
-
-class SocketFile:
-    """The file of a Unix socket. It can still be created and removed after its directory is renamed."""
-
-    def __init__(self, path: str) -> None:
-        directory, self._name = os.path.split(path)
-        self._directory = DirectoryHandle(directory)
-
-    @property
-    def path(self) -> str:
-        """A path to the socket, valid only in this process."""
-        return self._directory.join(self._name)
-
-    def remove_stale(self) -> None:
-        """Remove a socket left by a killed server. Live sockets and other kinds of file are kept."""
-        if is_dead_socket(self.path):
-            self.remove()
-
-    def remove(self) -> None:
-        """Remove the file if it exists."""
-        with suppress(FileNotFoundError):
-            os.unlink(self.path)
-
-    def listen(self) -> socket.socket:
-        """Bind a listening socket to the file. Raises OSError."""
-        self.remove_stale()
-        sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
-        try:
-            # Linux creates the file with the socket's mode, so other users cannot connect before the chmod below.
-            os.fchmod(sock.fileno(), _SOCKET_MODE)
-            sock.bind(self.path)
-            os.chmod(self.path, _SOCKET_MODE)
-            sock.listen(BACKLOG)
-        except BaseException:
-            sock.close()
-            raise
-        return sock
 
 
 def listen(address: Address, file: SocketFile | None) -> socket.socket:

@@ -19,6 +19,7 @@ from contextlib import contextmanager
 from typing import Any, NamedTuple
 
 from telha_queue import _arguments as check
+from telha_queue._directory import DirectoryHandle
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -32,7 +33,6 @@ from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
 from telha_queue.server.access import NAME_SEPARATOR, Permission, Principal
-from telha_queue.server.directory import DirectoryHandle
 
 _log = logging.getLogger(__name__)
 FILE_NAME = "telha.tokens"

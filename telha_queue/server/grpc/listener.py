@@ -6,6 +6,7 @@ import logging
 import os
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
@@ -18,18 +19,17 @@ from grpc_health.v1.health_pb2_grpc import add_HealthServicer_to_server
 from grpc_reflection.v1alpha.reflection import SERVICE_NAME as REFLECTION_SERVICE
 from grpc_reflection.v1alpha.reflection import enable_server_reflection
 
+from telha_queue._unix_socket import SocketFile, grpc_target, is_addressable
 from telha_queue.errors import ConfigError
-from telha_queue.server.address import MAX_SOCKET_PATH_BYTES, Address
+from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_listener import LocalListener
 from telha_queue.server.grpc.service import JobsService
 from telha_queue.server.grpc.wait_limiter import WaitLimiter
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
-from telha_queue.server.sockets import SocketFile
 from telha_queue.wire.messages import POOL, SERVICE
 
-_SOCKET_UMASK = 0o177
 _SPARE_CALLS = 64
 _LOCAL_SUFFIX = ".local"
 """Appended to the gRPC socket's path to name the local socket."""
@@ -86,32 +86,32 @@ class GrpcListener:
 
     def open(self) -> None:
         """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
-        target = str(self._address)
-        if self._file is not None:
-            self._file.remove_stale()
-            target = f"unix:{self._file.path}"
-            if os.path.lexists(self._file.path):  # grpcio would replace a socket that is in use
-                raise ConfigError(f"cannot listen at {self._address}: Address already in use")
-        if self._local is not None:
-            self._local.open()
-        # The socket must be private from its creation. The umask is process-wide, but nothing else runs yet.
-        mask = os.umask(_SOCKET_UMASK)
         try:
-            if self._credentials is not None:
-                port = self._server.add_secure_port(target, self._credentials)
+            if self._file is not None:
+                self._bind_unix(self._file)
             else:
-                port = self._server.add_insecure_port(target)
-        except RuntimeError as error:
-            if self._local is not None:
-                self._local.close(0)
-            raise ConfigError(f"cannot listen at {self._address}: {error}") from None
-        finally:
-            os.umask(mask)
-        if self._file is None:
-            self._address = self._address._replace(port=port)
+                self._bind_tcp()
+        except (OSError, RuntimeError) as error:
+            raise ConfigError(f"cannot listen at {self._address}: {getattr(error, 'strerror', error)}") from None
         self._health.set("", HealthCheckResponse.SERVING)
         self._health.set(SERVICE, HealthCheckResponse.SERVING)
         self._server.start()
+
+    def _bind_unix(self, file: SocketFile) -> None:
+        with ExitStack() as on_failure:
+            with file.staged() as path:
+                if self._local is not None:
+                    self._local.open()
+                    on_failure.callback(self._local.close, 0)
+                self._server.add_insecure_port(grpc_target(path))
+            on_failure.pop_all()
+
+    def _bind_tcp(self) -> None:
+        if self._credentials is not None:
+            port = self._server.add_secure_port(self.address, self._credentials)
+        else:
+            port = self._server.add_insecure_port(self.address)
+        self._address = self._address._replace(port=port)
 
     def close(self, grace_secs: float) -> None:
         """Stop accepting calls and wait up to `grace_secs` for those in flight."""
@@ -129,7 +129,7 @@ class GrpcListener:
 def _local_address(address: Address) -> Address | None:
     """Return the local socket's address, or None for a TCP address or if the path would be too long."""
     path = f"{address.path}{_LOCAL_SUFFIX}"
-    if address.path is None or len(os.fsencode(path)) > MAX_SOCKET_PATH_BYTES:
+    if address.path is None or not is_addressable(path):
         return None
     return Address(path)
 

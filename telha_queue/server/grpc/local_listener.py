@@ -16,10 +16,11 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._unix_socket import SocketFile
 from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_connection import LocalConnection
-from telha_queue.server.sockets import SocketFile, listen
+from telha_queue.server.sockets import listen
 from telha_queue.wire.frames import FramedSocket
 
 _ACCEPT_RETRY_SECS = 1

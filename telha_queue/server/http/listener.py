@@ -11,6 +11,7 @@ from typing import Any
 
 import uvicorn
 
+from telha_queue._unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.http.app import make_app
@@ -18,7 +19,7 @@ from telha_queue.server.http.protocol import bounded_protocol
 from telha_queue.server.http.request_guard import RequestGuard
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
-from telha_queue.server.sockets import BACKLOG, SocketFile, listen
+from telha_queue.server.sockets import listen
 
 MAX_HEADER_BYTES = 64 * 1024
 

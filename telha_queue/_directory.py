@@ -18,7 +18,7 @@ class DirectoryHandle:
             descriptor = os.open(self.path, os.O_PATH | os.O_DIRECTORY | os.O_CLOEXEC)
         except OSError as error:
             raise path_error(self.path, error.errno) from None
-        weakref.finalize(self, os.close, descriptor)
+        weakref.finalize(self, os.close, descriptor).atexit = False  # exit handlers may still use the directory
         proc_path = f"/proc/self/fd/{descriptor}"
         self._stable_path = proc_path if os.path.isdir(proc_path) else self.path  # /proc may not be mounted
 
