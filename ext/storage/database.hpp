@@ -145,9 +145,9 @@ class Database {
   rocksdb::Status sync() noexcept { return synced_files_.sync_wals(); }
 
   // Records in the sync mark that rows up to `sequence` are durable. A later open fails if they are missing.
-  rocksdb::Status mark(uint64_t sequence) noexcept {
+  rocksdb::Status mark(uint64_t sequence, MarkTarget target = MarkTarget::kDisk) noexcept {
     synced_files_.advance_synced(sequence);
-    return synced_files_.write_mark();
+    return synced_files_.write_mark(target);
   }
 
   // Requires that no call is in progress and no iterator is alive. Column family handles must be destroyed before the

@@ -72,10 +72,8 @@ class SyncThread {
     while (!stop_cv_.wait_for(lock, interval, [this] { return is_stopping_; })) {
       if (is_group_mode) sync_if_dirty(&synced_sequence);  // even after a failed write, to persist earlier ones
       if (failure_->is_set()) continue;
-      // In mode `sync`, RocksDB publishes a sequence number only after the fsync.
-      if (!is_group_mode) synced_sequence = database_->newest_sequence();
       const auto now = std::chrono::steady_clock::now();
-      if (now - marked_at < kMarkInterval || synced_sequence == 0) continue;
+      if (now - marked_at < kMarkInterval) continue;
       marked_at = now;
       (void)database_->mark(synced_sequence);  // on failure the previous mark is still valid
     }
@@ -83,7 +81,8 @@ class SyncThread {
   }
 
   void sync_if_dirty(uint64_t* synced_sequence) noexcept {
-    if (is_dirty_.exchange(false)) (void)sync(synced_sequence);
+    if (!is_dirty_.exchange(false) || !sync(synced_sequence).ok()) return;
+    (void)database_->mark(*synced_sequence, MarkTarget::kPageCache);
   }
 
   const Settings* settings_;

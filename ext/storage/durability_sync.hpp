@@ -23,7 +23,7 @@ class GroupCommit {
  public:
   // Writes the batch, possibly merged with others, and blocks until it is durable. All writers in a group get the same
   // status. After an error, every write returns that error until reset().
-  rocksdb::Status write(const Database& database, rocksdb::WriteBatch* batch) noexcept {
+  rocksdb::Status write(Database& database, rocksdb::WriteBatch* batch) noexcept {
     Writer self{batch};
     std::unique_lock lock(mutex_);
     (tail_ == nullptr ? head_ : tail_->next) = &self;
@@ -77,7 +77,7 @@ class GroupCommit {
   };
 
   // Commits one group, then promotes the next waiting writer to leader. Releases `lock` while waiting and writing.
-  void lead(const Database& database, std::unique_lock<std::mutex>& lock) noexcept {
+  void lead(Database& database, std::unique_lock<std::mutex>& lock) noexcept {
     if (waiting_ < expected_) {
       group_ready_.wait_for(lock, fsync_time_, [this] { return waiting_ >= expected_; });
     }
@@ -87,6 +87,8 @@ class GroupCommit {
     lock.unlock();
     const auto started = Clock::now();
     const rocksdb::Status status = first_error_.ok() ? write_group(database, group) : first_error_;
+    // Mark the group before acknowledging it. The writes are durable even if this fails, and SyncThread retries it.
+    if (status.ok()) (void)database.mark(database.newest_sequence(), MarkTarget::kPageCache);
     const auto elapsed = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - started);
     lock.lock();
     if (first_error_.ok()) first_error_ = status;

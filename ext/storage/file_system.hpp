@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/process.hpp"
 #include "storage/sst_check.hpp"
 #include "storage/synced_files.hpp"
 
@@ -59,6 +60,7 @@ class QuotaFile final : public rocksdb::FSWritableFileOwnerWrapper {
 // will hit and report the same ones. An existing file is never opened: closing any descriptor of LOCK would release
 // this process's fcntl lock on it.
 inline void create_private_file(const std::string& path) noexcept {
+  reserve_standard_descriptors();
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file >= 0) {
     (void)::fchmod(file, 0600);  // regardless of the umask
@@ -181,6 +183,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   const char* Name() const override { return "TelhaWatchedFiles"; }
 
   IOStatus NewWritableFile(const std::string& path, const Options& options, WritableFile* out, Debug* debug) override {
+    reserve_standard_descriptors();
     rocksdb::Status sync_status = synced_files_->before_create(path);
     if (!sync_status.ok()) return rocksdb::status_to_io_status(std::move(sync_status));
     create_private_file(path);
@@ -196,6 +199,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   }
   IOStatus NewRandomAccessFile(const std::string& path, const Options& options,
                                std::unique_ptr<rocksdb::FSRandomAccessFile>* out, Debug* debug) override {
+    reserve_standard_descriptors();
     IOStatus status = target()->NewRandomAccessFile(path, options, out, debug);
     if (!status.ok() && path.ends_with("/CURRENT")) synced_files_->current_file_error = status;
     if (!status.ok() || !path.ends_with(".sst")) return status;
@@ -216,6 +220,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
   }
   IOStatus NewDirectory(const std::string& path, const rocksdb::IOOptions& options,
                         std::unique_ptr<rocksdb::FSDirectory>* out, Debug* debug) override {
+    reserve_standard_descriptors();
     IOStatus status = target()->NewDirectory(path, options, out, debug);
     if (!status.ok() || !synced_files_->is_store_directory(path)) return status;  // a snapshot has its own directory
     *out = std::make_unique<TrackingDirectory>(std::move(*out), synced_files_);

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "storage/crc32c.hpp"
+#include "storage/process.hpp"
 
 namespace telha {
 
@@ -63,6 +64,7 @@ class SyncMarkFile {
   int open(const std::string& directory, SyncMark* out) noexcept {
     close();
     const std::string path = directory + '/' + kName;
+    reserve_standard_descriptors();
     fd_ = ::open(path.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW);
     if (fd_ < 0 && errno == ENOENT) return create(directory, path);
     // A crashed owner may have left the newer slot unsynced. It must be durable before the older one is overwritten.
@@ -100,6 +102,7 @@ class SyncMarkFile {
   int create(const std::string& directory, const std::string& path) noexcept {
     if (const int error = sync_file(directory, O_DIRECTORY); error != 0) return error;
     const std::string temp_path = path + ".new";
+    reserve_standard_descriptors();
     fd_ = ::open(temp_path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
     if (fd_ < 0) return errno;
     generation_ = 0;

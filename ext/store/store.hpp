@@ -181,10 +181,10 @@ class Store : public StoreClock {
     reset_caches();
     rocksdb::Status rocks_status = database.open(settings, false, &data_loss);
     if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
+    if (rocks_status.ok()) rocks_status = start_sync_thread();
     Phase next = Phase::kOpen;
     if (rocks_status.ok()) {
       failure.clear();
-      sync_thread_.start();
     } else {
       failure.replace(rocks_status);
       if (rocks_status.IsCorruption() || !database.open_read_only(settings).ok()) next = Phase::kDown;
@@ -258,6 +258,7 @@ class Store : public StoreClock {
   Status open_database(bool allow_data_loss) noexcept {
     rocksdb::Status rocks_status = database.open(settings, allow_data_loss, &data_loss);
     if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
+    if (rocks_status.ok()) rocks_status = start_sync_thread();
     if (!rocks_status.ok()) {
       owner.release();
       return Status::from_read(std::move(rocks_status));
@@ -265,8 +266,14 @@ class Store : public StoreClock {
     random_state_ = (uint64_t{std::random_device{}()} << 32) | std::random_device{}();
     windows.set_ready_limit(settings.window_jobs);
     phase_.store(Phase::kOpen);
-    sync_thread_.start();
     return Status{};
+  }
+
+  // Closes the database on failure.
+  rocksdb::Status start_sync_thread() noexcept {
+    const rocksdb::Status status = sync_thread_.start();
+    if (!status.ok()) (void)database.close();
+    return status;
   }
 
   // Enters `phase` and waits for active calls to finish, then releases `lock` and stops the sync thread.

@@ -184,11 +184,8 @@ def test_bit_flip_after_sync_mark_is_detected_in_sync_mode(path, run_child, rng)
     run_child(
         """
 from pathlib import Path
-from sync_mark import read_sync_mark
 queue = Queue.open(PATH)
 queue.enqueue(ACME, "x")
-while not any(bytes and name.endswith(".log") for name, bytes in read_sync_mark(Path(PATH)).files.items()):
-    threading.Event().wait(0.1)
 old_mark = Path(PATH, "telha.mark").read_bytes()
 for n in range(200):
     queue.enqueue(ACME, "x", b"p" * 500)
@@ -198,7 +195,7 @@ os.kill(os.getpid(), signal.SIGKILL)
         old_mark,
         code=-9,
     )
-    mark.write_bytes(old_mark.read_bytes())  # as if all writes happened within a second of this sync mark
+    mark.write_bytes(old_mark.read_bytes())  # as if a power failure had lost the later updates
     [wal] = (file for file in path.glob("*.log") if file.stat().st_size)
     synced_bytes = read_sync_mark(path).files[wal.name]
     data = wal.read_bytes()

@@ -49,8 +49,8 @@ def test_per_call_sync_is_durable_on_return(path, durability):
             lambda **options: queue.complete(first if options else second, **options),
             lambda **options: queue.complete_many([others.pop()], **options),
         ):
-            assert not is_synced_after(call) or durability == "sync"
-            assert is_synced_after(lambda call=call: call(**sync_option)) or durability == "sync"
+            assert is_synced_after(call) == (durability == "sync")
+            assert is_synced_after(lambda call=call: call(**sync_option))
 
 
 def test_store_opens_after_write_by_ldb(path, ldb):

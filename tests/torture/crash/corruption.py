@@ -1,4 +1,4 @@
-"""The `damage` harness: flips a bit in, truncates or deletes one file of a closed queue, then opens the queue.
+"""The `damage` harness: flips a bit in, truncates or deletes one file of a closed or crashed queue, then opens it.
 
 The queue must be intact or report the corruption, either as a whole or row by row. Silently missing or altered jobs,
 inconsistent rows, crashes and hangs are failures.
@@ -15,14 +15,15 @@ from uuid import UUID
 from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope
 from tests.torture import children
 from tests.torture.crash.inspector import Inspection, Inspector
+from tests.torture.crash.live_copy import copy_live_directory
 from tests.torture.harness import Harness, Request, Result, total
 
 EXPECTED_ERRORS = ("CorruptionError", "CorruptRecord", "UnsupportedVersion", "StorageError", "InvalidPath")
 METHODS = ("flip", "cut", "delete")
 WEIGHTS = (12, 6, 1)
 JOBS = 240
-STORES = ("log", "tables", "both")
-"""Where the jobs are stored: in the WAL, in SST files, or half in each."""
+STORES = ("log", "tables", "both", "crashed")
+"""Where the jobs are stored: in the WAL, in SST files, half in each, or in the WAL of a crashed `sync` queue."""
 
 
 def run(request: Request) -> Result:
@@ -117,11 +118,13 @@ def _corrupt(path: Path, rng: Random) -> str:
 
 def _create_store(path: Path, kind: str) -> list[JobRecord]:
     """Create a store with jobs in every state. Small memtables put them in SST files, large ones in the WAL."""
-    buffers = {"log": [64 << 20], "tables": [64 << 10] * 2, "both": [64 << 10, 64 << 20]}[kind]
+    buffers = {"tables": [64 << 10] * 2, "both": [64 << 10, 64 << 20]}.get(kind, [64 << 20])
+    is_crashed = kind == "crashed"
+    source = path.with_suffix(".live") if is_crashed else path
     scope = Scope.named("acme")
     for session, memtable_bytes in enumerate(buffers):
-        config = QueueConfig(durability="os", memtable_bytes=memtable_bytes, max_attempts=1)
-        with Queue.open(path, config) as queue:
+        config = QueueConfig(durability="sync" if is_crashed else "os", memtable_bytes=memtable_bytes, max_attempts=1)
+        with Queue.open(source, config) as queue:
             for n in range(0, JOBS // len(buffers), 10):
                 payload = b"p" * (6000 if n % 40 == 0 else 300)
                 keys = [f"key {session} {n} {i}" if i % 2 else None for i in range(10)]
@@ -131,6 +134,8 @@ def _create_store(path: Path, kind: str) -> list[JobRecord]:
                 queue.fail(leases[3], "broken")
                 queue.checkpoint(leases[4], b"half way")
             jobs = [*queue.list(limit=1000)]  # reopening to list them would flush the WAL
+            if is_crashed:
+                copy_live_directory(source, path)
     return jobs
 
 
