@@ -1,7 +1,7 @@
 """Main program of a child process in the `ProcessPool`. Runs one handler at a time.
 
 The child never opens the queue: job operations go to the worker through a pipe, and the child exits when the pipe
-closes. It survives SIGINT and SIGTERM sent to the process group, because the worker coordinates the shutdown.
+closes. It survives SIGNALS sent to the process group, because the worker coordinates the shutdown.
 """
 
 from __future__ import annotations
@@ -21,11 +21,10 @@ from telha_queue.queue import Queue
 from telha_queue.worker import handler, pipe
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
-from telha_queue.worker.outcome import Outcome
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
-SIGNALS = (signal.SIGINT, signal.SIGTERM)
+SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
 
 
@@ -157,7 +156,17 @@ def _run_jobs(channel: _Channel, tasks: dict[str, tuple[str, str]], rules: Error
     task_cache: dict[str, AnyTask] = {}
     while True:
         job, backend = channel.jobs.get()
-        outcome = _run_job(job, tasks, task_cache, rules)
+        try:
+            if job.kind not in task_cache:
+                task_cache[job.kind] = pipe.import_task(*tasks[job.kind])
+            task = task_cache[job.kind]
+            has_timeout = task.limits.timeout_secs is not None or task.limits.progress_secs is not None
+        except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
+            outcome = classify_exception(error, rules)
+        else:
+            if has_timeout:
+                channel.send(pipe.encode_message(pipe.HELLO, backend.number))
+            outcome = handler.call(task, job, rules, worker_id=None)
         if os.getpid() != pid:
             os._exit(0)  # the handler forked and the fork returned; only the original process reports the outcome
         backend.close()
@@ -167,18 +176,11 @@ def _run_jobs(channel: _Channel, tasks: dict[str, tuple[str, str]], rules: Error
         channel.send(pipe.encode_outcome(backend.number, outcome))
 
 
-def _run_job(job: Job, tasks: dict[str, tuple[str, str]], task_cache: dict[str, AnyTask], rules: ErrorRules) -> Outcome:
-    try:
-        if job.kind not in task_cache:
-            task_cache[job.kind] = pipe.import_task(*tasks[job.kind])
-    except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
-        return classify_exception(error, rules)
-    return handler.call(task_cache[job.kind], job, rules, worker_id=None)
-
-
 def _install_signal_handlers() -> None:
     """Install no-op signal handlers. SIG_IGN would be inherited by programs that a task starts."""
     for number in SIGNALS:
+        if number == signal.SIGHUP and signal.getsignal(number) is signal.SIG_IGN:
+            continue  # under nohup, those programs must ignore it too
         signal.signal(number, lambda number, frame: None)
         signal.siginterrupt(number, False)
     os.register_at_fork(after_in_child=_restore_signal_handlers)
@@ -189,6 +191,8 @@ def _restore_signal_handlers() -> None:
     """Restore the defaults in processes forked by a task: a multiprocessing pool stops its workers by signal."""
     signal.signal(signal.SIGINT, signal.default_int_handler)
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
+    if signal.getsignal(signal.SIGHUP) is not signal.SIG_IGN:
+        signal.signal(signal.SIGHUP, signal.SIG_DFL)
 
 
 def _die() -> None:

@@ -8,7 +8,10 @@ from __future__ import annotations
 import asyncio
 import threading
 from collections.abc import Callable, Coroutine
+from contextvars import Context
 from typing import Any, Generic, TypeVar
+
+from telha_queue.worker.loop_executor import LoopExecutor
 
 T = TypeVar("T")
 
@@ -19,12 +22,23 @@ CANCEL_TIMEOUT_SECS = 5.0
 class EventLoop:
     """An event loop that starts on first use. Thread-safe; may also be called from the loop's own thread."""
 
-    def __init__(self) -> None:
+    def __init__(self, concurrency: int) -> None:
+        self._executor = LoopExecutor(concurrency)
         self._lock = threading.Lock()
         self._loop: asyncio.AbstractEventLoop | None = None
         self._is_stopped = False
         self._tasks: set[asyncio.Task[Any]] = set()
         """Strong references; asyncio keeps only weak ones."""
+
+    @property
+    def hung_threads(self) -> int:
+        """Number of `asyncio.to_thread` calls that are still running CANCEL_TIMEOUT_SECS after cancellation."""
+        return self._executor.count_hung(CANCEL_TIMEOUT_SECS)
+
+    @property
+    def is_stuck(self) -> bool:
+        """True if so many of those calls are hung that no more threads are replaced."""
+        return self.hung_threads >= self._executor.max_threads
 
     def start(
         self,
@@ -50,7 +64,7 @@ class EventLoop:
             loop.call_soon_threadsafe(self._shutdown, loop)
 
     def _spawn(self, loop: asyncio.AbstractEventLoop, invocation: _Invocation[Any]) -> None:
-        task = invocation.task = loop.create_task(invocation.handler())
+        task = invocation.task = loop.create_task(invocation.handler(), context=Context())
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
         task.add_done_callback(invocation.finish)
@@ -66,6 +80,7 @@ class EventLoop:
                 if self._is_stopped:
                     raise RuntimeError("the worker has stopped")
                 self._loop = asyncio.new_event_loop()
+                self._loop.set_default_executor(self._executor)  # closing the loop shuts it down
                 threading.Thread(target=self._run, args=(self._loop,), name="telha-loop", daemon=True).start()
             return self._loop
 

@@ -28,6 +28,8 @@ from telha_queue.worker.thread_pool import ThreadPool
 
 log = logging.getLogger("telha_queue.worker")
 
+STARTUP_SECS = 300
+"""How long a job with a timeout may wait for its process or the event loop, unless the timeout itself is longer."""
 _CANCELLED = Failed("the handler was cancelled")
 
 
@@ -62,19 +64,19 @@ class Executor:
         self._on_capacity = on_capacity
         self._lease_one = lease_one
         self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
-        self._loop = EventLoop()
+        self._loop = EventLoop(concurrency)
         self._hung_coroutines = 0
         self._processes = ProcessPool(tasks, rules)
 
     @property
     def abandoned(self) -> int:
         """Number of hung handlers: abandoned threads plus coroutines that ignored cancellation."""
-        return self._threads.abandoned + self._hung_coroutines
+        return self._threads.abandoned + self._loop.hung_threads + self._hung_coroutines
 
     @property
     def is_stuck(self) -> bool:
         """True if the limit on abandoned threads has been reached."""
-        return not self._threads.may_abandon()
+        return not self._threads.may_abandon() or self._loop.is_stuck
 
     def start(self, job: RunningJob) -> None:
         """Start a job that already holds a slot."""
@@ -91,7 +93,10 @@ class Executor:
         if not self._slots.claim_outcome(job):
             return
         limits = job.task.limits
-        if reason == "timeout":
+        if job.is_starting:
+            obstacle = "its process is still importing the task" if limits.is_process else "the event loop is blocked"
+            detail = f"did not start within {_startup_secs(job)} s: {obstacle}"
+        elif reason == "timeout":
             detail = f"ran longer than {limits.timeout_secs} s"
         else:
             detail = f"made no progress for {limits.progress_secs} s"
@@ -133,8 +138,20 @@ class Executor:
     def _call(self, job: RunningJob) -> Outcome:
         if job.task.limits.is_process:
             with tracing.span(job.record, self._worker_id):
-                return self._processes.run(job)
+                return self._processes.run(job, self._on_handler_start)
         return handler.call(job.task, job.handle, self._rules, self._worker_id)
+
+    async def _call_async(self, job: RunningJob) -> Outcome:
+        if job.has_outcome:  # it timed out or was released while the loop was blocked
+            return _CANCELLED
+        self._on_handler_start(job)
+        return await handler.call_async(job.task, job.handle, self._rules, self._worker_id)
+
+    def _on_handler_start(self, job: RunningJob) -> None:
+        """Replace the startup limit with the task's own timeouts."""
+        if job.is_starting and not job.has_outcome:
+            job.is_starting = False
+            self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
 
     def _start_on_loop(self, job: RunningJob) -> None:
         outcome = self._prepare(job)
@@ -142,7 +159,7 @@ class Executor:
             self._finish_on_loop(job, outcome)
             return
         job.stop = self._loop.start(
-            lambda: handler.call_async(job.task, job.handle, self._rules, self._worker_id),
+            lambda: self._call_async(job),
             lambda outcome: self._finish_on_loop(job, _CANCELLED if outcome is None else outcome),
             lambda: self._abandon_coroutine(job),
         )
@@ -160,7 +177,11 @@ class Executor:
                 return Done()
             limits = job.task.limits
             if limits.timeout_secs is not None or limits.progress_secs is not None:
-                self._monitor.set_timeouts(job, limits.timeout_secs, limits.progress_secs)
+                job.is_starting = limits.is_process or limits.is_async
+                if job.is_starting:
+                    self._monitor.set_timeouts(job, _startup_secs(job), None)
+                else:
+                    self._monitor.set_timeouts(job, limits.timeout_secs, limits.progress_secs)
         except Exception as error:  # noqa: BLE001  # a storage error or malformed tick header fails the attempt
             return Failed(format_error(error))
         return None
@@ -230,7 +251,7 @@ class Executor:
 
     def _abandon_thread(self, job: RunningJob) -> None:
         """Replace a hung thread, which cannot be killed. At most `concurrency` threads can be abandoned at a time."""
-        if self.is_stuck:
+        if not self._threads.may_abandon():
             log.error("job %s (%s): handler is hung and still occupies its slot", job.record.job_id, job.task.kind)
             return
         had_slot, next_job = self._slots.evict(job)
@@ -239,3 +260,7 @@ class Executor:
         self._threads.abandon(job.thread_id)
         log.error("job %s (%s): handler is hung; abandoning its thread", job.record.job_id, job.task.kind)
         self._refill_slot(next_job)
+
+
+def _startup_secs(job: RunningJob) -> float:
+    return max(STARTUP_SECS, job.task.limits.timeout_secs or 0, job.task.limits.progress_secs or 0)

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import asyncio
+import decimal
 import inspect
+from contextvars import Context, copy_context
 
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.worker import tracing
@@ -16,16 +18,26 @@ from telha_queue.worker.task import AnyTask
 _DONE = Done()
 
 
+def job_context() -> Context:
+    """Return a copy of the current context, so that the context variables set by one job do not reach the next."""
+    context = copy_context()
+    if context:  # the decimal context is changed in place, so it needs its own copy
+        context.run(lambda: decimal.setcontext(decimal.getcontext().copy()))
+    return context
+
+
 def call(task: AnyTask, job: Job, rules: ErrorRules, worker_id: str | None) -> Outcome:
     """Run a synchronous handler. Child processes pass no `worker_id` because the parent records the tracing span."""
-    token = current_job.set(job.record)
+    return job_context().run(_call, task, job, rules, worker_id)
+
+
+def _call(task: AnyTask, job: Job, rules: ErrorRules, worker_id: str | None) -> Outcome:
+    current_job.set(job.record)
     try:
         with tracing.span(job.record, worker_id):
             result = task.run(job)
     except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
         return classify_exception(error, rules)
-    finally:
-        current_job.reset(token)
     if inspect.iscoroutine(result):
         result.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)

@@ -15,7 +15,7 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import handler
 from telha_queue.worker.job import Job
-from telha_queue.worker.outcome import Done, Failed, Outcome, limit_result_size
+from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, limit_result_size, rejection_failure
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.task import AnyTask
@@ -85,7 +85,10 @@ def run_due(
         if scheduler.advance(record):
             outcome = _run_handler(queue, by_kind[record.kind], record, rules or ErrorRules(), worker_id)
         maybe_crash("handled")
-        result = _write_outcome(queue, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+        try:
+            result = _write_outcome(queue, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+        except REJECTIONS as error:
+            result = _write_outcome(queue, record, rejection_failure(outcome, error))
         maybe_crash("settled")
         results.append(result)
     return results
@@ -94,7 +97,7 @@ def run_due(
 def _run_handler(queue: Queue, task: AnyTask, record: JobRecord, rules: ErrorRules, worker_id: str) -> Outcome:
     job = Job(record, _InlineBackend(queue, record))
     if task.limits.is_async:
-        return asyncio.run(handler.call_async(task, job, rules, worker_id))
+        return handler.job_context().run(asyncio.run, handler.call_async(task, job, rules, worker_id))
     return handler.call(task, job, rules, worker_id)
 
 

@@ -7,9 +7,14 @@ import traceback
 from types import TracebackType
 from typing import NamedTuple
 
+from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UnsupportedByEngine
+
+REJECTIONS = (InvalidArgument, PermissionDenied, UnsupportedByEngine)
+"""Errors with which the queue or server permanently rejects an outcome while the lease remains valid."""
 MAX_ERROR_CHARACTERS = 3500
 """Limit on the stored error text. An event in the job's trail holds at most 4 KiB."""
 _SUMMARY_CHARACTERS = 1000
+_MAX_EXCEPTIONS = 8
 _PACKAGE_DIR = os.path.dirname(__file__)
 
 
@@ -45,16 +50,68 @@ def limit_result_size(outcome: Outcome, limit_bytes: int) -> Outcome:
     return outcome
 
 
+def rejection_failure(outcome: Outcome, error: JobError) -> Failed:
+    """Return the failure to record in place of a rejected outcome, which would otherwise count as a crash."""
+    if isinstance(outcome, Done):
+        return Failed(f"the result was rejected: {_summarize(error)}", retryable=False)
+    if isinstance(outcome, Failed):
+        original = outcome.error[:_SUMMARY_CHARACTERS]
+        return Failed(f"the failure was rejected: {_summarize(error)}\n{original}", retryable=False)
+    # Shutdown releases jobs without a delay, and such a job is not at fault.
+    return Failed(f"the release was rejected: {_summarize(error)}", retryable=outcome.delay_secs == 0)
+
+
 def format_error(error: BaseException) -> str:
-    """Return the exception's type and message, followed by as much of the end of its traceback as fits."""
-    message = error_message(error)
-    name = type(error).__qualname__
-    summary = (f"{name}: {message}" if message else name)[:_SUMMARY_CHARACTERS]
+    """Describe an exception, then its group members and causes, in at most MAX_ERROR_CHARACTERS.
+
+    Each has its type, message and notes, followed by as much of the end of its traceback as fits.
+    """
+    related = _related_errors(error)
+    omitted = len(related) - _MAX_EXCEPTIONS
+    if omitted > 0:  # keep both ends: the root cause comes last
+        del related[_MAX_EXCEPTIONS // 2 : -_MAX_EXCEPTIONS // 2]
+    sections: list[str] = []
+    remaining = MAX_ERROR_CHARACTERS
+    for index, (label, member) in enumerate(related):
+        gap = f"({omitted} more exceptions)\n" if omitted > 0 and index == _MAX_EXCEPTIONS // 2 else ""
+        sections.append(_format_section(gap + label, member, remaining // (len(related) - index)))
+        remaining -= len(sections[-1]) + 1
+    return "\n".join(sections)
+
+
+def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
+    """List the exception, its group members and its causes depth first, each once and with a label."""
+    found: dict[int, tuple[str, BaseException]] = {}
+    stack = [("", error)]
+    while stack:
+        label, error = stack.pop()
+        if id(error) in found:
+            continue
+        found[id(error)] = label, error
+        if error.__cause__ is not None:
+            stack.append(("Caused by ", error.__cause__))
+        elif error.__context__ is not None and not error.__suppress_context__:
+            stack.append(("While handling ", error.__context__))
+        if isinstance(error, BaseExceptionGroup):
+            stack.extend(("Group member ", member) for member in reversed(error.exceptions))
+    return list(found.values())
+
+
+def _format_section(label: str, error: BaseException, limit: int) -> str:
+    text = label + _summarize(error)[: limit // 2]
+    notes = vars(error).get("__notes__")
+    if isinstance(notes, (list, tuple)):
+        text += "".join(f"\n{note}" for note in notes if isinstance(note, str))[: limit // 4]
     if error.__traceback__ is None:
-        return summary
+        return text
     frames = "".join(traceback.format_tb(_skip_worker_frames(error.__traceback__))).rstrip()
-    remaining = MAX_ERROR_CHARACTERS - len(summary)
-    return f"{summary}\n{frames if len(frames) <= remaining else '...' + frames[3 - remaining :]}"
+    remaining = limit - len(text) - 1
+    return f"{text}\n{frames if len(frames) <= remaining else '...' + frames[3 - remaining :]}"
+
+
+def _summarize(error: BaseException) -> str:
+    name, message = type(error).__qualname__, error_message(error)
+    return (f"{name}: {message}" if message else name)[:_SUMMARY_CHARACTERS]
 
 
 def error_message(error: BaseException) -> str:

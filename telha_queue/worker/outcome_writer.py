@@ -1,7 +1,7 @@
 """Writes outcomes to the queue, batching those that arrive during the previous write.
 
 After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
-does not cause finished work to run again.
+does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from telha_queue.errors import (
 from telha_queue.job import Failure, JobRecord, JobState
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
-from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued
+from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import MAX_BATCH
 
@@ -117,7 +117,7 @@ class OutcomeWriter:
         if done:
             self._write(done, lambda part: self._queue.complete_many([e.job.record for e in part], late=self._late))
         if failed:
-            self._write(failed, lambda part: self._queue.fail_many([_to_failure(e) for e in part]))
+            self._write(failed, self._fail)
         for entry in batch:
             if entry.job.handle.is_completed:
                 entry.outcome = Done()  # `Job.completing` has committed; ignore any later error or timeout
@@ -126,8 +126,14 @@ class OutcomeWriter:
                 self._write([entry], self._release)
             elif isinstance(entry.outcome, Done) and entry.outcome.result is not None:
                 self._write([entry], self._complete)
+            if type(entry.result) is not JobRecord and isinstance(entry.result, REJECTIONS):
+                entry.outcome = rejection_failure(entry.outcome, entry.result)
+                self._write([entry], self._fail)
         self._keeper.end([entry.job.held for entry in batch])
         self._on_batch_done(batch)
+
+    def _fail(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
+        return self._queue.fail_many([_to_failure(entry) for entry in entries])
 
     def _release(self, entries: Sequence[OutcomeEntry]) -> list[JobRecord | JobError]:
         [entry] = entries

@@ -21,7 +21,7 @@ from telha_queue.worker.task import AnyTask
 
 # Worker to child.
 JOB, REPLY, LOST = b"j", b"r", b"l"
-# Child to worker.
+# Child to worker. HELLO is sent at startup and, with a job number, just before a handler that has a timeout.
 HELLO, CHECKPOINT, STATS, PROGRESS, LOG = b"h", b"c", b"s", b"p", b"o"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 

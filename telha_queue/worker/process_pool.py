@@ -14,7 +14,7 @@ import os
 import signal
 import socket
 import threading
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
@@ -23,6 +23,7 @@ from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from weakref import WeakSet
 
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, serve
@@ -56,8 +57,11 @@ class ProcessPool:
                 ) from error
             _live_pools.add(self)
 
-    def run(self, job: RunningJob) -> Outcome:
-        """Run the job in a child process. Blocks until the handler finishes or the child dies."""
+    def run(self, job: RunningJob, on_start: Callable[[RunningJob], None] = lambda job: None) -> Outcome:
+        """Run the job in a child process. Blocks until the handler finishes or the child dies.
+
+        If the task has a timeout, `on_start` is called once the child has imported it and is about to run the handler.
+        """
         try:
             body = pipe.encode_job(job.record)
         except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
@@ -67,7 +71,7 @@ class ProcessPool:
         except Exception as error:  # noqa: BLE001  # resource limit or missing permission
             return Failed(f"no process could be started: {format_error(error)}")
         try:
-            outcome = child.run(job, body)
+            outcome = child.run(job, body, on_start)
         except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
             outcome = child.failure_outcome(error)
         self._release(child)
@@ -125,7 +129,7 @@ _live_pools: WeakSet[ProcessPool] = WeakSet()
 
 @atexit.register
 def _stop_all() -> None:
-    """Kill the children of workers that were not stopped before the program exits."""
+    """Kill the children of workers that have not finished stopping when the program exits."""
     for pool in list(_live_pools):
         pool.stop()
 
@@ -137,6 +141,7 @@ class _Child:
     """
 
     def __init__(self, task_paths: dict[str, tuple[str, str]], rules: ErrorRules) -> None:
+        reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
         self._connection, child_end = context.Pipe()
         self._process = context.Process(
@@ -167,14 +172,14 @@ class _Child:
         self.pid = self._process.pid
         self._exit_fd = _open_exit_fd(self._process)
 
-    def run(self, job: RunningJob, body: bytes) -> Outcome:
+    def run(self, job: RunningJob, body: bytes, on_start: Callable[[RunningJob], None]) -> Outcome:
         """Run one job. Raises an exception of any type if the child dies or sends malformed data."""
         with self._lock:
             self._job = job
         job.stop = lambda: self._stop(job)
         try:
             # A timeout or shutdown may have decided the outcome before `stop` was set.
-            return Requeued() if job.has_outcome else self._communicate(job, body)
+            return Requeued() if job.has_outcome else self._communicate(job, body, on_start)
         finally:
             with self._lock:
                 self._job = None
@@ -226,7 +231,7 @@ class _Child:
             if self._job is job:
                 self.kill()
 
-    def _communicate(self, job: RunningJob, body: bytes) -> Outcome:
+    def _communicate(self, job: RunningJob, body: bytes, on_start: Callable[[RunningJob], None]) -> Outcome:
         self._job_number += 1
         self._outbox.put(pipe.encode_message(pipe.JOB, self._job_number, body))
         number = self._job_number
@@ -237,6 +242,8 @@ class _Child:
             tag, message_number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
             if tag == pipe.HELLO:
                 self._has_started = True
+                if message_number == number:
+                    on_start(job)
             elif tag == pipe.LOG:
                 _log(job if message_number == number else None, content)
             elif message_number > number:

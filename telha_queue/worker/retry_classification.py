@@ -61,8 +61,9 @@ class ErrorRules:
     """Rules that classify exceptions as retryable or permanent. Immutable.
 
     The most specific matching class in `permanent` or `transient` wins. If no class matches, the error is retryable if
-    its message contains one of `transient_texts`, which must be lower case. Otherwise `unknown` applies: "retry" or
-    "dead". Use `extended` to add to the default rules.
+    its message contains one of `transient_texts`, which must be lower case. Otherwise its `__cause__` is classified in
+    the same way and, if it has none, `unknown` applies: "retry" or "dead". An exception group is retryable if all of
+    its members are. Use `extended` to add to the default rules.
     """
 
     permanent: tuple[type[BaseException], ...] = ()
@@ -96,21 +97,49 @@ class ErrorRules:
 
     def passes(self, error: BaseException) -> bool:
         """Return True if the error is retryable."""
+        return all(is_retryable for _, is_retryable in self._verdicts(error))
+
+    def _verdicts(self, error: BaseException) -> list[tuple[BaseException, bool]]:
+        """Unwrap groups and unmatched wrappers. Returns the deciding exceptions, and whether each is retryable."""
+        verdicts, stack, seen = [], [error], set()
+        while stack:
+            error = stack.pop()
+            if id(error) in seen:
+                continue
+            seen.add(id(error))
+            if (is_retryable := self._match(error)) is not None:
+                verdicts.append((error, is_retryable))
+            elif isinstance(error, BaseExceptionGroup):
+                stack.extend(error.exceptions)
+            elif error.__cause__ is not None:
+                stack.append(error.__cause__)
+            else:
+                verdicts.append((error, self.unknown == "retry"))
+        return verdicts or [(error, self.unknown == "retry")]  # the causes form a cycle
+
+    def _match(self, error: BaseException) -> bool | None:
+        """Return whether this exception itself is retryable, or None if no rule matches it."""
+        if isinstance(error, (Permanent, Retry, Released)):
+            return not isinstance(error, Permanent)
         for error_class in type(error).__mro__:
+            if error_class in (Exception, BaseException) and isinstance(error, BaseExceptionGroup):
+                return None  # a catch-all rule applies to the members
             if error_class in self.permanent:
                 return False
             if error_class in self.transient:
                 return True
         text = error_message(error).lower()
-        return self.unknown == "retry" or any(part in text for part in self.transient_texts)
+        return True if any(part in text for part in self.transient_texts) else None
 
 
 def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:
-    """Convert a handler's exception into the outcome of its attempt."""
-    if isinstance(error, Released):
-        return Requeued(error.delay_secs)
-    if isinstance(error, Permanent):
+    """Convert a handler's exception into the outcome of its attempt. In a group, the longest delay applies."""
+    causes = [cause for cause, _ in rules._verdicts(error)]
+    releases = [cause.delay_secs for cause in causes if isinstance(cause, Released)]
+    if len(releases) == len(causes):
+        return Requeued(max(releases))
+    # A subclass may override `passes`, which must not overrule the handler's explicit choice.
+    if isinstance(error, Permanent) or not (isinstance(error, Retry) or rules.passes(error)):
         return Failed(format_error(error), retryable=False)
-    if isinstance(error, Retry):
-        return Failed(format_error(error), delay_secs=error.delay_secs)
-    return Failed(format_error(error), retryable=rules.passes(error))
+    delays = [cause.delay_secs for cause in causes if isinstance(cause, Retry) and cause.delay_secs is not None]
+    return Failed(format_error(error), delay_secs=max(delays, default=None))

@@ -18,8 +18,8 @@ class RunningJob:
     """A leased job with its task and execution state. Also implements `JobBackend` for the handler's `Job`."""
 
     __slots__ = (
-        "_throttle", "handle", "has_outcome", "held", "is_hung", "leased_ns", "queue", "record", "share", "started_ns",
-        "stop", "task", "thread_id", "wait_us",
+        "_throttle", "handle", "has_outcome", "held", "is_hung", "is_starting", "leased_ns", "queue", "record", "share",
+        "started_ns", "stop", "task", "thread_id", "wait_us",
     )  # fmt: skip
 
     def __init__(
@@ -41,6 +41,8 @@ class RunningJob:
         """Cancels the coroutine or kills the process. None for thread handlers, which cannot be stopped."""
         self.is_hung = False
         """True while a cancelled coroutine keeps running past the cancellation timeout."""
+        self.is_starting = False
+        """True while a job with a timeout waits for its child process or for the event loop."""
         self.thread_id = 0
         """ID of the thread that runs the handler, or 0."""
         self._throttle: ProgressThrottle | None = None

@@ -23,37 +23,34 @@ class ThreadPool(Generic[T]):
         self._run = run
         self._work: SimpleQueue[T | None] = SimpleQueue()
         self._lock = threading.Lock()
-        self._idle = 0
+        self._spare = 0
+        """Idle threads minus queued items. Negative while items wait for a thread."""
         self._count = 0
         self._last_number = 0
+        self._busy_ids: set[int] = set()
         self._abandoned_ids: set[int] = set()
 
     def submit(self, item: T) -> None:
         """Run the item in an idle or new thread, or queue it if the pool is full."""
         with self._lock:
-            if self._idle > 0:
-                self._idle -= 1  # reserve the thread before it wakes
-                start = False
-            else:
-                start = self._count < self._max_threads
-            if start:
-                self._count += 1
-                self._last_number += 1
-                number = self._last_number
-        if start:
-            threading.Thread(target=self._thread_main, args=(item,), name=f"{self._name}-{number}", daemon=True).start()
-        else:
-            self._work.put(item)
+            if self._spare <= 0 and self._count < self._max_threads:
+                self._add_thread_locked()
+            self._spare -= 1
+        self._work.put(item)
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""
         return len(self._abandoned_ids) < self._max_threads
 
     def abandon(self, ident: int) -> None:
-        """Remove a hung thread from the pool so that a new one can replace it."""
+        """Remove a hung thread from the pool so that a new one can replace it. Does nothing if it is idle by now."""
         with self._lock:
+            if ident not in self._busy_ids or ident in self._abandoned_ids:
+                return
             self._abandoned_ids.add(ident)
             self._count -= 1
+            if self._spare < 0:
+                self._add_thread_locked()
 
     @property
     def abandoned(self) -> int:
@@ -67,15 +64,23 @@ class ThreadPool(Generic[T]):
         for _ in range(count):
             self._work.put(None)
 
-    def _thread_main(self, item: T | None) -> None:
+    def _add_thread_locked(self) -> None:
+        self._last_number += 1
+        threading.Thread(target=self._thread_main, name=f"{self._name}-{self._last_number}", daemon=True).start()
+        self._count += 1
+        self._spare += 1
+
+    def _thread_main(self) -> None:
         ident = threading.get_ident()
-        while item is not None:
+        while (item := self._work.get()) is not None:
+            self._busy_ids.add(ident)
             self._run(item)
+            del item  # an idle thread must not keep a payload or result alive
             with self._lock:
+                self._busy_ids.discard(ident)
                 if ident in self._abandoned_ids:
                     self._abandoned_ids.discard(ident)
                     return
-                self._idle += 1
-            item = self._work.get()
+                self._spare += 1
         with self._lock:
             self._count -= 1

@@ -12,6 +12,7 @@ to the executor.
 
 from __future__ import annotations
 
+import atexit
 import logging
 import os
 import secrets
@@ -22,10 +23,12 @@ import sys
 import threading
 import time
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from types import FrameType
 from typing import Any, Self
 
 from telha_queue import _arguments as check
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -61,6 +64,7 @@ MAX_TASKS = 64
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
+_CLOSE_TIMEOUT_SECS = 5.0
 
 
 class Worker:
@@ -117,6 +121,7 @@ class Worker:
         self._reaper = reaper and not getattr(queue, "is_reaped", False)  # a server runs its own reaper
         self.counters = Counters([task.kind for task in tasks])
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or os.cpu_count() or 1)
+        reserve_standard_descriptors()
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
@@ -153,20 +158,26 @@ class Worker:
         self._is_started = False
         self._is_stopped = False
         self._is_hurried = False
-        self._is_drained = True
+        self._has_lost_queue = False
+        self._is_drained = False
         self._has_stopped = threading.Event()
-        self._health = None if health is None else HealthServer(self, health)
+        try:
+            self._health = None if health is None else HealthServer(self, health)
+        except BaseException:
+            self._keeper.close()
+            raise
         self.store_error: StorageError | None = None
         """The error that currently prevents leasing, or None."""
 
     def start(self) -> None:
-        """Start processing jobs in background threads.
+        """Start processing jobs in background threads, until `stop` is called, the queue closes or the program exits.
 
         Raises ConfigError if the worker was already started or stopped, or if the server does not allow it to lease.
         """
         with self._state_lock:
             if self._is_started or self._is_stopped:
                 raise ConfigError("this worker was already started or stopped; create a new Worker")
+            reserve_standard_descriptors()
             try:
                 self.queue.ready_ticket(self._scope)
             except (PermissionDenied, Unauthenticated, InvalidArgument) as error:
@@ -182,6 +193,8 @@ class Worker:
             if self._health is not None:
                 self._health.start()
             self._is_started = True
+            self.queue._before_close.add(self._on_queue_closing)
+            _started_workers.add(self)
         log.info("worker %s started for kinds %s", self.worker_id, ", ".join(self.counters.kinds))
 
     def stop(self, grace_secs: float | None = None) -> bool:
@@ -193,6 +206,8 @@ class Worker:
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
         if not self._is_started:
+            if is_first:
+                self._close_components()
             return True
         if not is_first:
             self._has_stopped.wait()
@@ -200,8 +215,28 @@ class Worker:
         try:
             self._is_drained = self._stop(self.grace_secs if grace_secs is None else grace_secs)
         finally:
+            self.queue._before_close.discard(self._on_queue_closing)
+            _started_workers.discard(self)
             self._has_stopped.set()
         return self._is_drained
+
+    def _on_queue_closing(self) -> None:
+        """Release all jobs without a grace period. If their leases expired instead, each would count as a crash."""
+        self.queue._before_close.discard(self._on_queue_closing)
+        _started_workers.discard(self)
+        if self._is_stopped:
+            self.hurry()
+        else:
+            self._has_lost_queue = True
+        # The thread bounds the wait: the server may be unreachable, or the caller may be a signal handler that
+        # interrupted the holder of one of the worker's locks.
+        thread = threading.Thread(target=self.stop, args=(0,), name="telha-stop", daemon=True)
+        try:
+            thread.start()
+        except RuntimeError:  # Python 3.12 cannot start threads at exit
+            self.stop(0)
+        else:
+            thread.join(_CLOSE_TIMEOUT_SECS)
 
     def _stop(self, grace_secs: float) -> bool:
         deadline = time.monotonic() + grace_secs
@@ -210,18 +245,26 @@ class Worker:
         prefetched = self._slots.stop()
         for job in prefetched:
             self._writer.put(job, Requeued())
-        is_drained = self._slots.wait_drained(deadline, should_abort=self._should_abort)
-        unfinished = [] if is_drained else self._slots.running()
-        for job in unfinished:
-            self._executor.requeue(job)
-        self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
-        all_written = not self._writer.is_alive and self.counters.total("unwritten") == 0
+        try:
+            self._slots.wait_drained(deadline, should_abort=self._should_abort)
+        except BaseException:  # Ctrl-C, or sys.exit() in a signal handler, ends only the grace period
+            self.hurry()
+            raise
+        finally:
+            unfinished = self._slots.running()
+            for job in unfinished:
+                self._executor.requeue(job)
+            self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
+            all_written = not self._writer.is_alive and self.counters.total("unwritten") == 0
+            self._close_components()
+        log.info("worker %s stopped; released %d jobs", self.worker_id, len(unfinished) + len(prefetched))
+        return not unfinished and all_written
+
+    def _close_components(self) -> None:
         self._keeper.close()
         self._executor.stop()
         if self._health is not None:
             self._health.stop()
-        log.info("worker %s stopped; released %d jobs", self.worker_id, len(unfinished) + len(prefetched))
-        return not unfinished and all_written
 
     def wait_idle(self, timeout_secs: float = 60) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
@@ -255,8 +298,9 @@ class Worker:
         self.stop()
 
     def run(self) -> int:
-        """Process jobs until SIGTERM or SIGINT, then shut down gracefully. A second signal ends the grace period.
+        """Process jobs until SIGTERM, SIGINT or SIGHUP, then shut down gracefully.
 
+        A further SIGTERM or SIGINT ends the grace period. SIGHUP is left alone if the program handles or ignores it.
         Must be called from the main thread. Shows a status line if stderr is a terminal. Returns an exit code:
 
             0  all handlers finished
@@ -268,23 +312,27 @@ class Worker:
 
         def on_signal(number: int, frame: FrameType | None) -> None:
             # Must not take a lock: the interrupted main thread may be holding it.
-            if signals:
+            if signals and number != signal.SIGHUP:  # a closing terminal can send SIGHUP twice
                 self.hurry()
             signals.append(number)
 
         old_handlers = {number: signal.signal(number, on_signal) for number in (signal.SIGTERM, signal.SIGINT)}
+        if signal.getsignal(signal.SIGHUP) is signal.SIG_DFL:
+            old_handlers[signal.SIGHUP] = signal.signal(signal.SIGHUP, on_signal)
+        reserve_standard_descriptors()
         wakeup_reader, wakeup_writer = socket.socketpair()
         wakeup_reader.setblocking(False)
         wakeup_writer.setblocking(False)
         old_wakeup_fd = signal.set_wakeup_fd(wakeup_writer.fileno(), warn_on_full_buffer=False)
-        status_line = StatusLine(self) if sys.stderr.isatty() else None
+        status_line = StatusLine(self) if _is_stderr_a_terminal() else None
         try:
             self.start()
-            while not signals and self.is_healthy:
+            while not signals and not self._is_stopped and self.is_healthy:
                 if status_line is not None:
-                    status_line.refresh()
+                    with suppress(OSError):  # the terminal has hung up
+                        status_line.refresh()
                 select.select([wakeup_reader], [], [], _HEALTH_CHECK_SECS)
-            is_unhealthy = not signals
+            is_unhealthy = not signals and not (self._is_stopped and self.is_healthy)
             is_drained = self.stop()
         finally:
             signal.set_wakeup_fd(old_wakeup_fd)
@@ -293,7 +341,8 @@ class Worker:
             wakeup_reader.close()
             wakeup_writer.close()
             if status_line is not None:
-                status_line.close()
+                with suppress(OSError):
+                    status_line.close()
         if is_unhealthy:
             return EXIT_UNHEALTHY if self.refusal is None else EXIT_REJECTED
         return EXIT_DRAINED if is_drained else EXIT_NOT_DRAINED
@@ -316,10 +365,10 @@ class Worker:
 
     @property
     def is_healthy(self) -> bool:
-        """False if an internal thread has exited unexpectedly or `concurrency` handler threads are hung."""
+        """False if the queue closed before `stop`, an internal thread has died or too many handler threads are hung."""
         components = (self._poller, self._writer, self._monitor)
         threads_ok = self._is_stopped or not self._is_started or all(component.is_alive for component in components)
-        return threads_ok and not self._executor.is_stuck
+        return threads_ok and not self._has_lost_queue and not self._executor.is_stuck
 
     @property
     def is_ready(self) -> bool:
@@ -348,6 +397,23 @@ class Worker:
         self.store_error = error
 
 
+_started_workers: set[Worker] = set()
+os.register_at_fork(after_in_child=_started_workers.clear)
+
+
+@atexit.register  # runs before the process pool's exit handler kills the children, which would count as crashes
+def _stop_all() -> None:
+    for worker in list(_started_workers):
+        worker._on_queue_closing()
+
+
+def _is_stderr_a_terminal() -> bool:
+    try:
+        return sys.stderr.isatty()
+    except (AttributeError, ValueError):  # a daemon's stderr may be None or closed
+        return False
+
+
 def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
     tasks = list(tasks)
     for task in tasks:
@@ -366,7 +432,8 @@ def _report_rejection(job: RunningJob, error: Exception) -> None:
     if job.handle.lost.reason == "cancelled":
         log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
     else:
-        log.warning("job %s: outcome rejected: %s", job.record.job_id, error)
+        reason = str(error).removeprefix(f"job {job.record.job_id}").lstrip(": ")
+        log.warning("job %s: outcome rejected: %s", job.record.job_id, reason)
 
 
 def _log_failure(job: JobRecord, failed: Failed) -> None:
