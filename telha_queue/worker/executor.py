@@ -138,7 +138,7 @@ class Executor:
     def _call(self, job: RunningJob) -> Outcome:
         if job.task.limits.is_process:
             with tracing.span(job.record, self._worker_id):
-                return self._processes.run(job, self._on_handler_start)
+                return tracing.record_outcome(self._processes.run(job, self._on_handler_start))
         return handler.call(job.task, job.handle, self._rules, self._worker_id)
 
     async def _call_async(self, job: RunningJob) -> Outcome:
@@ -173,8 +173,8 @@ class Executor:
             job.mark_lost()
             return Requeued()  # the queue rejects the release, so the job is counted as lost
         try:
-            if not self._scheduler.advance(job.record):
-                return Done()
+            if (skipped := self._scheduler.prepare(job.record)) is not None:
+                return skipped
             limits = job.task.limits
             if limits.timeout_secs is not None or limits.progress_secs is not None:
                 job.is_starting = limits.is_process or limits.is_async

@@ -81,8 +81,8 @@ def run_due(
     while records := queue.lease_many(scope, 1, kinds, worker_id=worker_id):
         record = records[0]
         maybe_crash("leased")
-        outcome: Outcome = Done()
-        if scheduler.advance(record):
+        outcome = scheduler.prepare(record)
+        if outcome is None:
             outcome = _run_handler(queue, by_kind[record.kind], record, rules or ErrorRules(), worker_id)
         maybe_crash("handled")
         try:

@@ -47,6 +47,7 @@ from telha_queue.worker.executor import Executor
 from telha_queue.worker.health import HealthServer
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.outcome import Failed, Requeued
 from telha_queue.worker.outcome_writer import OutcomeEntry, OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -174,6 +175,7 @@ class Worker:
 
         Raises ConfigError if the worker was already started or stopped, or if the server does not allow it to lease.
         """
+        enable_loggers()
         with self._state_lock:
             if self._is_started or self._is_stopped:
                 raise ConfigError("this worker was already started or stopped; create a new Worker")
@@ -188,13 +190,13 @@ class Worker:
                 pass
             if self._reaper:
                 self.queue.start_reaper()
+            self.queue._before_close.add(self._on_queue_closing)
+            _started_workers.add(self)
             for component in (self._writer, self._monitor, self._poller):
                 component.start()
             if self._health is not None:
                 self._health.start()
             self._is_started = True
-            self.queue._before_close.add(self._on_queue_closing)
-            _started_workers.add(self)
         log.info("worker %s started for kinds %s", self.worker_id, ", ".join(self.counters.kinds))
 
     def stop(self, grace_secs: float | None = None) -> bool:
@@ -222,11 +224,8 @@ class Worker:
 
     def _on_queue_closing(self) -> None:
         """Release all jobs without a grace period. If their leases expired instead, each would count as a crash."""
-        self.queue._before_close.discard(self._on_queue_closing)
-        _started_workers.discard(self)
-        if self._is_stopped:
-            self.hurry()
-        else:
+        self.hurry()
+        if not self._is_stopped:
             self._has_lost_queue = True
         # The thread bounds the wait: the server may be unreachable, or the caller may be a signal handler that
         # interrupted the holder of one of the worker's locks.
