@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import fcntl
 import os
 import shutil
 
@@ -79,7 +80,7 @@ def test_rejected_open_changes_no_files(owner, path):
     with pytest.raises(StoreLocked):
         Queue.open(path, OS_CONFIG)
     assert {file.name: (file.stat().st_size, file.stat().st_mtime_ns) for file in path.iterdir()} == before
-    assert (path / "telha.lock").read_text() == str(owner.pid)
+    assert (path / "telha.lock").read_text().split()[0] == str(owner.pid)
 
 
 @pytest.mark.parametrize("name", ["LOCK", "telha.lock"])
@@ -121,11 +122,32 @@ def test_deleted_lock_file_does_not_admit_second_owner(run_child, path):
         assert queue.counts()[JobState.PENDING] == 2
 
 
+@pytest.mark.parametrize(
+    ("contents", "pid"),
+    [
+        ("1\n{namespace}", 1),
+        ("1\npid:[7]", None),
+        ("{own_pid}\npid:[7]", None),
+        ("{own_pid}", None),  # an earlier release in another container
+        ("1", 1),
+        ("1\n", 1),  # an owner without /proc
+    ],
+)
+def test_pid_from_another_namespace_is_not_reported(path, contents, pid):
+    Queue.open(path, OS_CONFIG).close()
+    (path / "telha.lock").write_text(contents.format(namespace=os.readlink("/proc/self/ns/pid"), own_pid=os.getpid()))
+    with (path / "telha.lock").open() as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        with pytest.raises(StoreLocked, match="process 1;" if pid else "another container") as error:
+            Queue.open(path, OS_CONFIG)
+    assert error.value.pid == pid
+
+
 def test_invalid_lock_file_contents_are_ignored(path):
     Queue.open(path, OS_CONFIG).close()
     (path / "telha.lock").write_bytes(b"\xff nonsense\n" * 1000)
     with Queue.open(path, OS_CONFIG):
-        assert (path / "telha.lock").read_text() == str(os.getpid())
+        assert (path / "telha.lock").read_text() == f"{os.getpid()}\n{os.readlink('/proc/self/ns/pid')}"
         (path / "telha.lock").write_bytes(b"nonsense")
         with pytest.raises(StoreLocked) as error:
             Queue.open(path, OS_CONFIG)

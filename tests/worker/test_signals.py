@@ -16,12 +16,30 @@ ACME = Scope.named("acme")
 ROOT = Path(__file__).resolve().parents[2]
 CONFIG = QueueConfig(durability="os")
 PROGRAM = """
-import ctypes, os, sys, threading
+import ctypes, glob, os, sys, threading, time
 from telha_queue import Queue, QueueConfig, Scope
 from telha_queue.worker import Job, Worker, task
 
+TTL_US = 300_000
+
 def report_started():
     os.write(1, b"started\\n")
+
+def block_for_three_ttls(job, libc):
+    # Blocks until the WAL shows three renewals, and two more after three TTLs. The second of those began after them.
+    wal = os.open(max(glob.glob(sys.argv[1] + "/*.log")), os.O_RDONLY)
+    def wait_for_renewals(count):
+        for _ in range(count):
+            size = libc.lseek(wal, ctypes.c_long(0), os.SEEK_END)
+            while libc.lseek(wal, ctypes.c_long(0), os.SEEK_END) == size:
+                libc.usleep(1000)
+    report_started()
+    end_us = time.time_ns() // 1000 + 3 * TTL_US
+    wait_for_renewals(3)
+    while time.time_ns() // 1000 < end_us:
+        wait_for_renewals(1)
+    wait_for_renewals(2)
+    assert queue.find(job.record.job_id).lease_deadline > end_us
 
 @task("wait")
 def wait(job: Job) -> None:
@@ -35,16 +53,17 @@ def quick(job: Job) -> None:
 
 @task("hold_gil")
 def hold_gil(job: Job) -> None:
-    report_started()
-    ctypes.PyDLL(None).usleep(1_800_000)  # PyDLL does not release the GIL
+    sys.setswitchinterval(1000)  # no other thread can demand the GIL
+    block_for_three_ttls(job, ctypes.PyDLL(None))  # PyDLL does not release it
 
 @task("block_loop")
 async def block_loop(job: Job) -> None:
-    report_started()
-    threading.Event().wait(1.8)
+    block_for_three_ttls(job, ctypes.CDLL(None))
 
-queue = Queue.open(sys.argv[1], QueueConfig(durability="os", reaper_interval_secs=1))
-worker = Worker(queue, tasks=[wait, quick, hold_gil, block_loop], grace_secs=float(sys.argv[2]), lease_ttl_secs=0.6)
+queue = Queue.open(sys.argv[1], QueueConfig(durability="os"))
+tasks = [wait, quick, hold_gil, block_loop]
+# No reaper: a loaded machine can delay any renewal past the deadline.
+worker = Worker(queue, tasks=tasks, grace_secs=float(sys.argv[2]), lease_ttl_secs=TTL_US / 1e6, reaper=False)
 code = worker.run()
 queue.close()
 sys.exit(code)

@@ -1,0 +1,135 @@
+"""Queues in daemons and containers: closed standard streams, fresh volumes, other users and missing directories."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+
+from telha_queue import JobState, Queue, Scope, restore
+from telha_queue.errors import InvalidPath, StoreClosed
+
+AS_UNKNOWN_USER = """
+Queue.open(PATH + ".imports").close()  # the other user may be unable to read the source tree
+os.chdir(PATH)
+os.environ.clear()
+os.setgid(54321)
+os.setuid(54321)
+"""
+needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+
+
+@pytest.mark.parametrize(
+    "action",
+    [
+        "other = Queue.open(PATH + '.other')",
+        "queue.reopen()",
+        "for _ in range(50): queue.enqueue(ACME, 'fills_the_memtable', bytes(8000))",
+        "queue.snapshot(PATH + '.snapshot')",
+        "keeper = queue.keeper(); keeper.hold([queue.lease_next(ACME, worker_id='w')])",
+    ],
+)
+def test_output_to_closed_standard_streams_is_discarded(run_child, path, action):
+    program = f"""
+queue = Queue.open(PATH, QueueConfig(durability="os", memtable_bytes=65536))
+queue.enqueue(ACME, "kept")
+output = os.dup(1)
+os.closerange(0, 3)
+{action}
+for descriptor in range(3):
+    os.write(output, os.readlink(b"/proc/self/fd/%d" % descriptor) + b"\\n")
+    os.write(descriptor, b"warning" * 5000)
+queue.enqueue(ACME, "kept")
+os.kill(os.getpid(), signal.SIGKILL)
+"""
+    assert run_child(program, code=-9) == [os.devnull] * 3
+    with Queue.open(path) as queue:
+        assert sum(queue.counts(kinds="kept").values()) == 2
+
+
+def test_close_callbacks_can_use_the_queue_at_exit(run_child):
+    program = "queue = Queue.open(PATH)\nqueue._before_close.add(lambda: emit(queue.enqueue(ACME, 'last').kind))"
+    assert run_child(program) == ["last"]
+
+
+def test_failing_close_callback_does_not_keep_the_queue_open(path):
+    queue = Queue.open(path)
+    queue._before_close.add(lambda: 1 / 0)
+    with pytest.raises(ZeroDivisionError):
+        queue.close()
+    with pytest.raises(StoreClosed):
+        queue.counts()
+    queue.close()
+
+
+@pytest.mark.parametrize("name", ["lost+found", ".snapshot"])
+def test_volume_entries_are_ignored_and_kept(tmp_path, path, name):
+    (path / name).mkdir(parents=True)
+    with Queue.open(path) as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        queue.snapshot(tmp_path / "backup")
+    assert (path / name).is_dir()
+    (tmp_path / "backup" / name).mkdir()
+    restore(tmp_path / "backup", tmp_path / "restored")
+    with Queue.open(tmp_path / "restored") as queue:
+        assert queue.counts()[JobState.PENDING] == 1
+
+
+def test_unrelated_file_on_a_volume_is_named(path):
+    (path / "lost+found").mkdir(parents=True)
+    (path / "notes").touch()
+    with pytest.raises(InvalidPath, match="found 'notes'"):
+        Queue.open(path)
+
+
+@needs_root
+@pytest.mark.parametrize(
+    ("mode", "expected"),
+    [(0o2770, "opened"), (0o755, "belongs to uid 0, so run as that user or give uid 54321 access")],
+)
+def test_volume_root_of_another_user(run_child, path, mode, expected):
+    (path / "volume" / "lost+found").mkdir(0o700, parents=True)
+    path.chmod(0o755)
+    os.chown(path / "volume", 0, 54321)
+    (path / "volume").chmod(mode)
+    program = (
+        "try:\n    Queue.open('volume').close()\n    emit('opened')\nexcept InvalidPath as error:\n    emit(error)"
+    )
+    [output] = run_child(AS_UNKNOWN_USER + program)
+    assert output.endswith(expected)
+
+
+@needs_root
+def test_queue_works_without_proc_and_dev(run_child, path):
+    program = """
+Queue.open(PATH + ".imports").close()
+os.mkdir(PATH)
+try:
+    os.chroot(PATH)
+except PermissionError:
+    sys.exit()
+os.close(0)
+with Queue.open("/jobs") as queue:
+    assert os.path.samestat(os.fstat(0), os.stat("/"))
+    queue.enqueue(ACME, "x")
+    queue.snapshot("/backup")
+    try:
+        Queue.open("/jobs")
+    except StoreLocked as error:
+        emit(error.pid == os.getpid(), "this process" in str(error))
+"""
+    output = run_child(program)
+    if not os.listdir(path):
+        pytest.skip("chroot is not permitted")
+    assert output == ["True True"]
+
+
+def test_deleted_working_directory(tmp_path, path, monkeypatch):
+    (tmp_path / "release").mkdir()
+    monkeypatch.chdir(tmp_path / "release")
+    (tmp_path / "release").rmdir()
+    with Queue.open(path) as queue:
+        queue.snapshot(tmp_path / "backup")
+        for call in (Queue.open, queue.snapshot):
+            with pytest.raises(InvalidPath, match="working directory was deleted"):
+                call("relative")
