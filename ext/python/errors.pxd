@@ -39,7 +39,7 @@ cdef inline object error_of(
         return errors.JobAwaited(job)
     if status.code == CODE_CORRUPT:
         return errors.CorruptRecord(f"job {job}: {status.reason.decode()}" if job else status.reason.decode())
-    if status.code == CODE_UNSUPPORTED_VERSION:
+    if status.code == CODE_UNSUPPORTED_VERSION and status.rocks_status().ok():
         return errors.UnsupportedVersion("the data was written by a newer release; upgrade telha-queue to read it")
     if status.code == CODE_CLOSED:
         return errors.StoreClosed()
@@ -47,6 +47,8 @@ cdef inline object error_of(
         return forked_error()
     cdef bytes raw = status.rocks_status().ToString()
     text = (resolve_fd_paths(raw) if fd_path is None else raw.replace(fd_path, display_path)).decode(errors="replace")
+    if status.code == CODE_UNSUPPORTED_VERSION:
+        return errors.UnsupportedVersion(text.removeprefix("Not implemented: "))
     if status.code == CODE_WRITE_FAILED:
         text = f"an earlier write failed, so the queue rejects writes until it is reopened: {text}"
     outcome = "unknown" if status.outcome_unknown else "none"

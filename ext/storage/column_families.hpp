@@ -36,6 +36,8 @@ inline constexpr size_t kColumnFamilies = static_cast<size_t>(ColumnFamily::kCou
 inline constexpr std::array<const char*, kColumnFamilies> kColumnFamilyNames = {
     "default",  "jobs", "ids",    "idempotency", "payloads", "results",
     "expiries", "data", "unique", "links",       "archive",  "changes"};
+// The newest SST format that every supported RocksDB reads. RocksDB's default rises with its releases.
+inline constexpr uint32_t kSstFormatVersion = 5;
 inline constexpr size_t kArchiveBlockBytes = 32 << 10;  // large blocks compress similar records better
 // Key prefix of a priority band: scope, state, priority. Rows within a band are inserted in key order.
 inline constexpr size_t kBandBytes = 34;
@@ -71,6 +73,7 @@ inline rocksdb::CompressionType compression(ColumnFamily family) noexcept {
 inline rocksdb::ColumnFamilyOptions family_options(ColumnFamily family, const Settings& settings,
                                                    const std::shared_ptr<rocksdb::Cache>& cache) noexcept {
   rocksdb::BlockBasedTableOptions table;
+  table.format_version = kSstFormatVersion;
   table.block_cache = cache;
   // Index and filter blocks live in the block cache to bound memory. They are partitioned because a whole index is
   // larger than a cache shard and would never stay cached, which made each SST lookup take 150 us instead of 1 us.

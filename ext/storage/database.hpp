@@ -22,7 +22,9 @@
 #include "storage/open_check.hpp"
 #include "storage/settings.hpp"
 #include "storage/synced_files.hpp"
+#include "storage/version_check.hpp"
 #include "storage/wal_check.hpp"
+#include "storage/write_failure.hpp"
 
 namespace telha {
 
@@ -44,11 +46,19 @@ class BackgroundErrors : public rocksdb::EventListener {
     std::lock_guard lock(mutex_);
     // Keep NoSpace: the I/O errors that follow from a full disk do not name it as their cause.
     if (!error_.IsNoSpace() || !error->IsIOError()) error_ = *error;
+    if (failure_ != nullptr) failure_->set_if_first(error_);
   }
   void OnErrorRecoveryEnd(const rocksdb::BackgroundErrorRecoveryInfo& info) override {
     if (!info.new_bg_error.ok()) return;
     std::lock_guard lock(mutex_);
     error_ = rocksdb::Status();
+  }
+
+  // Records the pending error, and any later one, in `failure`.
+  void report_to(WriteFailure* failure) noexcept {
+    std::lock_guard lock(mutex_);
+    failure_ = failure;
+    if (!error_.ok()) failure_->set_if_first(error_);
   }
 
   rocksdb::Status error() const noexcept {
@@ -65,6 +75,7 @@ class BackgroundErrors : public rocksdb::EventListener {
  private:
   mutable std::mutex mutex_;
   rocksdb::Status error_;
+  WriteFailure* failure_ = nullptr;
 };
 
 // Writes a batch, waiting out write stalls. If a background error is pending during a stall, writes nothing and returns
@@ -96,6 +107,21 @@ class Database {
   // Adjusts the options just before opening. bench/baseline.cc uses it to measure alternative settings.
   using OptionsOverride = std::function<void(rocksdb::DBOptions*, rocksdb::ColumnFamilyOptions* jobs)>;
   void set_options_override(OptionsOverride callback) noexcept { options_override_ = std::move(callback); }
+
+  // Call before the first open(). Returns NotSupported if this build cannot read the directory, or an I/O error. Writes
+  // nothing. Missing and damaged files are left for open() to report.
+  rocksdb::Status check_version(const Settings& settings) noexcept {
+    const auto env = rocksdb::NewCompositeEnv(std::make_shared<NoDeleteFileSystem>(env_->GetFileSystem()));
+    rocksdb::DBOptions options = database_options(settings, false);
+    options.env = env.get();
+    std::string format;
+    rocksdb::Status status = version_check::sst_files(settings.path);
+    if (status.ok()) status = version_check::column_families(options, settings.path);
+    if (status.ok()) status = read_format_row(options, settings, &format);
+    if (status.ok()) status = version_check::format_version(format);
+    const bool is_rejected = status.IsNotSupported() || (status.IsIOError() && !status.IsPathNotFound());
+    return is_rejected ? status : rocksdb::Status::OK();
+  }
 
   // Opens or creates the database. Returns Corruption if data recorded in the sync mark is missing or damaged. With
   // `accept_loss`, opens anyway and describes the damage in `loss`.
@@ -130,6 +156,9 @@ class Database {
     if (!status.ok()) (void)close();
     return status;
   }
+
+  // Makes background errors set `failure` until the database is closed. Call after each open().
+  void report_background_errors(WriteFailure* failure) noexcept { background_errors_->report_to(failure); }
 
   // Opens for reads while the disk rejects writes. Replays the WAL into memory and writes nothing.
   rocksdb::Status open_read_only(const Settings& settings) noexcept { return open_rocksdb(settings, false, true); }
@@ -184,6 +213,23 @@ class Database {
 
  private:
   static constexpr int kCacheShardBits = 2;  // few shards: there are few threads, and a shard must fit large blocks
+
+  // Opens only the metadata column family, read-only. This is fast because WAL replay skips the rows of the others.
+  static rocksdb::Status read_format_row(rocksdb::DBOptions options, const Settings& settings,
+                                         std::string* format) noexcept {
+    WalGapFilter gap_filter;
+    options.wal_filter = &gap_filter;
+    options.max_file_opening_threads = 1;
+    const std::vector<rocksdb::ColumnFamilyDescriptor> families = {
+        {kColumnFamilyNames[0], family_options(ColumnFamily::kMeta, settings, nullptr)}};
+    std::vector<rocksdb::ColumnFamilyHandle*> handles;
+    std::unique_ptr<rocksdb::DB> db;
+    rocksdb::Status status = open_read_only_into(options, settings.path, families, &handles, &db);
+    if (!status.ok()) return status;
+    status = db->Get(rocksdb::ReadOptions(), handles[0], kFormatKey, format);
+    db->DestroyColumnFamilyHandle(handles[0]);
+    return status;
+  }
 
   rocksdb::Status open_rocksdb(const Settings& settings, bool is_new, bool read_only) noexcept {
     std::vector<rocksdb::ColumnFamilyDescriptor> families;

@@ -28,7 +28,18 @@ class SstCheck {
     return IOStatus::Corruption(path, "the footer or properties block of this SST file is damaged");
   }
 
+  // Returns the format version of a file with the extended footer of version 6 and later. Returns 0 for an older
+  // footer, and for one that is unreadable or evidently damaged.
+  static uint32_t extended_format_version(rocksdb::FSRandomAccessFile* file, uint64_t bytes) noexcept {
+    const std::string footer = SstCheck(file, bytes).read_footer();
+    if (footer.empty() || load_little_endian<uint32_t>(&footer[1]) != kExtendedMagic) return 0;
+    const auto version = load_little_endian<uint32_t>(&footer[41]);
+    return version <= kMaxPlausibleVersion ? version : 0;
+  }
+
  private:
+  static constexpr uint32_t kExtendedMagic = 0x007A003E;
+  static constexpr uint32_t kMaxPlausibleVersion = 13;  // one flipped bit turns version 6 into 14
   static constexpr uint64_t kFooterBytes = 53, kTrailerBytes = 5;
   static constexpr uint64_t kMaxBlockBytes = 64 << 10;  // metaindex and properties; normally about 1,000 bytes
   static constexpr uint64_t kMagic = 0x88E241B785F4CFF7;
@@ -40,10 +51,16 @@ class SstCheck {
 
   SstCheck(rocksdb::FSRandomAccessFile* file, uint64_t bytes) noexcept : file_(file), file_bytes_(bytes) {}
 
-  bool is_valid() noexcept {
-    if (file_bytes_ < kFooterBytes) return true;  // RocksDB itself reports a short file or a wrong magic number
+  // Returns an empty string unless the file ends in a footer with the right magic number.
+  std::string read_footer() noexcept {
+    if (file_bytes_ < kFooterBytes) return {};
     const std::string footer = read({file_bytes_ - kFooterBytes, kFooterBytes});
-    if (footer.empty() || load_little_endian<uint64_t>(&footer[45]) != kMagic) return true;
+    return !footer.empty() && load_little_endian<uint64_t>(&footer[45]) == kMagic ? footer : std::string();
+  }
+
+  bool is_valid() noexcept {
+    const std::string footer = read_footer();
+    if (footer.empty()) return true;  // RocksDB itself reports a short file or a wrong magic number
     BlockHandle metaindex;
     if (load_little_endian<uint32_t>(&footer[41]) >= 6) {  // format_version 6 stores only the metaindex size
       metaindex.bytes = load_little_endian<uint32_t>(&footer[13]);

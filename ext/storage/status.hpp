@@ -19,7 +19,7 @@ enum class StatusCode : int {
   kUniqueConflict,       // as above, and `state` is that job's state
   kAwaited,              // other jobs are blocked on this one
   kCorrupt,              // `reason` names what failed to decode
-  kUnsupportedVersion,
+  kUnsupportedVersion,   // `cause`, if any, has the message
   kClosed,
   kForked,
   kWriteFailed,  // rejected because an earlier write failed; `cause` is that error
@@ -53,6 +53,11 @@ struct Status {
   static Status from_write(rocksdb::Status rocks_status) noexcept {
     Status status = from_read(std::move(rocks_status));
     status.outcome_unknown = !status.ok();
+    return status;
+  }
+  static Status from_version_check(rocksdb::Status rocks_status) noexcept {
+    Status status = from_read(std::move(rocks_status));
+    if (status.rocks_status().IsNotSupported()) status.code = StatusCode::kUnsupportedVersion;
     return status;
   }
   static Status rejected(StatusCode code, uint64_t generation, uint8_t state) noexcept {

@@ -1,4 +1,4 @@
-// Records the first failed write, and probes whether the disk accepts writes again.
+// Records the first failed write, flush or compaction, and probes whether the disk accepts writes again.
 #pragma once
 
 #include <fcntl.h>

@@ -1,14 +1,14 @@
 """Configures and reads the change feed. See store/change_feed.hpp."""
 
-from libc.stdint cimport uint64_t
+from libc.stdint cimport uint8_t, uint64_t
 from libc.string cimport memcmp
 from libcpp.string cimport string
 
 from cache.cache cimport List, MutexLock, append_bytes, assign_bytes
 from record.keys cimport SCOPE_BYTES, get_be64, put_be64
-from storage.rocksdb cimport WriteBatch
-from storage.storage cimport CHANGES, Status
-from store.store cimport CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CallGuard, Cursor, FeedBounds, Store
+from storage.rocksdb cimport Slice, WriteBatch
+from storage.storage cimport CHANGES, Status, status_corrupt
+from store.store cimport CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CallGuard, Cursor, FeedBounds, Store
 
 cdef enum:
     # Maximum rows that one call scans, including those of other scopes.
@@ -62,7 +62,8 @@ cdef inline Status read_changes(
     """Append up to `limit` changes of a scope (NULL: all) with `after` < sequence number < `end`.
 
     Each item is the row key followed by its value. Advances `after` past the scanned rows. If the read started below
-    `oldest`, changes may have been trimmed and the caller must discard the result.
+    `oldest`, changes may have been trimmed and the caller must discard the result. A truncated row ends the
+    read, and is an error if it comes first.
     """
     cdef CallGuard guard
     cdef Cursor rows
@@ -77,9 +78,16 @@ cdef inline Status read_changes(
     rows.open_at(store, NULL, 0, start, CHANGE_NUMBER_BYTES)
     oldest[0] = store.observers.feed.bounds().oldest  # read after the iterator has fixed its snapshot
     while rows.valid() and out.size() < limit and scanned < MAX_SCAN_CHANGES:
+        if rows.key().size() != CHANGE_NUMBER_BYTES:  # a stray row, which stands for no change
+            rows.next()
+            continue
         sequence = get_be64(rows.key().data())
         if sequence >= end:
             break
+        if not _is_complete(rows.value()):
+            if scanned > 0:
+                return Status()
+            return status_corrupt(b"the next change in the feed is truncated; add 1 to `after` to skip it")
         if scope == NULL or memcmp(rows.value().data() + CHANGE_SCOPE_AT, scope, SCOPE_BYTES) == 0:
             assign_bytes(out.add(), rows.key().data(), CHANGE_NUMBER_BYTES)
             append_bytes(out.at(out.size() - 1), rows.value().data(), rows.value().size())
@@ -89,3 +97,9 @@ cdef inline Status read_changes(
     if out.size() < limit and scanned < MAX_SCAN_CHANGES:
         after[0] = max(after[0], end - 1)
     return rows.status()
+
+
+cdef inline bint _is_complete(const Slice& value) noexcept nogil:
+    """Whether a change row holds its fixed fields and the whole kind."""
+    cdef size_t kind_at = CHANGE_KIND_AT
+    return value.size() > kind_at and value.size() > kind_at + <uint8_t>value.data()[kind_at]

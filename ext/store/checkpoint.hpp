@@ -11,6 +11,7 @@
 
 #include "storage/status.hpp"
 #include "storage/synced_files.hpp"
+#include "storage/wakeup.hpp"
 #include "storage/wal_check.hpp"
 #include "store/store.hpp"
 
@@ -25,7 +26,10 @@ inline Status make_checkpoint(Store* store, const char* path, uint64_t* sequence
   rocksdb::Checkpoint* raw_checkpoint = nullptr;
   rocksdb::Status rocks_status = rocksdb::Checkpoint::Create(store->database.db(), &raw_checkpoint);
   const std::unique_ptr<rocksdb::Checkpoint> checkpoint(raw_checkpoint);
-  if (rocks_status.ok()) rocks_status = checkpoint->CreateCheckpoint(path, 0, sequence);
+  const auto create = [&] { rocks_status = checkpoint->CreateCheckpoint(path, 0, sequence); };
+  if (rocks_status.ok() && !run_with_wakeups(store->database.db(), create)) {
+    rocks_status = rocksdb::Status::IOError("cannot start a thread for the snapshot; raise the process's thread limit");
+  }
   return Status::from_read(std::move(rocks_status));
 }
 

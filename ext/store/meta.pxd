@@ -1,7 +1,7 @@
 """Store metadata: the format version, the persisted clock and the generation floor (minimum lease generation)."""
 
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
-from libc.string cimport memcmp
+from libc.string cimport memcmp, strlen
 from libcpp.memory cimport unique_ptr
 
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64, make_job_id, put_be64
@@ -15,6 +15,10 @@ from store.store cimport CallGuard, Cursor, Store
 
 cdef extern from "cache/clock.hpp" namespace "telha" nogil:
     void read_system_clocks(int64_t* wall_us, int64_t* monotonic_ns) noexcept
+
+cdef extern from "storage/version_check.hpp" nogil:
+    const char* FORMAT_KEY "telha::kFormatKey"
+    const char* FORMAT_VERSION "telha::kFormatVersion"
 
 cdef enum:
     CLOCK_BYTES = 8
@@ -45,20 +49,24 @@ cdef inline Status load_metadata(Store* store) noexcept nogil:
 
 
 cdef inline Status _check_format(Store* store, bint is_empty) noexcept nogil:
+    """Write or verify the format row. The check before opening cannot read it if the MANIFEST needed repair."""
     cdef PinnableSlice stored
     cdef Cursor jobs
     cdef WriteBatch batch
-    cdef Slice key = Slice(b"format", 6)
+    cdef Slice key = Slice(FORMAT_KEY, strlen(FORMAT_KEY))
+    cdef Slice version = Slice(FORMAT_VERSION, strlen(FORMAT_VERSION))
     cdef Status status = get_value(store, META, key, &stored)
     if status.code == CODE_NOT_FOUND and is_empty:
         jobs.open(store, NULL, 0)
+        if not jobs.status().ok():
+            return jobs.status()
         is_empty = not jobs.valid()
     if status.code == CODE_NOT_FOUND and is_empty:
-        batch.Put(store.database.family(META), key, Slice(b"1", 1))
+        batch.Put(store.database.family(META), key, version)
         return store.commit(&batch)
     if status.code == CODE_NOT_FOUND:
         return status_corrupt(b"the format row is missing")
-    if status.ok() and not (stored.size() == 1 and memcmp(stored.data(), b"1", 1) == 0):
+    if status.ok() and (stored.size() != version.size() or memcmp(stored.data(), version.data(), stored.size()) != 0):
         return status_of(CODE_UNSUPPORTED_VERSION)
     return status
 

@@ -156,6 +156,7 @@ class Store : public StoreClock {
     turns_.shut_down();
     drain_calls(lock, Phase::kClosing);
     if (has_clock() && !failure.is_set()) write_shutdown_rows(&database, last_seen_us(), &observers, &failure);
+    if (failure.is_set()) (void)database.sync();  // persist the writes that preceded the failure
     rocksdb::Status rocks_status = database.close();
     owner.release();
     lock.lock();
@@ -185,6 +186,7 @@ class Store : public StoreClock {
     Phase next = Phase::kOpen;
     if (rocks_status.ok()) {
       failure.clear();
+      database.report_background_errors(&failure);
     } else {
       failure.replace(rocks_status);
       if (rocks_status.IsCorruption() || !database.open_read_only(settings).ok()) next = Phase::kDown;
@@ -256,13 +258,15 @@ class Store : public StoreClock {
   enum class Phase { kNew, kOpen, kReopening, kDown, kClosing, kClosed };  // kDown: reads fail too
 
   Status open_database(bool allow_data_loss) noexcept {
-    rocksdb::Status rocks_status = database.open(settings, allow_data_loss, &data_loss);
-    if (rocks_status.ok()) rocks_status = load_observers(&database, data_loss, &observers);
-    if (rocks_status.ok()) rocks_status = start_sync_thread();
-    if (!rocks_status.ok()) {
+    Status status = Status::from_version_check(database.check_version(settings));
+    if (status.ok()) status = Status::from_read(database.open(settings, allow_data_loss, &data_loss));
+    if (status.ok()) status = Status::from_read(load_observers(&database, data_loss, &observers));
+    if (status.ok()) status = Status::from_read(start_sync_thread());
+    if (!status.ok()) {
       owner.release();
-      return Status::from_read(std::move(rocks_status));
+      return status;
     }
+    database.report_background_errors(&failure);
     random_state_ = (uint64_t{std::random_device{}()} << 32) | std::random_device{}();
     windows.set_ready_limit(settings.window_jobs);
     phase_.store(Phase::kOpen);

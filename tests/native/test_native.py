@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from tests.torture.native.sanitizers import CHECKS, COUNTS, KEEPER, RACES, build
+from tests.torture.native.sanitizers import CHECKS, COUNTS, KEEPER, NATIVE, RACES, build
 
 
 @pytest.fixture(scope="module")
@@ -70,3 +70,7 @@ def test_recount_includes_each_concurrent_write_once(program):
 @pytest.mark.parametrize("sanitizer", ["thread", "address,undefined"])
 def test_keeper_reports_each_hold_once_and_closes_cleanly(program, sanitizer, scenario):
     run(program(KEEPER, sanitizer), *scenario)
+
+
+def test_blocked_checkpoint_is_woken(program):
+    run(program(NATIVE / "wakeup.cc", "thread"))

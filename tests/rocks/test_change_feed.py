@@ -9,7 +9,7 @@ import pytest
 from sync_mark import read_sync_mark
 
 from telha_queue import Queue, QueueConfig, Scope, restore
-from telha_queue.errors import ChangesLost
+from telha_queue.errors import ChangesLost, CorruptRecord
 
 ACME = Scope.named("acme")
 
@@ -46,3 +46,20 @@ def test_restored_queue_rejects_cursors_of_original(path):
                 queue.changes(cursor)
         assert caught.value.oldest > last_cursor
         assert [change.kind for change in queue.changes(caught.value.oldest).changes] == ["c"]
+
+
+@pytest.mark.parametrize("length", [1, 57, 60])
+def test_truncated_change_is_reported_and_can_be_skipped(path, ldb, length):
+    with Queue.open(path, QueueConfig(durability="os")) as queue:
+        after = queue.keep_changes()
+        for kind in ("one", "two", "three"):
+            queue.enqueue(ACME, kind)
+    key, value = sorted(ldb.rows("changes").items())[1]
+    ldb.put("changes", key, value[:length])
+    ldb.put("changes", (after + 1).to_bytes(8, "big") + b"stray", value)
+    with Queue.open(path, QueueConfig(durability="os")) as queue:
+        page = queue.changes(after)
+        assert [change.kind for change in page.changes] == ["one"]
+        with pytest.raises(CorruptRecord, match="truncated"):
+            queue.changes(page.after)
+        assert [change.kind for change in queue.changes(page.after + 1).changes] == ["three"]
