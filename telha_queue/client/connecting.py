@@ -54,7 +54,24 @@ def _parse_address(address: str, token: str | None, tls: bool | str, patience_se
         raise ConfigError(f"cannot connect to {address}: {LENGTH_RULE}")
     if address.startswith(UNIX) and "," in os.path.basename(address):
         raise ConfigError(f"cannot connect to {address}: gRPC does not allow a comma in a socket's name; rename it")
-    return ServerAddress(address, token, _credentials(tls), patience_secs, None if isinstance(tls, bool) else tls)
+    return ServerAddress(
+        address, _parse_token(token), _credentials(tls), patience_secs, None if isinstance(tls, bool) else tls
+    )
+
+
+def _parse_token(token: object) -> str | None:
+    """Remove the byte order mark and outer whitespace of a token read from a file. Errors never include the token."""
+    if token is None:
+        return None
+    if not isinstance(token, str):
+        raise ConfigError(f"token must be a string, not {type(token).__name__}; read its file as text")
+    text = token.removeprefix("\ufeff").strip()
+    if invalid := re.search(r"[^ -~]", text):
+        raise ConfigError(
+            f"the token has U+{ord(invalid[0]):04X} at position {invalid.start() + 1}, but must be printable ASCII; "
+            "use only the token that telha token create printed"
+        )
+    return text
 
 
 def _address_hint(address: object) -> str:
