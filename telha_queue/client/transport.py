@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+import re
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -40,6 +41,8 @@ _CONNECTION_ERRORS = (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.CANCELLED)
 _CALLS_WITHOUT_TIMEOUT = ("Fsck", "Reopen")
 """Calls whose duration grows with the size of the queue."""
 _BUSY_RETRY_US = 1_000_000
+_TOO_LARGE = re.compile(r"message larger than max \((\d+) vs\. (\d+)\)")
+"""gRPC reports an oversized request with the same status code as overload."""
 
 
 class _Handshake(NamedTuple):
@@ -137,6 +140,8 @@ class Transport:
                 except grpc.RpcError as rpc_error:
                     self.reconnect(reconnect_count, rpc_error)
                 if not call.is_idempotent:
+                    if len(data) > self.greeting.max_message_bytes:  # PayloadTooLarge would imply that nothing changed
+                        raise StorageError("the server restarted; whether the call ran is unknown", outcome="unknown")
                     retry_headers = (headers.repeated(server_id, time.monotonic() - started_at),)
 
     def _attempt(self, name: str, data: bytes, metadata: tuple[tuple[str, str], ...], **options: Any) -> Any:
@@ -259,6 +264,8 @@ class Transport:
             raise error
         code, text = rpc_error.code(), f"{self._address.target}: {rpc_error.details()}"
         if code is grpc.StatusCode.RESOURCE_EXHAUSTED:
+            if sizes := _TOO_LARGE.search(text):
+                raise PayloadTooLarge("the request", size_bytes=int(sizes[1]), limit_bytes=int(sizes[2]))
             raise TooBusy(text)
         if code is grpc.StatusCode.DEADLINE_EXCEEDED:
             raise ServerUnreachable(f"no reply within {self._address.timeout_secs:g} s from {text}", outcome="unknown")

@@ -14,7 +14,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.session import SessionFactory
-from telha_queue.server.settings import ServerSettings
+from telha_queue.server.settings import ServerSettings, message_limit_bytes
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
@@ -89,7 +89,11 @@ def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) ->
         () if settings.grpc is None else (settings.grpc,) if isinstance(settings.grpc, str) else settings.grpc
     )
     sockets = 2 * len(grpc_addresses) + 1  # each gRPC address may also have a local socket; one more for HTTP
-    settings = replace(settings, max_connections=connection_limit(settings.max_connections, sockets))
+    settings = replace(
+        settings,
+        max_connections=connection_limit(settings.max_connections, sockets),
+        max_message_bytes=message_limit_bytes(settings, queue.config.max_payload_bytes),
+    )
     listeners: list[Listener] = []
     try:
         if grpc_addresses:

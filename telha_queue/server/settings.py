@@ -9,7 +9,9 @@ from telha_queue.errors import ConfigError, short_repr
 DEFAULT_GRPC = "unix:telha.sock"
 DEFAULT_HTTP = "127.0.0.1:8640"
 MAX_CONNECTIONS = 1024
-MAX_MESSAGE_BYTES = 64 * 1024 * 1024
+DEFAULT_MESSAGE_BYTES = 4 * 1024 * 1024
+MAX_MESSAGE_BYTES = 128 * 1024 * 1024
+_OTHER_FIELDS_BYTES = 1024 * 1024
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -37,8 +39,8 @@ class ServerSettings:
     """How long calls in flight may continue during shutdown."""
     max_connections: int = MAX_CONNECTIONS
     """Maximum connections per address."""
-    max_message_bytes: int = 4 * 1024 * 1024
-    """Maximum size of one request."""
+    max_message_bytes: int = DEFAULT_MESSAGE_BYTES
+    """Maximum size of one request. The default value grows to fit the queue's `max_payload_bytes`."""
     header_secs: float = 5
     """Timeout for receiving request headers or completing a TLS handshake."""
     idle_secs: float = 60
@@ -56,3 +58,10 @@ class ServerSettings:
             raise ConfigError(f"max_message_bytes must be at most {MAX_MESSAGE_BYTES}, not {self.max_message_bytes}")
         if self.tls_key is not None and self.tls_cert is None:
             raise ConfigError("tls_key requires a certificate: set tls_cert too")
+
+
+def message_limit_bytes(settings: ServerSettings, max_payload_bytes: int) -> int:
+    """Return the request size limit. By default it fits the largest payload, even in HTTP's base64 encoding."""
+    if settings.max_message_bytes != DEFAULT_MESSAGE_BYTES:
+        return settings.max_message_bytes
+    return max(DEFAULT_MESSAGE_BYTES, max_payload_bytes * 4 // 3 + _OTHER_FIELDS_BYTES)

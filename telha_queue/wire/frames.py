@@ -5,8 +5,12 @@ from __future__ import annotations
 import socket
 from contextlib import suppress
 
+from telha_queue.errors import PayloadTooLarge
+
 _LENGTH_BYTES = 4
 _READ_BYTES = 64 * 1024
+_ENVELOPE_BYTES = 64 * 1024
+"""Allowance for a call's name and headers, on top of the request size limit."""
 
 
 class FramedSocket:
@@ -23,7 +27,10 @@ class FramedSocket:
         self.socket.sendall(len(message).to_bytes(_LENGTH_BYTES, "little") + message)
 
     def receive(self) -> bytes | None:
-        """Return the next message, or None at end of stream. Raises OSError, also for an oversized message."""
+        """Return the next message, or None at end of stream.
+
+        Raises OSError, or PayloadTooLarge after discarding an oversized message, which leaves the connection usable.
+        """
         data = self._buffer or self.socket.recv(_READ_BYTES)
         while len(data) < _LENGTH_BYTES:
             chunk = self.socket.recv(_READ_BYTES)
@@ -31,9 +38,14 @@ class FramedSocket:
                 return None
             data += chunk
         size = int.from_bytes(data[:_LENGTH_BYTES], "little")
-        if self._max_bytes is not None and size > self._max_bytes:
-            raise OSError(f"a message of {size} bytes is too long; the limit is {self._max_bytes}")
         end = _LENGTH_BYTES + size
+        if self._max_bytes is not None and size > self._max_bytes + _ENVELOPE_BYTES:
+            while len(data) < end:
+                end -= len(data)
+                if not (data := self.socket.recv(_READ_BYTES)):
+                    return None
+            self._buffer = data[end:]
+            raise PayloadTooLarge("the request", size_bytes=size, limit_bytes=self._max_bytes)
         if len(data) < end:
             frame = bytearray(data)
             while len(frame) < end:

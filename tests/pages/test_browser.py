@@ -104,17 +104,19 @@ def test_live_updates_and_persistent_toggle(open_page: Callable[..., Page], queu
     expect(live).to_have_attribute("aria-pressed", "false")
 
 
-def test_live_refresh_keeps_details_open(
+def test_live_refresh_keeps_details_expanded_or_collapsed(
     open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
     for _ in range(2):
         make_dead_job("mail", "mailbox is full")
-    make_dead_job("index", "disk is full")
+        make_dead_job("index", "disk is full")
     page = open_page("/dead")
-    page.get_by_text("Example jobs").click()
-    make_dead_job("mail", "mailbox is full")
+    page.get_by_text("Example jobs").first.click()  # Only the first cause starts expanded.
+    page.get_by_text("Example jobs").last.click()
+    make_dead_job("index", "disk is full")
     expect(page.get_by_text("3 jobs, most recent")).to_be_visible()
-    expect(page.get_by_role("link", name="mail")).to_have_count(3)
+    expect(page.get_by_role("link", name="index")).to_have_count(0)
+    expect(page.get_by_role("link", name="mail")).to_have_count(2)
 
 
 def test_bulk_retry_shows_preview(

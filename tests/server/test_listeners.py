@@ -6,6 +6,7 @@ import os
 import socket
 import ssl
 import stat
+import threading
 from contextlib import ExitStack
 from pathlib import Path
 
@@ -18,11 +19,12 @@ from telha_queue.errors import ConfigError
 from telha_queue.server.access import Permission
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.serve import Server
+from telha_queue.server.session import Session
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.tokens import Tokens
-from tests.conftest import FAST_CONFIG
-from tests.server.conftest import HttpClientFactory, Serve
+from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
+from tests.server.conftest import Dial, HttpClientFactory, Serve
 
 
 @pytest.fixture(scope="module")
@@ -176,3 +178,23 @@ def test_failed_start_leaves_queue_usable(jobs: Queue, serve: Serve, directory: 
 def test_invalid_settings_rejected(wrong: dict[str, object]) -> None:
     with pytest.raises(ConfigError):
         ServerSettings(**wrong)  # type: ignore[arg-type]
+
+
+def test_http_close_abandons_requests_after_its_grace_period(
+    serve: Serve, dial: Dial, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    started, released, finished = threading.Event(), threading.Event(), threading.Event()
+
+    def paused(_: Session) -> list[object]:
+        started.set()
+        released.wait(TIMEOUT_SECS)
+        finished.set()
+        return []
+
+    monkeypatch.setattr(Session, "paused", paused)
+    server = serve(grpc=None, grace_secs=3600)
+    dial(server).sendall(b"GET /v1/paused HTTP/1.1\r\nHost: localhost\r\n\r\n")
+    assert started.wait(TIMEOUT_SECS)
+    server.listeners[0].close(0.01)
+    assert not finished.is_set()
+    released.set()

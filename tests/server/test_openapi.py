@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, Phase, given, settings
 from schemathesis.specs.openapi.checks import positive_data_acceptance
 
 from telha_queue import Queue
-from tests.server.conftest import ACME, Serve
+from tests.server.conftest import ACME, HttpClientFactory, Serve
 
 EXAMPLES = 12
 OPERATIONS = 11
@@ -23,6 +23,13 @@ def test_responses_conform_to_schema(jobs: Queue, serve: Serve) -> None:
     schema = schemathesis.openapi.from_url(f"{serve().listeners[-1].address}/openapi.json")
     results = [fuzz_operation(entry.ok()) for entry in schema.get_all_operations()]
     assert len(results) == OPERATIONS
+
+
+def test_schema_declares_bearer_tokens(http_client: HttpClientFactory) -> None:
+    document = http_client().get("/openapi.json").json()
+    scheme = document["components"]["securitySchemes"]["token"]
+    assert (scheme["type"], scheme["scheme"]) == ("http", "bearer")
+    assert document["security"] == [{"token": []}, {}]
 
 
 def fuzz_operation(operation: Any) -> None:

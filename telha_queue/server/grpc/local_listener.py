@@ -26,8 +26,6 @@ from telha_queue.wire.frames import FramedSocket
 _ACCEPT_RETRY_SECS = 1
 _SLOW_CALL_SECS = 0.02
 """A connection is detached if one of its calls takes longer than this."""
-_ENVELOPE_BYTES = 64 * 1024
-"""Allowance for a call's name and headers, on top of the request size limit."""
 
 
 class LocalListener:
@@ -88,7 +86,7 @@ class LocalListener:
                 if self._is_closing.wait(_ACCEPT_RETRY_SECS):
                     return
                 continue
-            frames = FramedSocket(sock, self._dispatcher.max_message_bytes + _ENVELOPE_BYTES)
+            frames = FramedSocket(sock, self._dispatcher.max_message_bytes)
             with self._lock, suppress(OSError):  # the client has disconnected
                 if len(self._connections) < self._max_connections:
                     frames.send(self._dispatcher.server_id.encode())

@@ -20,6 +20,8 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.http import health, queue, work_items
 from telha_queue.server.http.auth import Authenticator, check_route_parameters
 from telha_queue.server.http.errors import error_response, job_error_response
+from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
+from telha_queue.server.http.proxy import prefix_of
 from telha_queue.server.pages.site import Site
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
@@ -40,8 +42,7 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
         title="telha-queue",
         version=__version__,
         description=_DESCRIPTION,
-        docs_url=None,
-        redoc_url=None,
+        openapi_url=None,
         lifespan=lambda _: _lifespan(site, mcp_endpoint),
     )
     app.state.auth = Authenticator(sessions, exposure)
@@ -49,9 +50,12 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     for module in (work_items, queue):
         app.include_router(module.router, dependencies=[Depends(check_route_parameters)])
     app.include_router(health.router)
+    app.router.routes.append(Route("/openapi.json", _openapi))
     if mcp_endpoint is not None:
         app.router.routes.append(Route("/mcp", mcp_endpoint, methods=["POST"]))
     app.router.routes.extend(site.routes())
+    app.add_middleware(MethodMiddleware)
+    app.add_exception_handler(HTTPStatus.METHOD_NOT_ALLOWED, on_unrouted_method)
     app.add_exception_handler(JobError, _on_job_error)
     app.add_exception_handler(RequestValidationError, _on_validation_error)
     app.add_exception_handler(HTTPException, _on_http_error)
@@ -78,6 +82,17 @@ def _load_mcp_endpoint() -> McpEndpoint | None:
     return McpEndpoint()
 
 
+async def _openapi(request: Request) -> JSONResponse:
+    """Serve the OpenAPI document, with the security scheme and this client's base URL."""
+    document = dict(request.app.openapi())
+    scheme = {"type": "http", "scheme": "bearer", "description": "A token from `telha token create`."}
+    document["components"] = document["components"] | {"securitySchemes": {"token": scheme}}
+    document["security"] = [{"token": []}, {}]  # The empty alternative: local listeners may not require a token.
+    if prefix := prefix_of(request):
+        document["servers"] = [{"url": prefix}]
+    return JSONResponse(document)
+
+
 async def _on_job_error(request: Request, error: Any) -> JSONResponse:
     return job_error_response(error)
 
@@ -91,7 +106,7 @@ async def _on_validation_error(request: Request, error: Any) -> JSONResponse:
 
 
 async def _on_http_error(request: Request, error: Any) -> JSONResponse:
-    """Report framework errors: an unknown route, an unsupported method or an unparsable body."""
+    """Report framework errors: an unknown route or an unparsable body."""
     if error.status_code == HTTPStatus.BAD_REQUEST:
         return error_response(HTTPStatus.UNPROCESSABLE_ENTITY, "InvalidArgument", error.detail)
     name = HTTPStatus(error.status_code).phrase.replace(" ", "")

@@ -56,7 +56,6 @@ class HttpListener:
                 backlog=BACKLOG,
                 h11_max_incomplete_event_size=MAX_HEADER_BYTES,
                 timeout_keep_alive=max(1, round(settings.idle_secs)),
-                timeout_graceful_shutdown=max(1, round(settings.grace_secs)),
                 ssl_context_factory=tls,
             )
         )
@@ -81,6 +80,7 @@ class HttpListener:
     def close(self, grace_secs: float) -> None:
         """Stop accepting connections, and block until in-flight requests finish or the grace period ends."""
         self._app.state.auth.close()
+        self._server.config.timeout_graceful_shutdown = grace_secs  # type: ignore[assignment]  # a float works too
         self._server.should_exit = True
         if self._thread is not None:
             self._thread.join()

@@ -9,6 +9,7 @@ from __future__ import annotations
 import asyncio
 import ipaddress
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import Any
 
 from starlette.requests import Request
@@ -18,6 +19,7 @@ from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, Permi
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
+from telha_queue.server.http.proxy import public_scope
 from telha_queue.server.settings import ServerSettings
 
 PROBES = ("/healthz", "/readyz")
@@ -49,6 +51,7 @@ class RequestGuard:
         self._allowed_hosts = frozenset({"localhost", address.host.lower(), *map(str.lower, settings.hosts)})
         self._max_bytes = settings.max_message_bytes
         self._body_secs = settings.idle_secs
+        self._discard_secs = settings.header_secs
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Reject the request, or pass it to the application with its body buffered."""
@@ -60,15 +63,17 @@ class RequestGuard:
                 scope, receive, send
             )
             return
+        request, upload = Request(scope), _Upload(receive)
         try:
-            request = Request(scope)
             if self._checks_host and scope["path"] not in PROBES:
                 self._check_host_and_origin(request)
-            body = await self._read_body(request, receive)
+            body = await self._read_body(request, upload)
+        except PayloadTooLarge as error:
+            await self._reject_upload(error, upload, _with_default_headers(send))
         except JobError as error:
             await job_error_response(error)(scope, receive, _with_default_headers(send))
         else:
-            await self._app(scope, _replay_body(body, receive), _with_default_headers(send))
+            await self._app(public_scope(request), _replay_body(body, receive), _with_default_headers(send))
 
     def _grpc_hint(self) -> str:
         """Direct a gRPC client to the right address. Socket paths are not disclosed over the network."""
@@ -85,7 +90,7 @@ class RequestGuard:
         if origin is not None and origin.partition("://")[2] != host:
             raise PermissionDenied("cross-origin requests are not allowed: the Origin header must match Host")
 
-    async def _read_body(self, request: Request, receive: Receive) -> bytes:
+    async def _read_body(self, request: Request, upload: _Upload) -> bytes:
         """Read the whole body. Raises PayloadTooLarge (before reading, if possible), or InvalidArgument on timeout."""
         length = request.headers.get("content-length", "0")
         if length == "0" and "transfer-encoding" not in request.headers:
@@ -95,17 +100,25 @@ class RequestGuard:
         body = bytearray()
         try:
             async with asyncio.timeout(self._body_secs):
-                has_more = True
-                while has_more and size_bytes <= limit_bytes:
-                    message = await receive()
-                    body += message.get("body", b"")
+                while upload.has_more and size_bytes <= limit_bytes:
+                    body += await upload.read()
                     size_bytes = max(size_bytes, len(body))
-                    has_more = message.get("more_body", False)
         except TimeoutError:
             raise InvalidArgument(f"the request body was not received within {self._body_secs:g} s") from None
         if size_bytes > limit_bytes:
             raise PayloadTooLarge("the request", size_bytes=size_bytes, limit_bytes=limit_bytes)
         return bytes(body)
+
+    async def _reject_upload(self, error: JobError, upload: _Upload, send: Send) -> None:
+        """Respond at once, then discard the body: closing first would show the client a reset instead of the error."""
+        response = job_error_response(error)
+        await send({"type": "http.response.start", "status": response.status_code, "headers": response.raw_headers})
+        await send({"type": "http.response.body", "body": response.body, "more_body": True})
+        with suppress(TimeoutError):
+            async with asyncio.timeout(self._discard_secs):
+                while upload.has_more:
+                    await upload.read()
+        await send({"type": "http.response.body"})
 
     def _limit_bytes(self, request: Request) -> int:
         try:
@@ -113,6 +126,19 @@ class RequestGuard:
         except Unauthenticated:
             return min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
         return self._max_bytes
+
+
+class _Upload:
+    """A request body, read in chunks."""
+
+    def __init__(self, receive: Receive) -> None:
+        self._receive = receive
+        self.has_more = True
+
+    async def read(self) -> bytes:
+        message = await self._receive()
+        self.has_more = message.get("more_body", False)
+        return bytes(message.get("body", b""))
 
 
 def _replay_body(body: bytes, receive: Receive) -> Receive:

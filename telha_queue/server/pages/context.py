@@ -42,13 +42,14 @@ class PageContext:
     """The session, selected scope and parameters of one request."""
 
     def __init__(
-        self, session: Session, params: Mapping[str, str], histories: Histories, workers: Sequence[str]
+        self, session: Session, params: Mapping[str, str], histories: Histories, workers: Sequence[str], prefix: str
     ) -> None:
         self.session = session
         self.histories = histories
         self.workers = workers
         """Status addresses of the workers passed to `telha serve --worker`."""
         self._params = params
+        self._prefix = prefix
 
     def param(self, name: str) -> str:
         """Return a form, query or path parameter, stripped; empty if absent."""
@@ -73,4 +74,4 @@ class PageContext:
         if isinstance(scope, Scope):
             scope = scopes.label(scope)
         query = {name: str(value) for name, value in {"scope": scope, **params}.items() if value not in (None, "")}
-        return f"{path}?{urlencode(query)}" if query else path
+        return self._prefix + (f"{path}?{urlencode(query)}" if query else path)

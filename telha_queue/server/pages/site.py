@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
@@ -23,6 +24,8 @@ from telha_queue.server.access import Permission
 from telha_queue.server.address import Exposure
 from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
+from telha_queue.server.http.methods import IS_HEAD
+from telha_queue.server.http.proxy import prefix_of, route_path
 from telha_queue.server.pages import dead, jobs, overview, pauses
 from telha_queue.server.pages.context import Download, Page, PageContext, Redirect
 from telha_queue.server.pages.filters import FILTERS
@@ -60,6 +63,8 @@ HEADERS = {
     "Referrer-Policy": "same-origin",  # With no-referrer, browsers submit forms with `Origin: null`.
     "Cache-Control": "no-store",
 }
+_LOCAL_URL = re.compile(r"/(?![/\\])[^\x00-\x1f\x7f]*")
+"""A path on this host. Browsers read a backslash as a slash, and skip tabs and line breaks."""
 _SLEEP_FACTOR = 20
 """The sampler sleeps at least this many times as long as it ran, because sampling a large backlog can be slow."""
 
@@ -133,7 +138,7 @@ class Site:
         try:
             if request.method == "POST":
                 self._csrf.check(request, params)
-            ctx = PageContext(session_of(request), params, self.histories, self._workers)
+            ctx = self._context(request, params)
             if request.method == "GET":
                 check_parameters(request.query_params, ("scope", *names))
             result = page(ctx)
@@ -144,24 +149,29 @@ class Site:
                 return Response(result.data, 200, HEADERS | attachment, "application/octet-stream")
             return self._render(request, result, ctx)
         except Unauthenticated:
-            next_url = f"{request.url.path}?{request.url.query}" if request.method == "GET" else "/"
-            return RedirectResponse(f"/login?{urlencode({'next': next_url})}", 303, HEADERS)
+            next_url = f"{route_path(request)}?{request.url.query}" if request.method == "GET" else "/"
+            return RedirectResponse(f"{prefix_of(request)}/login?{urlencode({'next': next_url})}", 303, HEADERS)
         except JobError as error:
             return self._render(request, Page("error.html", {"error": str(error)}, status_of(error)))
+
+    def _context(self, request: Request, params: Mapping[str, str]) -> PageContext:
+        return PageContext(session_of(request), params, self.histories, self._workers, prefix_of(request))
 
     def _render(self, request: Request, page: Page, ctx: PageContext | None = None) -> HTMLResponse:
         """Render a page, adding the variables that base.html needs."""
         may_read = ctx is not None and ctx.session.principal.has_permission(Permission.READ)
         common: dict[str, Any] = {
             "ctx": ctx,
-            "path": request.url.path,
+            "prefix": prefix_of(request),
+            "path": route_path(request),
             "form_token": self._csrf.token_for(request),
             "has_login": COOKIE in request.cookies,
             "dead_jobs": ctx.session.counts(ctx.scope)[JobState.DEAD] if ctx and may_read else 0,
             "now_us": ctx.session.now_us() if ctx else 0,
         }
         text = self._templates.get_template(page.template).render(common | dict(page.variables))
-        return HTMLResponse(text, page.status, HEADERS)
+        challenge = {"WWW-Authenticate": "Bearer"} if page.status == 401 else {}
+        return HTMLResponse(text, page.status, HEADERS | challenge)
 
     async def _live(self, request: Request) -> Response:
         params = await read_params(request)
@@ -169,14 +179,14 @@ class Site:
             await run_in_threadpool(session_of, request)
         except JobError:
             return Response(status_code=204, headers=HEADERS)  # 204 stops EventSource from reconnecting.
-        stream = events(lambda: PageContext(session_of(request), params, self.histories, self._workers))
+        stream = () if IS_HEAD in request.scope else events(lambda: self._context(request, params))
         return StreamingResponse(stream, 200, HEADERS, "text/event-stream")
 
     async def _login(self, request: Request) -> Response:
         """Show the sign-in form, or verify a token and store it in an HttpOnly, SameSite cookie."""
         params = await read_params(request)
         next_url = params.get("next", "")
-        if not next_url.startswith("/") or next_url[1:2] in ("/", "\\"):  # Prevent an open redirect.
+        if not _LOCAL_URL.fullmatch(next_url):  # Prevent an open redirect.
             next_url = "/"
         error = ""
         if request.method == "POST":
@@ -187,14 +197,16 @@ class Site:
             except JobError as rejection:
                 error = str(rejection)
             else:
-                response = RedirectResponse(next_url, 303, HEADERS)
+                response = RedirectResponse(prefix_of(request) + next_url, 303, HEADERS)
                 is_secure = request.url.scheme == "https"
-                response.set_cookie(COOKIE, token, secure=is_secure, httponly=True, samesite="lax")
+                response.set_cookie(
+                    COOKIE, token, path=prefix_of(request) or "/", secure=is_secure, httponly=True, samesite="lax"
+                )
                 return response
         return self._render(request, Page("login.html", {"next": next_url, "error": error}, 401 if error else 200))
 
     async def _logout(self, request: Request) -> Response:
         self._csrf.check(request, await read_params(request))
-        response = RedirectResponse("/", 303, HEADERS)
-        response.delete_cookie(COOKIE, httponly=True, samesite="lax")
+        response = RedirectResponse(f"{prefix_of(request)}/", 303, HEADERS)
+        response.delete_cookie(COOKIE, path=prefix_of(request) or "/", httponly=True, samesite="lax")
         return response

@@ -11,9 +11,9 @@ let isStale = false;
 
 // Patch `from` to match `to` in place, preserving scroll position, selection and focus.
 function patch(from, to) {
+  if (from.localName === "details") to.open = from.open; // Keep what the user expanded or collapsed.
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value) from.setAttribute(name, value);
-  const isDetails = from.localName === "details"; // Stays open if the user expanded it.
-  for (const { name } of [...from.attributes]) if (!to.hasAttribute(name) && !(isDetails && name === "open")) from.removeAttribute(name);
+  for (const { name } of [...from.attributes]) if (!to.hasAttribute(name)) from.removeAttribute(name);
   const newNodes = [...to.childNodes];
   const oldNodes = [...from.childNodes];
   newNodes.forEach((node, index) => {
