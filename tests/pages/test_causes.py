@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from types import SimpleNamespace
+from typing import Any
 
 import pytest
 
@@ -76,3 +78,16 @@ def test_search_text_matches_all_jobs_of_cause(queue: Queue, make_dead_job: Call
     assert len(causes.groups[0].examples) == MAX_EXAMPLES
     report = queue.bulk("retry", JobFilter(error=causes.groups[0].search_text), actor="a", dry_run=True)
     assert report.matched == MAX_EXAMPLES + 2
+
+
+@pytest.mark.parametrize("error", ["", " \n", "a\tb"])
+def test_blank_errors_can_be_retried(queue: Queue, make_dead_job: Callable[..., JobRecord], error: str) -> None:
+    [cause] = causes_of([make_dead_job(error=error), make_dead_job(error=error)]).groups
+    assert queue.bulk("retry", JobFilter(error=cause.search_text), actor="ann").done == 2
+
+
+def test_cause_without_error_or_reason_offers_no_filter(make_dead_job: Callable[..., JobRecord]) -> None:
+    events = make_dead_job(error="").events
+    job: Any = SimpleNamespace(kind="mail", scope=ACME, state=JobState.DEAD, events=events, dead_reason=None)
+    [cause] = causes_of([job, job]).groups
+    assert (cause.text, cause.search_text) == ("no reason was given", "")

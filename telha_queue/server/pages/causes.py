@@ -39,6 +39,7 @@ _VARIABLE_PART = re.compile(
     """.replace("{FILES}", _EXTENSIONS),
     re.VERBOSE | re.IGNORECASE,
 )
+_NO_REASON = "no reason was given"
 _LEASE_EXPIRED = re.compile(r"lease of .+ expired", re.DOTALL)
 
 
@@ -56,7 +57,9 @@ class Cause:
 
     @property
     def search_text(self) -> str:
-        """The longest constant part of the error, for matching these jobs with a `JobFilter`."""
+        """The longest constant part of the error, for matching these jobs with a `JobFilter`. Empty if none."""
+        if self.text == _NO_REASON:  # not stored in the jobs, so no filter would find it
+            return ""
         return max((piece.strip() for piece in self.text.split(PLACEHOLDER)), key=len)
 
     def add(self, job: JobRecord) -> None:
@@ -96,7 +99,7 @@ def normalize_error(job: JobRecord) -> str:
     """Return a job's error line with variable parts masked, or its dead reason if it has no error."""
     message = error_line(job)
     if not message:
-        return job.dead_reason or "no reason was given"
+        return job.dead_reason or _NO_REASON
     if _LEASE_EXPIRED.fullmatch(message):
         return f"lease of {PLACEHOLDER} expired"
     return _VARIABLE_PART.sub(lambda match: match["keep"] or PLACEHOLDER, message)
