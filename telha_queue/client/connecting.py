@@ -11,6 +11,7 @@ from typing import Any
 
 import grpc
 
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue._unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.async_engine import AsyncEngine
@@ -85,6 +86,7 @@ def _address_hint(address: object) -> str:
 
 
 def _open(transport_class: type[Transport], engine: type[ServerEngine], address: ServerAddress) -> Queue:
+    reserve_standard_descriptors()
     transport = transport_class(address)
     return RemoteQueue(engine(transport), _settings(transport.greeting.settings), transport.now_us)
 

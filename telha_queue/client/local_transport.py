@@ -16,6 +16,7 @@ from typing import Any, Self
 import grpc
 
 from telha_queue import _unix_socket
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.transport import Transport
 from telha_queue.wire import messages
@@ -103,6 +104,7 @@ class LocalTransport(Transport):
             return self._idle.pop()[1]
         if not self.greeting.local_socket:
             return None
+        reserve_standard_descriptors()
         directory = os.path.dirname(self._address.target.removeprefix(UNIX))
         try:
             sock = _unix_socket.connect(os.path.join(directory, self.greeting.local_socket), self._address.timeout_secs)

@@ -10,6 +10,7 @@ from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
@@ -18,6 +19,7 @@ from telha_queue.server.settings import ServerSettings, message_limit_bytes
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
+from telha_queue.worker.logs import enable_loggers
 
 _SIGNAL_POLL_SECS = 1
 
@@ -41,6 +43,7 @@ class Server:
 
     def __init__(self, queue: Queue, directory: str | os.PathLike[str], settings: ServerSettings | None = None) -> None:
         """Create the listeners for a queue that is open in `directory`. Raises ConfigError."""
+        reserve_standard_descriptors()
         self._queue = queue
         self._settings = settings if settings is not None else ServerSettings()
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
@@ -60,6 +63,7 @@ class Server:
         self._stop_requests.put(None)
 
     def __enter__(self) -> Self:
+        enable_loggers()
         self._queue.start_reaper()
         opened: list[Listener] = []
         with ExitStack() as stack:

@@ -20,6 +20,7 @@ from typing import Any, NamedTuple
 
 from telha_queue import _arguments as check
 from telha_queue._directory import DirectoryHandle
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -200,6 +201,7 @@ class Tokens:
 def _replace(path: str, tokens: Sequence[Token]) -> None:
     """Replace the file atomically, by writing a temporary file and renaming it."""
     temp_path = f"{path}.new"
+    reserve_standard_descriptors()
     descriptor = os.open(temp_path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
     with open(descriptor, "w", encoding="utf-8") as file:
         json.dump({"version": _VERSION, "tokens": [token._asdict() for token in tokens]}, file, indent=1)

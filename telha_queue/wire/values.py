@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
+from telha_queue._text import unprintable
 from telha_queue.errors import InvalidArgument, InvalidScope
 from telha_queue.job import Exact, Lease
 from telha_queue.reports import MAX_ACTOR_BYTES
@@ -83,6 +84,6 @@ def actor_and_reason(detail: str | None) -> tuple[str, str]:
     if detail is None or not detail.startswith(_ACTOR_PREFIX):
         return "", detail or ""
     actor, _, reason = detail.removeprefix(_ACTOR_PREFIX).partition(": ")
-    if not actor.isprintable() or not 0 < len(actor.encode()) <= MAX_ACTOR_BYTES:
+    if unprintable(actor) or not 0 < len(actor.encode()) <= MAX_ACTOR_BYTES:
         return "", detail  # a reason that happens to start with "by "
     return actor, reason

@@ -16,6 +16,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue._process import reserve_standard_descriptors
 from telha_queue._unix_socket import SocketFile
 from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher
@@ -81,6 +82,7 @@ class LocalListener:
     def _accept(self) -> None:
         while True:
             try:
+                reserve_standard_descriptors()
                 sock, _ = self._socket.accept()
             except OSError:  # closed, or temporarily out of file descriptors
                 if self._is_closing.wait(_ACCEPT_RETRY_SECS):
