@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from telha_queue import Queue
+from telha_queue.server import Server, ServerSettings
+
 PATCH = """
 import gevent.monkey
 gevent.monkey.patch_all(ssl=False)
@@ -46,3 +49,37 @@ with Worker(queue, tasks=[plain, coroutine]) as worker:
         emit(queue.wait(ACME, queue.enqueue(ACME, kind).job_id, 600).state)
 """
     assert run_child(PATCH + program) == ["completed"] * 2
+
+
+@pytest.mark.parametrize(
+    ("before", "call", "remedy"),
+    [
+        ("import telha_queue.worker", "Worker(queue, tasks=[task('x')(handler)])", "patch first"),
+        ("", "Worker(queue, tasks=[task('x', process=True)(handler)])", "not patched"),
+        ("", "from telha_queue.server.serve import Server; Server(queue, PATH)", "telha serve"),
+    ],
+)
+def test_unsupported_features_name_the_remedy(run_child, before, call, remedy):
+    program = f"""
+from telha_queue.worker import Worker, task
+def handler(job): pass
+try:
+    {call}
+except ConfigError as error:
+    emit(error)
+"""
+    [message] = run_child(before + PATCH + program)
+    assert "gevent's green threads" in message
+    assert remedy in message
+
+
+def test_wait_over_tcp_lets_other_green_threads_run(run_child, tmp_path):
+    program = """
+import telha_queue
+with telha_queue.connect(sys.argv[2]) as remote:
+    gevent.spawn_later(0.05, remote.enqueue, ACME, "x")
+    emit(remote.lease_next(ACME, worker_id="w", wait_secs=600).kind)
+"""
+    settings = ServerSettings(grpc="127.0.0.1:0", http=None)
+    with Queue.open(tmp_path / "served") as queue, Server(queue, tmp_path / "served", settings) as server:
+        assert run_child(PATCH + program, server.listeners[0].address, stderr_suffix=None) == ["x"]

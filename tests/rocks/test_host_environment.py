@@ -75,6 +75,13 @@ def test_volume_entries_are_ignored_and_kept(tmp_path, path, name):
         assert queue.counts()[JobState.PENDING] == 1
 
 
+def test_path_ending_in_a_line_break_is_opened_but_not_created(path):
+    with pytest.raises(InvalidPath, match="line break"):
+        Queue.open(f"{path}\r")
+    Queue.open(path).close()
+    Queue.open(path.rename(f"{path}\r")).close()
+
+
 def test_unrelated_file_on_a_volume_is_named(path):
     (path / "lost+found").mkdir(parents=True)
     (path / "notes").touch()
@@ -133,3 +140,40 @@ def test_deleted_working_directory(tmp_path, path, monkeypatch):
         for call in (Queue.open, queue.snapshot):
             with pytest.raises(InvalidPath, match="working directory was deleted"):
                 call("relative")
+
+
+def test_child_process_failure_names_the_shadowing_file(run_child, tmp_path):
+    (tmp_path / "signal.py").write_text("raise ImportError")
+    (tmp_path / "mytasks.py").write_text(
+        "from telha_queue.worker import task\n@task('x', process=True)\ndef handler(job): pass"
+    )
+    program = """
+from telha_queue.worker import Worker
+os.chdir(os.path.dirname(PATH))
+from mytasks import handler
+with Queue.open(PATH, QueueConfig(max_attempts=1)) as queue, Worker(queue, tasks=[handler]):
+    emit(queue.wait(ACME, queue.enqueue(ACME, "x").job_id, 600).events)
+"""
+    assert "so rename signal.py" in run_child(program, stderr_suffix=None)[0]
+
+
+@pytest.mark.parametrize(
+    ("setup", "arguments", "code", "message"),
+    [
+        ("open('queue.py', 'w').close()", "worker queue", 2, "standard module; rename your module"),
+        ("os.rmdir(PATH)", "worker mytasks", 2, "module mytasks not found"),
+        ("os.rmdir(PATH)", "jobs enqueue --create --scope acme x", 4, "so use an absolute path"),
+    ],
+)
+def test_command_explains_an_unusable_working_directory(run_child, setup, arguments, code, message):
+    program = f"""
+from telha_queue.cli import main
+import telha_queue.worker
+sys.path.remove("")  # as in a console script
+os.mkdir(PATH)
+os.chdir(PATH)
+{setup}
+sys.argv[1:] = "{arguments} --path jobs".split()
+main()
+"""
+    run_child(program, code=code, stderr_suffix=message)

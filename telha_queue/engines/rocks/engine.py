@@ -13,7 +13,7 @@ from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache, check_scope_names
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
-from telha_queue.scope import Scope
+from telha_queue.scope import Scope, warn_if_lookalike
 
 
 class RocksEngine(Store):
@@ -55,6 +55,7 @@ class RocksEngine(Store):
             super().wait_finished(job_id, ticket, timeout_us)
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
+        warn_if_lookalike(name, self.scope_of)
         super().set_scope_name(scope, name)
         self._scopes.put(scope, name)
 

@@ -74,14 +74,22 @@ def prepare_directory(directory: str, create: bool) -> None:
         if not create:
             raise InvalidPath(f"{directory}: there is no queue here")
         if not names and mode & _GROUP_AND_OTHER_BITS:
-            with suppress(PermissionError):  # the root of a volume often belongs to another user
-                os.chmod(directory, mode & DIRECTORY_MODE)  # never add owner permissions
+            _make_private(directory, mode)
         if os.path.ismount(directory):  # the parent is on another file system, which may not support fsync
             return
         with suppress(PermissionError):  # an unreadable parent belongs to another user and cannot be fsynced
             sync(os.path.dirname(os.path.realpath(directory)))
     except OSError as error:
         raise path_error(directory, error.errno) from None
+
+
+def _make_private(directory: str, mode: int) -> None:
+    """Remove group and other access, unless that is denied because another user owns the directory, as on a volume."""
+    try:
+        os.chmod(directory, mode & DIRECTORY_MODE)  # never add owner permissions
+    except PermissionError:
+        if os.stat(directory).st_uid == os.geteuid():
+            raise
 
 
 def _lstat_or_create(directory: str, create: bool) -> int:
@@ -91,6 +99,8 @@ def _lstat_or_create(directory: str, create: bool) -> int:
     except FileNotFoundError:
         if not create:
             raise InvalidPath(f"{directory}: there is no queue here") from None
+    if directory.endswith(("\r", "\n")):
+        raise InvalidPath(f"{directory!r}: ends in a line break, probably from an env file; strip it")
     try:
         os.mkdir(directory, DIRECTORY_MODE)
     except FileExistsError:
