@@ -113,6 +113,7 @@ cdef class Store:
             if status.ok():
                 status = load_metadata(self._c)
             if status.ok():
+                # Unreadable markers must not prevent opening. Every reaper pass retries them and reports the error.
                 resume_pending_releases(self._c, <int64_t>self._c.last_seen_us())
             else:
                 self._c.close()
@@ -764,14 +765,16 @@ cdef class Store:
         cdef List[Row] dead
         cdef size_t i
         cdef Status status
+        cdef Status markers_status
         counts.reclaimed = counts.dead = counts.corrupt = counts.expired = retention.archived = retention.purged = 0
         with nogil:
             status = reap(self._c, now_us, &counts, &dead)
             resume_pending_releases(self._c, now_us)
             if status.ok():
                 status = apply_retention(self._c, self._retention, now_us, &retention)
-                resume_pending_releases(self._c, now_us)
+                markers_status = resume_pending_releases(self._c, now_us)
         raise_for(&status)
+        raise_for(&markers_status)
         return reap_report_of(&counts, &retention, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
 
     def check_rows(self, bint is_repairing):

@@ -11,10 +11,11 @@ from fsck.audit cimport (
     RESULT_WRONG, UNIQUE_MISSING, UNIQUE_WRONG, WAIT_LOST, Audit, FindingCode, JobRepair, find_by_id, find_by_id_row,
 )
 from fsck.repair cimport repair_jobs, repair_links
-from ops.dependencies cimport LINK_BYTES, blocks_dependents, encode_link
+from ops.dependencies cimport LINK_BYTES, blocks_dependents
+from ops.release_dependents cimport is_retained
 from ops.unique cimport encode_unique_row, owns_unique_key
 from record.keys cimport CREATED_AT_AT, JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, SCOPE_BYTES
-from record.record cimport Bytes, RecordView, equal, has_event, has_external_result, is_nil
+from record.record cimport Bytes, RecordView, encode_row, equal, has_event, has_external_result, is_nil
 from storage.rocksdb cimport PinnableSlice, Slice
 from storage.storage cimport (
     CODE_NOT_FOUND, CODE_UNSUPPORTED_VERSION, EXPIRIES, IDEMPOTENCY, IDS, LINKS, PAYLOADS, RESULTS, UNIQUE,
@@ -23,6 +24,7 @@ from storage.storage cimport (
 from store.apply cimport EXPIRY_BYTES, encode_expiry
 from store.lookup cimport ID_ROW_BYTES, encode_id_row
 from store.meta cimport id_matches_time
+from store.settlement_log cimport SettlementLog, encode_link
 from store.store cimport RELEASE_MARKER_BYTES, Store, bytes_of, decode_row, encode_release_marker, slice_of
 
 
@@ -264,6 +266,7 @@ cdef inline Status _check_links(
 ) noexcept nogil:
     """Check that each dependency has a link row, and that each unresolved one will eventually release the job."""
     cdef char[LINK_BYTES] link
+    cdef SettlementLog log
     cdef PinnableSlice stored
     cdef size_t i
     cdef Status status
@@ -278,19 +281,22 @@ cdef inline Status _check_links(
             return status
     if job.state != PENDING:
         return Status()
-    status = Status()
+    status = log.load(store, encode_row(key, job[0], NULL), audit.reader.snapshot())
     for i in range(job.waits_for.size // JOB_ID_BYTES):
         if status.ok():
-            status = _check_wait(audit, key, job, job.waits_for.data + i * JOB_ID_BYTES)
+            status = _check_wait(audit, key, job, &log, job.waits_for.data + i * JOB_ID_BYTES)
     if status.ok() and audit.missing_links.size() >= MAX_PENDING_REPAIRS:
         status = repair_links(store, audit)
     return status
 
 
 cdef inline Status _check_wait(
-    Audit* audit, const char* key, const RecordView* job, const char* dependency_id
+    Audit* audit, const char* key, const RecordView* job, SettlementLog* log, const char* dependency_id
 ) noexcept nogil:
-    """Check that a dependency either has `has_dependents` set and still blocks the job, or has a release marker."""
+    """Check that a dependency either has `has_dependents` set and still blocks the job, or has a release marker.
+
+    A retained marker releases nothing, so it counts only if the dependency is in the job's settlement log.
+    """
     cdef char[RELEASE_MARKER_BYTES] marker_key
     cdef char[KEY_BYTES] other_key
     cdef PinnableSlice stored
@@ -306,7 +312,7 @@ cdef inline Status _check_wait(
         return Status() if status.code == CODE_NOT_FOUND else status
     encode_release_marker(marker_key, dependency_id)
     status = audit.reader.get(LINKS, Slice(marker_key, RELEASE_MARKER_BYTES), &marker_value)
-    if status.code == CODE_NOT_FOUND:
+    if status.code == CODE_NOT_FOUND or (status.ok() and is_retained(marker_value) and not log.contains(dependency_id)):
         _report_missing_link(audit, WAIT_LOST, Slice(marker_key, RELEASE_MARKER_BYTES), key)
         return Status()
     return status

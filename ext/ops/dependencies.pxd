@@ -5,7 +5,7 @@ dependent.
 """
 
 from libc.stdint cimport int64_t
-from libc.string cimport memcmp, memcpy
+from libc.string cimport memcmp
 from libcpp.string cimport string
 
 from cache.cache cimport List, Outcome, PendingChanges, append_bytes, assign_bytes
@@ -21,20 +21,14 @@ from storage.rocksdb cimport Slice, WriteBatch
 from storage.storage cimport ARCHIVE, CODE_NOT_FOUND, JOBS, LINKS, Status, status_of
 from store.apply cimport apply_decoded
 from store.lookup cimport find_key, find_locked, find_row, get_in_any_state
-from store.store cimport LINK_PREFIX, CallGuard, Cursor, IdSet, Store, decode_row, slice_of_bytes
+from store.settlement_log cimport encode_link
+from store.store cimport CallGuard, Cursor, IdSet, Store, decode_row, slice_of_bytes
 
 cdef enum:
     DEPENDENT_AT = 1 + 16
     LINK_BYTES = DEPENDENT_AT + 16
     # A lookup without the job's lock can miss a job that changes state concurrently, so it is retried.
     MAX_LOOKUP_ATTEMPTS = 4
-
-
-cdef inline void encode_link(char* out, const char* dependency, const char* dependent) noexcept nogil:
-    """Encode the key of a link row. These rows have empty values."""
-    out[0] = LINK_PREFIX
-    memcpy(out + 1, dependency, JOB_ID_BYTES)
-    memcpy(out + DEPENDENT_AT, dependent, JOB_ID_BYTES)
 
 
 cdef inline void put_links(

@@ -9,6 +9,7 @@ from record.record cimport RecordView, archived_row_of, row_of
 from storage.rocksdb cimport Slice
 from storage.storage cimport ARCHIVE, Status
 from store.lease_order cimport decode_at, has_job_key, matches_kind
+from store.settlement_log cimport apply_settlement_log
 from store.store cimport CallGuard, Cursor, Store, bytes_of
 
 cdef enum:
@@ -55,6 +56,9 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
                     out.add().row = archived_row_of(cursor.key().data(), bytes_of(cursor.value()))
                 else:
                     out.add().row = row_of(cursor.key().data(), bytes_of(cursor.value()))
+                    status = apply_settlement_log(store, &out.at(out.size() - 1).row)
+                    if not status.ok():
+                        return status
             cursor.next()
     return cursor.status()
 

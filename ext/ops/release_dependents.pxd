@@ -5,6 +5,10 @@ retry of a dependent therefore either sees the finished job or is processed here
 
 A release marker (store/write_batch.hpp) records the outstanding work on disk. After a crash or a failed write, the next
 open or reaper pass resumes it.
+
+While a completion is recorded only in a dependent's settlement log (store/settlement_log.hpp), the marker is retained,
+so that a version that does not read these logs redoes the release on open. A retained marker holds the id of one such
+dependent. The next open or reaper pass after that dependent's record is rewritten processes the marker again.
 """
 
 from libc.stdint cimport int64_t
@@ -13,16 +17,17 @@ from libcpp.string cimport string
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges, append_bytes, assign_bytes
 from ops.dependencies cimport id_list_of, offset_of_id, put_without_event, read_dependents, resolve_dependency
 from record.command cimport APPLIED
-from record.keys cimport COMPLETED, JOB_ID_BYTES, LEASED, PENDING, key_state
+from record.keys cimport COMPLETED, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_state
 from record.record cimport RecordView, Row
 from record.transitions cimport set_has_dependents, set_waits_for
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, CODE_STORAGE, LINKS, Status
-from store.lookup cimport find_locked, get_value
+from store.lookup cimport find_key, find_locked, get_job, get_value
 from store.notify cimport commit_and_unlock
+from store.settlement_log cimport SettlementLog, SettlementLogs, replay
 from store.store cimport (
     RELEASE_MARKER_BYTES, RELEASE_MARKER_PREFIX, CallGuard, Cursor, IdSet, Store, decode_row, encode_release_marker,
-    reset_thread_batch, thread_finished_jobs,
+    reset_thread_batch, slice_of, thread_finished_jobs,
 )
 
 cdef enum:
@@ -37,6 +42,7 @@ cdef struct PendingRelease:
     string nonce  # value of the release marker; differs each time the job finishes
     List[string] dependents  # to process in the current write
     string last_dependent  # the last one processed
+    string logged_by  # a dependent that has the job in its settlement log; empty if none
     bint has_more
 
 
@@ -50,10 +56,19 @@ cdef inline void release_dependents(Store* store, int64_t now_us) noexcept nogil
         _release_all(store, now_us, True)
 
 
-cdef inline void resume_pending_releases(Store* store, int64_t now_us) noexcept nogil:
-    """Process every release marker on disk. Runs without a write turn."""
-    _read_markers(store, thread_finished_jobs())
+cdef inline Status resume_pending_releases(Store* store, int64_t now_us) noexcept nogil:
+    """Process the release markers on disk. Runs without a write turn.
+
+    Returns an error if they cannot all be read, after processing those that can.
+    """
+    cdef Status status = _read_markers(store, thread_finished_jobs())
     _release_all(store, now_us, False)
+    return status
+
+
+cdef inline bint is_retained(const Slice& marker_value) noexcept nogil:
+    """Whether a release marker holds a dependent's id rather than a nonce."""
+    return marker_value.size() == JOB_ID_BYTES
 
 
 cdef inline void _release_all(Store* store, int64_t now_us, bint has_turn) noexcept nogil:
@@ -67,17 +82,47 @@ cdef inline void _release_all(Store* store, int64_t now_us, bint has_turn) noexc
             store.reacquire_turn()
 
 
-cdef inline void _read_markers(Store* store, IdSet* finished_ids) noexcept nogil:
+cdef inline Status _read_markers(Store* store, IdSet* finished_ids) noexcept nogil:
+    """Collect the jobs that have a release marker, except those whose marker must still be retained."""
     cdef CallGuard guard
     cdef Cursor rows
+    cdef IdSet dependents
+    cdef IdSet logged_ids
     cdef char prefix = RELEASE_MARKER_PREFIX
-    if guard.enter(store).ok():
-        rows.set_source(LINKS, NULL)
-        rows.open(store, &prefix, 1)
-        while rows.valid():
-            if rows.key().size() == RELEASE_MARKER_BYTES:  # malformed keys are left to fsck
+    cdef Status status = guard.enter(store)
+    if not status.ok():
+        return status
+    rows.set_source(LINKS, NULL)
+    rows.open(store, &prefix, 1)
+    while rows.valid():
+        if rows.key().size() == RELEASE_MARKER_BYTES:  # malformed keys are left to fsck
+            if is_retained(rows.value()) and dependents.add(rows.value().data()):
+                _collect_logged_ids(store, rows.value().data(), &logged_ids)
+            if not is_retained(rows.value()) or logged_ids.add(rows.key().data() + 1):  # add() is true if absent
                 finished_ids.add(rows.key().data() + 1)
-            rows.next()
+        rows.next()
+    return rows.status()
+
+
+cdef inline void _collect_logged_ids(Store* store, const char* job_id, IdSet* out) noexcept nogil:
+    """Add the dependencies in a job's settlement log. A failed read only causes their markers to be processed again."""
+    cdef SettlementLog log
+    cdef size_t i
+    if _load_log(store, job_id, &log).ok():
+        for i in range(log.size()):
+            out.add(log.id_at(i))
+
+
+cdef inline Status _load_log(Store* store, const char* job_id, SettlementLog* out) noexcept nogil:
+    """Read a job's stored record and settlement log. Returns CODE_NOT_FOUND unless the job is pending."""
+    cdef char[KEY_BYTES] key
+    cdef Row row
+    cdef Status status = find_key(store, NULL, job_id, key)
+    if status.ok():
+        status = get_job(store, key, &row)
+    if status.ok():
+        status = out.load(store, row, NULL)
+    return status
 
 
 cdef inline Status _release_batch(
@@ -94,6 +139,7 @@ cdef inline Status _release_batch(
     cdef List[JobId] lock_ids
     cdef List[Outcome] no_updates
     cdef PendingChanges pending
+    cdef SettlementLogs logs
     cdef MutexLock lock
     cdef size_t i
     cdef size_t j
@@ -114,7 +160,7 @@ cdef inline Status _release_batch(
         if finished_ids.has_id_at_or_before(releases.at(i).job_id.data()):
             finished_ids.add(releases.at(i).job_id.data())
         elif status.ok():
-            status = _release_dependents_of(store, releases.at(i), now_us, batch, &pending)
+            status = _release_dependents_of(store, releases.at(i), now_us, batch, &pending, &logs)
             if releases.at(i).has_more:
                 partial[0] = releases.at(i)[0]
                 finished_ids.add(partial.job_id.data())
@@ -144,6 +190,7 @@ cdef inline Status _read_batch(
             continue
         if release.job_id == partial.job_id and release.nonce == partial.nonce:
             release.last_dependent = partial.last_dependent
+            release.logged_by = partial.logged_by
         if status.ok():
             status = read_dependents(
                 store, job_id,
@@ -167,9 +214,10 @@ cdef inline Status _read_nonce(Store* store, const char* job_id, string* out) no
 
 
 cdef inline Status _release_dependents_of(
-    Store* store, PendingRelease* release, int64_t now_us, WriteBatch* batch, PendingChanges* pending
+    Store* store, PendingRelease* release, int64_t now_us, WriteBatch* batch, PendingChanges* pending,
+    SettlementLogs* logs
 ) noexcept nogil:
-    """Process one page of a finished job's dependents, and delete its marker after the last page.
+    """Process one page of a finished job's dependents, and delete or retain its marker after the last page.
 
     Requires the locks of the finished job and of those dependents.
     """
@@ -202,11 +250,15 @@ cdef inline Status _release_dependents_of(
     for i in range(release.dependents.size()):
         if status.ok():
             status = _release_one(
-                store, release.job_id.data(), finished_row, release.dependents.at(i).data(), now_us, batch, pending
+                store, release, finished_row, release.dependents.at(i).data(), now_us, batch, pending, logs
             )
             release.last_dependent = release.dependents.at(i)[0]
-    if not release.has_more:
-        encode_release_marker(marker_key, release.job_id.data())
+    if release.has_more:
+        return status
+    encode_release_marker(marker_key, release.job_id.data())
+    if release.logged_by.size() > 0:
+        batch.Put(store.database.family(LINKS), Slice(marker_key, RELEASE_MARKER_BYTES), slice_of(release.logged_by))
+    else:
         batch.Delete(store.database.family(LINKS), Slice(marker_key, RELEASE_MARKER_BYTES))
     return status
 
@@ -221,20 +273,38 @@ cdef inline void _restore_has_dependents(
 
 
 cdef inline Status _release_one(
-    Store* store, const char* finished_id, const Row& finished_row, const char* job_id, int64_t now_us,
-    WriteBatch* batch, PendingChanges* pending
+    Store* store, PendingRelease* release, const Row& finished_row, const char* job_id, int64_t now_us,
+    WriteBatch* batch, PendingChanges* pending, SettlementLogs* logs
 ) noexcept nogil:
-    """Update one dependent if it is blocked on `finished_id`. A null `finished_row` means that job was purged."""
+    """Update one dependent if it is blocked on the finished job. A null `finished_row` means that job was purged."""
+    cdef const char* finished_id = release.job_id.data()
+    cdef SettlementLog* log = logs.of(job_id)
     cdef Row row
     cdef RecordView job
     cdef string remaining_ids
     cdef size_t offset
-    cdef Status status = find_locked(store, NULL, job_id, NULL, PENDING, &row)
+    cdef Status status
+    if log.row().is_null():
+        status = _load_log(store, job_id, log)
+    if status.ok():
+        row = pending.latest(log.row())
+        if row.key() != log.row().key():  # compares addresses: this batch has rewritten the record
+            status = log.load(store, row, NULL)
     if not status.ok():
         return status if status.code == CODE_STORAGE else Status()
-    row = pending.latest(row)
-    if key_state(row.key()) != PENDING or not decode_row(row.key(), row.value(), &job).ok():
-        return Status()
+    if key_state(row.key()) != PENDING:
+        return status
+    # Only completions are logged. A dead job can be retried, after which its marker could not redo the release.
+    if log.contains(finished_id) or (
+        not finished_row.is_null()
+        and key_state(finished_row.key()) == COMPLETED
+        and log.append(store, finished_id, now_us, batch)
+    ):
+        assign_bytes(&release.logged_by, job_id, JOB_ID_BYTES)
+        return status
+    row = replay(log)
+    if not decode_row(row.key(), row.value(), &job).ok():
+        return status
     offset = offset_of_id(finished_id, job.waits_for)
     if offset == job.waits_for.size:
         return Status()

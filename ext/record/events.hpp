@@ -4,6 +4,7 @@
 #pragma once
 
 #include <algorithm>
+#include <string>
 
 #include "record/msgpack.hpp"
 
@@ -128,6 +129,27 @@ inline void write_event(Writer& out, const NewEvent& event) noexcept {
   out.raw(event.prefix);
   out.raw(event.detail);
   out.raw(event.suffix);
+}
+
+// Appends an event in amortized constant time, leaving the size limits to the next write_trail(). The trail moves into
+// `buffer`, which must be empty on the first call and the same on later ones. Requires a validated trail.
+[[gnu::noinline]] inline void extend_trail(EventTrail* trail, const NewEvent& event, std::string* buffer) noexcept {
+  constexpr size_t kArray32Bytes = 5;  // a fixed-width header, so that the count can grow in place
+  if (buffer->empty()) {
+    Reader in(trail->events);
+    in.array(&trail->events_count);
+    buffer->append(kArray32Bytes, '\xdd').append(in.at(), in.left());
+  }
+  const size_t start = buffer->size();
+  buffer->resize(start + max_trail_bytes({}, &event));
+  Writer out(buffer->data() + start);
+  write_event(out, event);
+  buffer->resize(static_cast<size_t>(out.at() - buffer->data()));
+  trail->events_count += 1;
+  for (size_t i = 1; i < kArray32Bytes; ++i) (*buffer)[i] = static_cast<char>(trail->events_count >> (32 - 8 * i));
+  trail->detail_bytes += event.detail_bytes();
+  trail->events = {buffer->data(), buffer->size()};
+  trail->last_event = {buffer->data() + start, buffer->size() - start};
 }
 
 // Merges a heartbeat into the previous one by incrementing its count and updating last_at.

@@ -281,6 +281,13 @@ inline Bytes kind_of(const Bytes& record) noexcept {
   return kind;
 }
 
+// False if the record has too few fields to include waits_for. Reads only the array header; accepts invalid records.
+inline bool may_be_blocked(const Bytes& record) noexcept {
+  constexpr uint32_t kWaitsForField = 32;
+  uint32_t count = 0;
+  return record.size > 0 && Reader(record.data + 1, record.size - 1).array(&count) && count > kWaitsForField;
+}
+
 inline void write_head(Writer& out, const RecordView& view) noexcept {
   out.binary(view.job_id);
   out.text(view.kind);

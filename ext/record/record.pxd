@@ -84,6 +84,8 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     void encode(const RecordView& view, const NewEvent* appended, string* out) noexcept
     void read_lease_owner(const Bytes& record, Bytes* worker_id, uint64_t* lease_generation) noexcept
     Bytes kind_of(const Bytes& record) noexcept
+    bint may_be_blocked(const Bytes& record) noexcept
+    void extend_trail(RecordView* view, const NewEvent& event, string* buffer) noexcept
     bint has_external_result(const RecordView& view) noexcept
     bint has_event(const RecordView& view, const char* transition) noexcept
     bint matches_key(const RecordView& view, const char* key) noexcept

@@ -69,7 +69,7 @@ cdef inline int step(
     if command.operation == COALESCE:
         return _coalesce(after, command, now_us, emitted)
     if command.operation == SETTLE:
-        return _settle(after, command, now_us, emitted)
+        return settle(after, command, now_us, emitted)
     if command.operation == LINK:
         return set_has_dependents(after)
     return _retry(after, command, now_us, emitted)
@@ -297,7 +297,7 @@ cdef inline int _coalesce(
     return _set_event(emitted, now_us, b"coalesced", nil())
 
 
-cdef inline int _settle(
+cdef inline int settle(
     RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
 ) noexcept nogil:
     cdef Bytes job_id = text(b"") if is_nil(command.detail) else command.detail

@@ -115,6 +115,13 @@ class ChangeFeed {
     return rows->status();
   }
 
+  // Records a transition that writes no job row. The change travels as log data, because the feed may be enabled
+  // between now and the commit.
+  static void stage_change(rocksdb::WriteBatch* batch, uint64_t at_us, const char* job_key, const Bytes& kind,
+                           const Bytes& transition) noexcept {
+    (void)batch->PutLogData(encode_change(at_us, job_key, kind, transition));
+  }
+
   static std::string key(uint64_t number) noexcept {
     std::string bytes;
     put(&bytes, number);
@@ -171,8 +178,16 @@ class ChangeFeed {
       return rocksdb::Status::OK();
     }
 
-    // Marks the next job row as bookkeeping that produces no change. See put_without_event() in ops/dependencies.pxd.
-    void LogData(const rocksdb::Slice&) override { skip_next_put_ = true; }
+    // "amended" marks the next job row as bookkeeping that produces no change; see put_without_event() in
+    // ops/dependencies.pxd. Anything else comes from stage_change().
+    void LogData(const rocksdb::Slice& data) override {
+      if (data == "amended") {
+        skip_next_put_ = true;
+      } else {
+        end();
+        changes.push_back(data.ToString());
+      }
+    }
 
     rocksdb::Status DeleteRangeCF(uint32_t, const rocksdb::Slice&, const rocksdb::Slice&) override {
       return rocksdb::Status::OK();
@@ -189,14 +204,7 @@ class ChangeFeed {
     }
 
     void add(uint64_t at_us, const char* key, const Bytes& kind, const Bytes& transition) noexcept {
-      std::string& value = changes.emplace_back();
-      put(&value, at_us);
-      value.push_back(key[Row::kStateAt]);
-      value.append(key, Row::kStateAt);
-      value.append(key + Row::kJobIdAt, JobId::kBytes);
-      value.push_back(static_cast<char>(kind.size));
-      value.append(kind.data, kind.size);
-      value.append(transition.data, transition.size);
+      changes.push_back(encode_change(at_us, key, kind, transition));
     }
 
     uint32_t jobs_;
@@ -205,6 +213,19 @@ class ChangeFeed {
     bool skip_next_put_ = false;
     std::string deleted_key_;  // the last deleted job key, until a put matches it
   };
+
+  static std::string encode_change(uint64_t at_us, const char* job_key, const Bytes& kind,
+                                   const Bytes& transition) noexcept {
+    std::string value;
+    put(&value, at_us);
+    value.push_back(job_key[Row::kStateAt]);
+    value.append(job_key, Row::kStateAt);
+    value.append(job_key + Row::kJobIdAt, JobId::kBytes);
+    value.push_back(static_cast<char>(kind.size));
+    value.append(kind.data, kind.size);
+    value.append(transition.data, transition.size);
+    return value;
+  }
 
   static void put(std::string* out, uint64_t number) noexcept {
     for (int shift = 56; shift >= 0; shift -= 8) out->push_back(static_cast<char>(number >> shift));

@@ -17,6 +17,7 @@ from storage.rocksdb cimport PinnableSlice, ReadOptions, RocksStatus, Slice
 from storage.storage cimport (
     ARCHIVE, CODE_NOT_FOUND, IDS, JOBS, PAYLOADS, ColumnFamily, Status, status_corrupt, status_from_read, status_of,
 )
+from store.settlement_log cimport apply_settlement_log
 from store.store cimport CallGuard, Store, bytes_of, decode_row
 
 cdef enum:
@@ -33,7 +34,7 @@ cdef inline Status get_value(Store* store, ColumnFamily family, Slice key, Pinna
 
 
 cdef inline Status get_job(Store* store, const char* key, Row* out) noexcept nogil:
-    """Read a job by its full key. Returns CODE_NOT_FOUND if the job is no longer under that key."""
+    """Read a job as stored, without its settlement log. Returns CODE_NOT_FOUND if it is no longer under `key`."""
     cdef PinnableSlice value
     cdef Status status = get_value(store, JOBS, Slice(key, KEY_BYTES), &value)
     if status.ok():
@@ -84,6 +85,7 @@ cdef inline Status get_in_any_state(Store* store, char* key, State likely_state,
         if status.code != CODE_NOT_FOUND:
             if status.ok():
                 out[0] = row_of(key, bytes_of(value))
+                return apply_settlement_log(store, out)
             return status
     return _get_archived(store, key, out)
 

@@ -129,6 +129,17 @@ def test_dependency_completion_reaches_dependents_after_kill(kill_at_each_call, 
     assert interrupted_releases
 
 
+def test_completion_reaches_wide_join_exactly_once_after_kill(kill_at_each_call):
+    setup = """
+parents = queue.enqueue_many(ACME, [JobSpec("root"), *(JobSpec(f"page{i}") for i in range(19))])
+queue.enqueue(ACME, "join", depends_on=parents)
+queue.complete(queue.lease_next(ACME, "page7", worker_id="w"))
+"""
+    runs = (verify_jobs(path) for path in kill_at_each_call(OPEN + setup + LEASE, COMPLETE))
+    outcomes = {(jobs["root"].state, len(jobs["join"].waits_for), len(jobs["join"].events)) for jobs in runs}
+    assert outcomes == {(JobState.LEASED, 19, 2), (JobState.COMPLETED, 18, 3)}
+
+
 def test_dependents_are_released_after_disk_recovers(run_with_disk_faults):
     assert run_with_disk_faults("""
 root = queue.enqueue(ACME, "root")
