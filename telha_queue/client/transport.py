@@ -19,6 +19,7 @@ from weakref import WeakSet
 
 import grpc
 
+from telha_queue._green import grpc_blocks_green_threads, reject_green_threads
 from telha_queue._unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.errors import (
@@ -181,6 +182,8 @@ class Transport:
 
     def _start_wait(self, name: str, data: bytes) -> Any:
         """Start a blocking call and return its future."""
+        if grpc_blocks_green_threads():
+            raise TooBusy  # makes `wait` sleep instead, so the caller polls
         return self._start(partial(self._calls[name].future, data, metadata=self._headers))
 
     def stream(self, name: str, first: Any) -> Any:
@@ -190,6 +193,8 @@ class Transport:
         """
         self.require_open()
         call = CALLS[name]
+        if grpc_blocks_green_threads():
+            reject_green_threads("a gRPC stream", "use a unix socket, or call grpc.experimental.gevent.init_gevent()")
         start = self._channel.stream_stream(call.path, call.encode_request, call.decode_reply)
         requests = self._queue()
         requests.put(first)

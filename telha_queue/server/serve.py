@@ -10,6 +10,7 @@ from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
+from telha_queue._green import reject_green_threads
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
@@ -101,6 +102,7 @@ def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) ->
     listeners: list[Listener] = []
     try:
         if grpc_addresses:
+            reject_green_threads("the gRPC server", "run telha serve as a separate process")
             from telha_queue.server.grpc.listener import GrpcListener
 
             for text in grpc_addresses:
