@@ -12,7 +12,7 @@ import click
 from telha_queue._text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
-from telha_queue.errors import CorruptionError, InvalidPath, Unauthenticated
+from telha_queue.errors import CorruptionError, InvalidPath, Unauthenticated, UnsupportedVersion
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -52,6 +52,8 @@ def open_directory(path: str | None, *, create: bool = False, recover: str | Non
         return Queue.open(path, create=create, recover=recover)
     except InvalidPath as error:
         raise CommandError(f"{error}{_path_hint(path)}", exits.NO_QUEUE) from error
+    except UnsupportedVersion as error:  # nothing is damaged, so do not suggest recovery
+        raise CommandError(str(error), exits.STORAGE) from error
     except CorruptionError as error:
         message = _LEGACY_SST_NAME.sub(r"\1.sst", str(error))
         or_recover = f", or copy the directory and run: telha recover --path {shlex.quote(path)}"

@@ -64,3 +64,30 @@ def test_span_records_handler_exception(queue, start_worker, wait_until, spans):
     [span] = spans.get_finished_spans()
     assert not span.status.is_ok
     assert span.events[0].name == "exception"
+    assert span.attributes["error.type"] == "Permanent"
+    assert span.attributes["messaging.operation.name"] == "process"
+    assert queue.list()[0].events[1].detail.endswith(span.attributes["messaging.client.id"])
+
+
+@task("bad in a process", process=True)
+def bad_in_a_process(job: Job) -> None:
+    raise KeyError("no")
+
+
+def test_span_records_failure_in_a_child_process(queue, start_worker, wait_until, spans):
+    spans.clear()
+    bad_in_a_process.enqueue(queue, ACME)
+    start_worker(bad_in_a_process)
+    wait_until(spans.get_finished_spans)
+    [span] = spans.get_finished_spans()
+    assert (span.status.is_ok, span.attributes["error.type"]) == (False, "KeyError")
+
+
+def test_trace_context_does_not_count_against_header_limits(queue, spans):
+    from opentelemetry import trace
+
+    headers = {f"{n:02}": "v" * 62 for n in range(16)}
+    full = task("x")(lambda job: None).options(headers=headers)
+    with trace.get_tracer("test").start_as_current_span("request"):
+        jobs = [full.enqueue(queue, ACME), *queue.enqueue_many(ACME, [full.spec()])]
+    assert [set(job.headers) for job in jobs] == [{*headers, "traceparent"}] * 2
