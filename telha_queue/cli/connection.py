@@ -93,7 +93,7 @@ def server_at(directory: str) -> str | None:
     socket = os.path.join(directory, _SOCKET_NAME)
     if not os.path.exists(socket):
         return None
-    from telha_queue.worker.health import is_dead_socket
+    from telha_queue._unix_socket import is_dead_socket
 
     return None if is_dead_socket(socket) else f"unix:{os.path.abspath(socket)}"
 

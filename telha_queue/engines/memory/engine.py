@@ -63,7 +63,7 @@ from telha_queue.job import (
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, Rejection, is_expired, log_event, policy_for, step
 from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
-from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
+from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored, warn_if_lookalike
 
 MAX_INLINE_BYTES = 4096
 """A larger payload or result is stored outside the record, as it is on disk."""
@@ -100,6 +100,7 @@ class MemoryEngine:
     # Enqueueing and leasing
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
+        warn_if_lookalike(name, self.scope_of)
         with self._monitor.locked():
             self._scope_names[scope] = name
 
