@@ -138,7 +138,7 @@ def _parse(variable: str, field: str, text: str) -> float | str:
     if default is None or isinstance(default, Mapping):
         raise ConfigError(f"{variable} is not a known setting")
     if isinstance(default, str):
-        return text
+        return text.lower()
     try:
         return int(text)
     except ValueError:

@@ -15,8 +15,8 @@ from telha_queue.worker.extras import import_extra
 from telha_queue.worker.retry_classification import Permanent
 
 _JSON_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
-_MAYBE_CONVERTED_KEY = re.compile(r'":(?:(?<=[0-9]":)|(?<="true":)|(?<="false":)|(?<="null":))')
-"""Matches the end of any key that `json` converted to a string. Searching is faster than visiting every value."""
+_MAYBE_CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+0-9.e]*|true|false|null)":')
+"""Matches any key that `json` converted to a string. Searching is faster than visiting every value."""
 _ENCODING_ERRORS = (TypeError, ValueError, OverflowError, RecursionError)
 
 

@@ -67,7 +67,7 @@ def test_invalid_refresh_interval(telha, text):
 
 
 def test_settings_from_the_environment():
-    values = {"BACKOFF_CAP_SECS": "1.1h", "LEASE_TTL_SECS": '"5m"', "GROUP_SYNC_MS": "2s", "DURABILITY": "os\r"}
+    values = {"BACKOFF_CAP_SECS": "1.1h", "LEASE_TTL_SECS": '"5m"', "GROUP_SYNC_MS": "2s", "DURABILITY": "OS\r"}
     values |= dict.fromkeys(["PORT", "SERVICE_HOST", "WEB_SERVICE_PORT_HTTP", "PORT_8641_TCP_ADDR"], "x")
     config = QueueConfig.from_env({f"TELHA_JOBS_{name}": value for name, value in values.items()})
     assert config == QueueConfig(backoff_cap_secs=3960, lease_ttl_secs=300, group_sync_ms=2000, durability="os")
