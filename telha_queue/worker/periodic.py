@@ -88,10 +88,6 @@ class PeriodicScheduler:
         for task, recurrence in self._recurring.values():
             self._enqueue(task, recurrence, next(recurrence.schedule.after(self._queue.now_us())))
 
-    def advance(self, record: JobRecord) -> bool:
-        """Like `prepare`, but return only whether the handler must run."""
-        return self.prepare(record) is None
-
     def prepare(self, record: JobRecord) -> Outcome | None:
         """Enqueue the ticks that follow a job about to start. Returns an outcome if its handler must be skipped.
 
@@ -128,7 +124,8 @@ class PeriodicScheduler:
                 since_us = max(since_us, now_us - retention_us)
             for at_us in deque(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)), MAX_MISSED):
                 self._enqueue(task, recurrence, at_us)
-        self._enqueue(task, recurrence, next(schedule.after(now_us)))
+        # A client's clock can trail the server's, and would then take this tick for the next one.
+        self._enqueue(task, recurrence, next(schedule.after(max(now_us, tick_us))))
         if is_rescheduled:
             return None
 

@@ -109,6 +109,15 @@ def test_tick_waits_for_a_worker_with_its_schedule(queue, clock):
     assert days == [1]
 
 
+def test_next_tick_is_enqueued_when_the_clock_trails_the_server(queue, clock, monkeypatch):
+    daily, _ = recording_task("@daily")
+    run_due(queue, [daily])
+    clock.advance(secs=DAY_SECS)
+    monkeypatch.setattr(type(queue), "now_us", lambda _: MONDAY_US + DAY_US - 1)
+    run_due(queue, [daily])
+    assert [job.not_before for job in queue.list(state=JobState.PENDING)] == [MONDAY_US + 2 * DAY_US]
+
+
 def test_long_key_is_truncated_by_bytes(queue):
     run_due(queue, [recording_task(",".join(map(str, range(60))) + " * * * *", kind="é" * 64)[0]])
     assert queue.counts()[JobState.PENDING] == 1
