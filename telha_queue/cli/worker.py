@@ -64,7 +64,7 @@ def worker(
     target: str,
     **options: Any,
 ) -> None:
-    """Run the tasks of a module until SIGTERM or Ctrl-C.
+    """Run the tasks of a module until SIGTERM, SIGHUP or Ctrl-C.
 
     Runs every @task function in MODULE. NAME selects one task, a list of tasks, or a factory function that takes the
     queue and returns a Worker. A second signal ends the grace period early. Exits with 6 if unfinished jobs were

@@ -58,7 +58,7 @@ def test_snapshot_through_server(telha: Telha, queue: Queue, path: Path, tmp_pat
     assert result.exit_code == exits.NO_QUEUE
     assert f"without a server: telha snapshot {tmp_path} monday" in result.stderr
     assert telha("snapshot", "a", "b", "c").exit_code == exits.USAGE
-    assert telha("restore", snapshot, tmp_path / "restored").stdout.startswith(f"{tmp_path / 'restored'}: 1 jobs")
+    assert telha("restore", snapshot, tmp_path / "restored").stdout.startswith(f"{tmp_path / 'restored'}: 1 job,")
 
 
 def test_server_and_path_precedence(telha: Telha, queue: Queue, path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
