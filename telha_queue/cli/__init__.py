@@ -5,16 +5,17 @@ from __future__ import annotations
 import os
 import sys
 
+from telha_queue._process import reserve_standard_descriptors
+
 __all__ = ["main"]
 
 
 _CLI_DEPENDENCIES = ("click", "rich")
-_STDERR_FD = 2
 
 
 def main() -> None:
     """Run the command and exit with one of the codes in docs/reference/cli.md."""
-    _reserve_standard_descriptors()
+    reserve_standard_descriptors()
     if sys.stdout is None:
         if sys.stderr is not None:
             print("telha: standard output is closed", file=sys.stderr)
@@ -32,10 +33,3 @@ def main() -> None:
         sys.exit(2)
     except KeyboardInterrupt:
         sys.exit(130)
-
-
-def _reserve_standard_descriptors() -> None:
-    """Open /dev/null on any closed descriptor from 0 to 2, so that output can never go to a database file."""
-    while (descriptor := os.open(os.devnull, os.O_RDWR)) <= _STDERR_FD:
-        pass
-    os.close(descriptor)

@@ -131,7 +131,10 @@ def _path_hint(path: str) -> str:
     """Explain how to create a queue at `path` or, if that would not help, where the path came from."""
     ctx = click.get_current_context()
     if ctx.params.get("create"):
-        parent = os.path.dirname(os.path.abspath(path))
+        try:
+            parent = os.path.dirname(os.path.abspath(path))
+        except FileNotFoundError:  # the working directory was deleted, as the error already says
+            return ""
         if not os.path.lexists(parent):
             return f"; run: mkdir -p {shlex.quote(parent)}"
     elif "create" in ctx.params and _is_missing_or_empty(path):
@@ -142,7 +145,7 @@ def _path_hint(path: str) -> str:
 
 def _is_missing_or_empty(path: str) -> bool:
     try:
-        return not os.listdir(path)
+        return os.listdir(path) in ([], ["lost+found"])
     except FileNotFoundError:
         return not os.path.lexists(path)
     except (OSError, ValueError):

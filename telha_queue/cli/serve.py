@@ -90,4 +90,5 @@ def _open(path: str | None, create: bool) -> Queue:
         address = server_at(error.path)
         if address is None:
             raise
-        raise CommandError(f"process {error.pid} is already serving {error.path} at {address}", LOCKED) from None
+        owner = f"process {error.pid}" if error.pid else "another process"
+        raise CommandError(f"{owner} is already serving {error.path} at {address}", LOCKED) from None

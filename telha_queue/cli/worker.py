@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+from contextlib import suppress
 from importlib import import_module
 from traceback import extract_tb
 from typing import TYPE_CHECKING, Any
@@ -101,7 +102,12 @@ def _import_target(target: str) -> object:
         raise CommandError(f"invalid module name {module_name!r}; use the import form, package.module")
     if module_name.endswith(".py"):
         raise CommandError(f"{module_name} is a file name; pass the module name, {module_name.removesuffix('.py')}")
-    sys.path.insert(0, os.getcwd())  # console scripts do not get the current directory on sys.path
+    package = module_name.partition(".")[0]
+    is_local = os.path.exists(f"{package}.py") or os.path.isdir(package)
+    if is_local and package in sys.stdlib_module_names and package in sys.modules:
+        raise CommandError(f"{package} is the name of a standard module; rename your module")
+    with suppress(FileNotFoundError):  # the working directory was deleted
+        sys.path.insert(0, os.getcwd())  # console scripts do not get the current directory on sys.path
     try:
         module = import_module(module_name)
     except ModuleNotFoundError as error:
