@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import sys
 
 from telha_queue._process import reserve_standard_descriptors
