@@ -652,6 +652,10 @@ cdef class Store:
         """Limit the number of (scope, kind) pairs whose counts are cached. For tests."""
         self._c.observers.counts.set_limit(pairs)
 
+    def cache_version(self):
+        """Return the number of job updates and ready window scan steps so far. For tests."""
+        return self._c.cache_version.load()
+
     def oldest_ready(self, bytes scope, tuple kinds, int64_t now_us):
         cdef int64_t since_us = INT64_MAX
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)

@@ -52,7 +52,8 @@ cdef extern from "cache/outcome.hpp" namespace "telha" nogil:
 
 cdef extern from "<mutex>" nogil:
     cdef cppclass Mutex "std::mutex":
-        pass
+        void lock() noexcept
+        void unlock() noexcept
 
     cdef cppclass MutexLock "std::unique_lock<std::mutex>":
         MutexLock() noexcept
@@ -117,6 +118,10 @@ cdef extern from "cache/ready_window.hpp" namespace "telha" nogil:
         const char* cursor() noexcept
         size_t cursor_size() noexcept
         void begin_scan() noexcept
+        bint is_scanning() noexcept
+        size_t step_scale() noexcept
+        string scanned_scope
+        void limit_scan(const char* last_order) noexcept
         void end_scan(const char* last_order) noexcept
         void restart() noexcept
 
@@ -141,9 +146,22 @@ cdef extern from "cache/pauses.hpp" namespace "telha" nogil:
 
     bint is_pause_key "telha::PauseKey::is_valid"(const Bytes& key) noexcept
 
+cdef extern from "cache/oldest_by_kind.hpp" namespace "telha" nogil:
+    cdef cppclass OldestByKind:
+        void charge(size_t rows) noexcept
+        bint should_build() noexcept
+        size_t begin_build() noexcept
+        void end_build(size_t rows, bint is_complete) noexcept
+        bint is_tracking() noexcept
+        void reset() noexcept
+        void add(const char* key, const Bytes& kind, int64_t ready_us) noexcept
+        int64_t earliest_us(const Bytes& kind) noexcept
+        bint pop_earliest(const Bytes& kind, char* key) noexcept
+
 cdef extern from "cache/oldest_ready.hpp" namespace "telha" nogil:
     cdef cppclass OldestReady:
         KindFilter kinds
+        size_t scanned_rows
         bint covers(const char* scope) noexcept
         bint is_tracking() noexcept
         void begin() noexcept
@@ -163,6 +181,8 @@ cdef extern from "cache/oldest_ready.hpp" namespace "telha" nogil:
     cdef cppclass OldestReadyCache:
         Mutex query_mutex
         OldestReady* find(const char* scope, const KindFilter& kinds, size_t delayed_limit) noexcept
+        OldestByKind* by_kind(const char* scope) noexcept
+        void offer_by_kind(const char* key, const Bytes& kind, int64_t not_before_us) noexcept
         size_t size() noexcept
         OldestReady* at(size_t i) noexcept
 
@@ -181,6 +201,10 @@ cdef extern from "cache/scopes.hpp" namespace "telha" nogil:
     cdef cppclass KnownScopes:
         bint is_complete() noexcept
         void set_complete() noexcept
+        void begin_tracking() noexcept
+        string loaded_scope
+        size_t size() noexcept
+        bint advance(string* scope) noexcept
         void add(const char* scope) noexcept
         void copy_to(List[string]* out) noexcept
 

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <list>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -14,6 +15,7 @@
 #include <vector>
 
 #include "cache/kind_filter.hpp"
+#include "cache/oldest_by_kind.hpp"
 #include "cache/timer_heap.hpp"
 #include "record/bytes.hpp"
 
@@ -42,7 +44,8 @@ class OldestReady {
   OldestReady(const OldestReady&) = delete;
   OldestReady& operator=(const OldestReady&) = delete;
 
-  KindFilter kinds;  // borrows from filter_
+  KindFilter kinds;         // borrows from filter_
+  size_t scanned_rows = 0;  // by the current call
 
   bool matches(const char* scope, const KindFilter& filter) const noexcept {
     return has_scope_ == (scope != nullptr) && (scope == nullptr || covers(scope)) && kinds == filter;
@@ -124,6 +127,10 @@ class OldestReady {
 
   size_t size() const noexcept { return fronts_.size() + front_heap_.size() + delayed_.size(); }
 
+  static int64_t created_at_us(const char* key) noexcept {
+    return static_cast<int64_t>(big_endian(load<uint64_t>(key + JobKey::kOrderAt + 1)));
+  }
+
  private:
   using Band = std::array<char, JobKey::kOrderAt + 1>;  // scope, state and priority
 
@@ -139,9 +146,6 @@ class OldestReady {
     Band band;
     std::memcpy(band.data(), key, band.size());
     return band;
-  }
-  static int64_t created_at_us(const char* key) noexcept {
-    return static_cast<int64_t>(big_endian(load<uint64_t>(key + JobKey::kOrderAt + 1)));
   }
 
   void set_front(const char* key) noexcept {
@@ -166,6 +170,7 @@ class OldestReady {
 class OldestReadyCache {
  public:
   static constexpr size_t kMaxQueries = 32;
+  static constexpr size_t kMaxKindIndexes = 4;
   static constexpr size_t kMaxEntries = 1024 * 1024;  // across queries; the most recent query is never evicted
 
   std::mutex query_mutex;
@@ -183,12 +188,33 @@ class OldestReadyCache {
     return queries_.front().get();
   }
 
+  // Finds or creates a scope's index by kind. The pointer is valid until the next call.
+  OldestByKind* by_kind(const char* scope) noexcept {
+    const auto found =
+        std::find_if(indexes_.begin(), indexes_.end(), [&](const auto& index) { return index.covers(scope); });
+    if (found == indexes_.end()) {
+      indexes_.emplace_front(scope);
+    } else {
+      indexes_.splice(indexes_.begin(), indexes_, found);
+    }
+    if (indexes_.size() > kMaxKindIndexes) indexes_.pop_back();
+    return &indexes_.front();
+  }
+
+  // Reports a pending job that was just written to the indexes by kind.
+  void offer_by_kind(const char* key, const Bytes& kind, int64_t not_before_us) noexcept {
+    for (OldestByKind& index : indexes_) {
+      if (index.covers(key)) index.add(key, kind, std::max(OldestReady::created_at_us(key), not_before_us));
+    }
+  }
+
   size_t size() const noexcept { return queries_.size(); }
   OldestReady* at(size_t i) const noexcept { return queries_[i].get(); }
 
   // Call when a pause is added or removed.
   void reset() noexcept {
     for (const auto& query : queries_) query->reset();
+    for (OldestByKind& index : indexes_) index.reset();
   }
 
  private:
@@ -199,6 +225,7 @@ class OldestReadyCache {
   }
 
   std::vector<std::unique_ptr<OldestReady>> queries_;  // most recently used first
+  std::list<OldestByKind> indexes_;                    // likewise
 };
 
 }  // namespace telha

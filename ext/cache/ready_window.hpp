@@ -55,7 +55,8 @@ class ReadyWindow {
   ReadyWindow(const ReadyWindow&) = delete;
   ReadyWindow& operator=(const ReadyWindow&) = delete;
 
-  KindFilter kinds;  // borrows from filter_
+  KindFilter kinds;           // borrows from filter_
+  std::string scanned_scope;  // the last scope that the current scan has visited; empty before the first
 
   const char* scope() const noexcept { return scope_.empty() ? nullptr : scope_.data(); }
 
@@ -67,7 +68,7 @@ class ReadyWindow {
   // Reports a matching pending job that was just written. A job after the cursor is left for a later scan. If the job
   // may have changed since the write, pass is_current = false, and only its key is cached.
   void offer(const Row& row, int64_t not_before_us, bool is_current) noexcept {
-    if (!is_scanned(row.key() + JobKey::kOrderAt)) return;
+    if (!is_scanned(row.key() + JobKey::kOrderAt) && !is_scanning_) return;
     if (not_before_us >= 0) {
       delayed_.push(not_before_us, row.key());
     } else {
@@ -87,6 +88,7 @@ class ReadyWindow {
 
   // Promotes delayed jobs that are due, then returns the first ready job, or null if the window has none.
   const ReadyJob* first(int64_t now_us) noexcept {
+    if (is_scanning_) return nullptr;  // a scope that is still to be scanned may have an earlier job
     if (delayed_.is_past_horizon(now_us)) restart();
     for (const char* key; (key = delayed_.top(now_us)) != nullptr;) {
       // A job after the cursor can be dropped, because a later scan will find it.
@@ -120,28 +122,41 @@ class ReadyWindow {
 
   // Bracket a scan, which calls add() for each leasable job. `last_order` is the key suffix of the last row scanned, or
   // null if the scan reached the end.
+  //
+  // The store mutex may be released during a scan, and any thread may continue it. offer() accepts every job meanwhile,
+  // because the scan may have passed its scope.
   void begin_scan() noexcept {
     if (cursor_.empty()) {
       delayed_.clear();
     } else {
       delayed_.erase_after(cursor_.data());
     }
-    overflow_.clear();
+    scan_limit_.clear();
+    scanned_scope.clear();
     is_scanning_ = true;
   }
   void end_scan(const char* last_order) noexcept {
     is_scanning_ = false;
-    if (!overflow_.empty() && (last_order == nullptr || compare_order(overflow_.data(), last_order) < 0)) {
-      last_order = overflow_.data();
-    }
-    is_complete_ = last_order == nullptr;
+    restarted_scans_ = 0;
+    if (last_order != nullptr) limit_scan(last_order);
+    is_complete_ = scan_limit_.empty();
     if (is_complete_) return;
-    set_cursor(last_order);
-    while (!ready_.empty() && compare_order(ready_.back().order(), last_order) > 0) pop_back();
+    set_cursor(scan_limit_.data());
+    while (!ready_.empty() && is_past_scan_limit(ready_.back().order())) pop_back();
+  }
+  bool is_scanning() const noexcept { return is_scanning_; }
+
+  // Multiplies the length of a scan's steps. It doubles when a scan is restarted, so frequent pauses cannot starve it.
+  size_t step_scale() const noexcept { return size_t{1} << std::min(restarted_scans_, size_t{20}); }
+
+  // Records that the current scan may miss jobs after `last_order`.
+  void limit_scan(const char* last_order) noexcept {
+    if (!is_past_scan_limit(last_order)) scan_limit_.assign(last_order, JobKey::kOrderBytes);
   }
 
   // Clears the window, so that the next scan starts at the beginning.
   void restart() noexcept {
+    restarted_scans_ += is_scanning_;
     ready_.clear();
     row_bytes_ = 0;
     delayed_.clear();
@@ -157,6 +172,10 @@ class ReadyWindow {
 
   bool is_scanned(const char* order) const noexcept {
     return is_complete_ || (!cursor_.empty() && compare_order(order, cursor_.data()) <= 0);
+  }
+
+  bool is_past_scan_limit(const char* order) const noexcept {
+    return !scan_limit_.empty() && compare_order(order, scan_limit_.data()) > 0;
   }
 
   std::deque<ReadyJob>::iterator find(const char* order) noexcept {
@@ -192,9 +211,8 @@ class ReadyWindow {
   // deferred to end_scan(), because the scan must start from the same cursor in every scope.
   void evict_last() noexcept {
     pop_back();
-    overflow_.assign(ready_.back().order(), JobKey::kOrderBytes);
-    if (is_scanning_) return;
-    set_cursor(overflow_.data());
+    if (is_scanning_) return limit_scan(ready_.back().order());
+    set_cursor(ready_.back().order());
     is_complete_ = false;
   }
 
@@ -212,7 +230,8 @@ class ReadyWindow {
   std::string cursor_;          // key suffix of the last scanned job, plus a zero byte
   size_t counted_entries_ = 0;  // this window's share of ReadyWindows::entries_
   size_t counted_bytes_ = 0;    // this window's share of ReadyWindows::row_bytes_
-  std::string overflow_;        // key suffix of the last job that fit, if the scan overflowed
+  std::string scan_limit_;      // key suffix up to which the current scan misses no job; empty: no limit
+  size_t restarted_scans_ = 0;  // since the last finished scan
   bool is_scanning_ = false;
   bool is_complete_ = false;
 };

@@ -13,7 +13,8 @@ struct LeaseBatch {
   List<size_t> stale;           // indexes of picked jobs that are no longer under their cached key
   int64_t remaining_bytes = 0;  // payload bytes that may still be leased
   bool is_full = false;
-  bool would_block = false;  // the next lease needs a wait that is not allowed while a job lock is held
+  bool would_block = false;        // the next lease needs a wait that is not allowed while a job lock is held
+  bool has_released_turn = false;  // a long scan gave up the write turn
 };
 
 }  // namespace telha

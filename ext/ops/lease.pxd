@@ -17,7 +17,7 @@ from record.transitions cimport is_expired
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
 from store.apply cimport apply_command, apply_decoded
-from store.lease_order cimport LeaseRequest, fill_window, is_delayed
+from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_store_mutex
 from store.lookup cimport find_locked, get_job
 from store.notify cimport notify_updated
 from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, thread_finished_jobs
@@ -32,6 +32,7 @@ cdef extern from "ops/lease.hpp" namespace "telha" nogil:
         int64_t remaining_bytes
         bint is_full
         bint would_block
+        bint has_released_turn
 
 cdef enum:
     MAX_RESERVED = 1000
@@ -48,24 +49,41 @@ cdef inline Status lease(
 ) noexcept nogil:
     """Lease up to `n` jobs from a scope (NULL: all) in one write, and append one outcome per leased job.
 
-    The payloads total at most `max_bytes`, except that the first job is leased whatever its size.
+    The payloads total at most `max_bytes`, except that the first job is leased whatever its size. Requires the write
+    turn, which it gives up during a long scan.
     """
+    cdef LeaseBatch leases
+    cdef Status status
+    leases.remaining_bytes = max_bytes
+    status = _lease_guarded(store, scope, request, n, command, &leases, out)
+    if leases.has_released_turn:
+        store.reacquire_turn()  # not earlier: the turn's holder may be waiting for this call's job locks or CallGuard
+    return status
+
+
+cdef inline Status _lease_guarded(
+    Store* store,
+    const char* scope,
+    LeaseRequest request,
+    size_t n,
+    const Command* command,
+    LeaseBatch* leases,
+    List[Outcome]* out,
+) noexcept nogil:
     cdef CallGuard guard
     cdef WriteBatch* batch = reset_thread_batch()
-    cdef LeaseBatch leases
     cdef MutexLock lock
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     request.now_us = store.advance_time(request.now_us)
-    leases.remaining_bytes = max_bytes
-    status = _stage_leases(store, scope, request, n, True, command, batch, &leases, out)
+    status = _stage_leases(store, scope, request, n, True, command, batch, leases, out)
     if status.ok() and batch.Count() > 0:
         status = store.commit(batch)
     if leases.stale.size() > 0:
-        _relocate_stale(store, &leases, out)
+        _relocate_stale(store, leases, out)
     lock = MutexLock(store.mutex)
-    _unlock_and_notify(store, status.ok(), &leases, out)
+    _unlock_and_notify(store, status.ok(), leases, out)
     lock.unlock()
     return status
 
@@ -207,8 +225,11 @@ cdef inline Status _pick(
             status = fill_window(store, window, request.now_us)
             if not status.ok():
                 return status
-            lock.unlock()
-            lock.lock()
+            if window.first(request.now_us) == NULL and not window.is_complete():
+                if may_wait and not leases.has_released_turn:
+                    leases.has_released_turn = True
+                    store.release_turn()
+                yield_store_mutex(store)
             continue
         job_lock = store.locks.state(JobId(ready.key + JOB_ID_AT))
         if job_lock == LOCK_OTHER:
@@ -303,8 +324,8 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
         if window.is_complete():
             break
         status = fill_window(store, window, request.now_us)
-        lock.unlock()
-        lock.lock()
+        if not window.is_complete():
+            yield_store_mutex(store)
         window = store.windows.find(scope, request.kinds[0])
     due_us[0] = min(due_us[0], window.next_due_us())
     lock.unlock()

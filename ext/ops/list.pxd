@@ -1,4 +1,4 @@
-"""Lists jobs page by page. Takes no job locks and does not block writers."""
+"""Lists jobs page by page. Takes no job locks."""
 
 from libc.stdint cimport uint64_t
 from libc.string cimport memcpy
@@ -30,18 +30,25 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
     cdef CallGuard guard
     cdef Cursor cursor
     cdef char[KEY_BYTES + 1] start
+    cdef char[STATE_PREFIX_BYTES] prefix
+    cdef size_t prefix_bytes = 0
     cdef RecordView job
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     if page.is_archived:
         cursor.set_source(ARCHIVE, NULL)
+    else:
+        cursor.use_empty_ranges()
+    if page.scope != NULL:
+        state_prefix(prefix, page.scope, <unsigned char>page.state)
+        prefix_bytes = <size_t>SCOPE_BYTES if page.state == ANY_STATE else <size_t>STATE_PREFIX_BYTES
     if page.after == NULL:
-        cursor.open(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0)
+        cursor.open(store, prefix, prefix_bytes)
     else:
         memcpy(start, page.after, KEY_BYTES)
         start[KEY_BYTES] = 0  # immediate successor of `after`
-        cursor.open_at(store, page.scope, SCOPE_BYTES if page.scope != NULL else 0, start, KEY_BYTES + 1)
+        cursor.open_at(store, prefix, prefix_bytes, start, KEY_BYTES + 1)
     while out.size() < page.limit and cursor.valid():
         if not has_job_key(store, cursor.key()):
             cursor.next()

@@ -9,14 +9,14 @@ from libc.string cimport memcpy, memset
 from libcpp.string cimport string
 
 from cache.cache cimport (
-    COUNTS_NEED_SCAN, CountTable, KindCount, KindFilter, List, MutexLock, OldestReady, StateCounts, assign_bytes,
-    kJobStates,
+    COUNTS_NEED_SCAN, CountTable, KindCount, KindFilter, List, MutexLock, OldestByKind, OldestReady, StateCounts,
+    assign_bytes, kJobStates,
 )
 from record.keys cimport (
     KEY_BYTES, PENDING, PRIORITY_AT, SCOPE_BYTES, STATE_PREFIX_BYTES, key_created_at_us, key_priority, key_state,
     state_prefix,
 )
-from record.record cimport Bytes, RecordView, Row
+from record.record cimport Bytes, RecordView, Row, kind_of
 from storage.rocksdb cimport Snapshot
 from storage.storage cimport CODE_NOT_FOUND, JOBS, Status
 from store.lease_order cimport (
@@ -123,8 +123,8 @@ cdef enum:
     DELAYED_PER_READY = 4
 
 
-# A candidate that was popped while still delayed. It is reinserted at the end of the query.
-cdef struct DelayedJob:
+# A job popped from a cache. If it is still pending, it is reinserted by the end of the query.
+cdef struct Candidate:
     char[KEY_BYTES] key
     int64_t ready_us
 
@@ -134,12 +134,11 @@ cdef inline Status oldest_ready(
 ) noexcept nogil:
     """Set `since_us` to the earliest ready time among the ready jobs of a scope (NULL: all), if there are any."""
     cdef CallGuard guard
-    cdef List[DelayedJob] delayed
     cdef MutexLock query_lock
     cdef MutexLock lock
-    cdef OldestReady* query
+    cdef OldestByKind* index = NULL
+    cdef bint is_answered = False
     cdef int64_t until_us
-    cdef size_t i
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
@@ -150,15 +149,113 @@ cdef inline Status oldest_ready(
     query_lock = MutexLock(store.windows.oldest_ready.query_mutex)
     lock = MutexLock(store.mutex)
     status = load_pauses(store)
-    query = store.windows.oldest_ready.find(scope, request.kinds[0], DELAYED_PER_READY * store.settings.window_jobs)
-    if status.ok():
-        status = _find_oldest(store, scope, &request, until_us, &lock, query, &delayed, since_us)
+    if status.ok() and scope != NULL and request.kinds.count == 1 and request.kinds.patterns[0].is_exact:
+        index = store.windows.oldest_ready.by_kind(scope)
+        if index.should_build():
+            status = _index_kinds(store, scope, request.now_us, &lock, index)
+        if status.ok():
+            status = _find_in_index(store, &request, until_us, &lock, index, &is_answered, since_us)
+    if status.ok() and not is_answered:
+        status = _run_query(store, scope, &request, until_us, &lock, index, since_us)
+    lock.unlock()
+    query_lock.unlock()
+    return status
+
+
+cdef inline Status _index_kinds(
+    Store* store, const char* scope, int64_t now_us, MutexLock* lock, OldestByKind* index
+) noexcept nogil:
+    """Build a scope's index by kind, unless that exceeds its row limit. Releases the store mutex while reading."""
+    cdef Cursor rows
+    cdef char[STATE_PREFIX_BYTES] prefix
+    cdef LeaseRequest any_kind
+    cdef int64_t ready_us
+    cdef bint is_due = False
+    cdef size_t scanned_rows = 0
+    cdef size_t max_rows = index.begin_build()
+    any_kind.kinds = NULL
+    any_kind.now_us = now_us
+    state_prefix(prefix, scope, PENDING)
+    rows.use_empty_ranges()
+    lock.unlock()
+    rows.open(store, prefix, STATE_PREFIX_BYTES)
+    lock.lock()
+    while rows.valid() and scanned_rows < max_rows and index.is_tracking():
+        if has_job_key(store, rows.key()):
+            ready_us = _ready_at(store, rows.key().data(), bytes_of(rows.value()), &any_kind, &is_due)
+            if ready_us != INT64_MAX:
+                index.add(rows.key().data(), kind_of(bytes_of(rows.value())), ready_us)
+        scanned_rows += 1
+        lock.unlock()
+        rows.next()
+        lock.lock()
+    index.end_build(scanned_rows, not rows.valid() and rows.status().ok())
+    return rows.status()
+
+
+cdef inline Status _find_in_index(
+    Store* store,
+    const LeaseRequest* request,
+    int64_t until_us,
+    MutexLock* lock,
+    OldestByKind* index,
+    bint* is_answered,
+    int64_t* since_us,
+) noexcept nogil:
+    """Check the indexed jobs of one kind against their stored rows. Leaves `is_answered` false if they run out."""
+    cdef Bytes kind = request.kinds.patterns[0].text
+    cdef List[Candidate] confirmed
+    cdef Candidate job
+    cdef int64_t candidate_us
+    cdef bint is_due = False
+    cdef size_t i
+    cdef Status status
+    while index.is_tracking() and not is_answered[0]:
+        candidate_us = index.earliest_us(kind)
+        is_answered[0] = candidate_us > until_us
+        if is_answered[0] or not index.pop_earliest(kind, job.key):
+            break
+        status = _read_ready_time(store, request, lock, &job, &is_due)
+        if not status.ok():
+            index.reset()
+        elif job.ready_us == INT64_MAX:
+            continue
+        elif job.ready_us != candidate_us:
+            index.add(job.key, kind, job.ready_us)
+        else:
+            confirmed.add()[0] = job
+            if is_due:
+                since_us[0] = candidate_us
+                is_answered[0] = True
+    for i in range(confirmed.size()):
+        index.add(confirmed.at(i).key, kind, confirmed.at(i).ready_us)
+    return status
+
+
+cdef inline Status _run_query(
+    Store* store,
+    const char* scope,
+    const LeaseRequest* request,
+    int64_t until_us,
+    MutexLock* lock,
+    OldestByKind* index,
+    int64_t* since_us,
+) noexcept nogil:
+    """Answer from the query's own cache entry. If the entry is new, charge its cost to `index` (NULL: none)."""
+    cdef List[Candidate] delayed
+    cdef size_t delayed_limit = DELAYED_PER_READY * store.settings.window_jobs
+    cdef OldestReady* query = store.windows.oldest_ready.find(scope, request.kinds[0], delayed_limit)
+    cdef bint is_new = not query.is_tracking()
+    cdef size_t i
+    cdef Status status
+    query.scanned_rows = 0
+    status = _find_oldest(store, scope, request, until_us, lock, query, &delayed, since_us)
     for i in range(delayed.size()):
         query.reinsert(delayed.at(i).key, delayed.at(i).ready_us)
     if not status.ok():
         query.reset()
-    lock.unlock()
-    query_lock.unlock()
+    if is_new and index != NULL:
+        index.charge(query.scanned_rows)
     return status
 
 
@@ -169,16 +266,15 @@ cdef inline Status _find_oldest(
     int64_t until_us,
     MutexLock* lock,
     OldestReady* query,
-    List[DelayedJob]* delayed,
+    List[Candidate]* delayed,
     int64_t* since_us,
 ) noexcept nogil:
     """Check candidates against their stored rows, earliest first, until one is confirmed ready."""
-    cdef DelayedJob job
+    cdef Candidate job
     cdef int64_t candidate_us
     cdef int64_t required_until_us
     cdef bint is_due = False
     cdef bint is_rebuilt = False
-    cdef Row row
     cdef Status status
     while status.ok():
         # More jobs may be ahead of the clock than the cache can hold. Rebuild for those only once, or this would loop
@@ -194,15 +290,7 @@ cdef inline Status _find_oldest(
         if candidate_us > until_us:
             break
         query.pop_earliest(job.key)
-        lock.unlock()
-        row = Row()
-        status = get_job(store, job.key, &row)
-        lock.lock()
-        if status.code == CODE_NOT_FOUND:
-            status = Status()
-        job.ready_us = INT64_MAX
-        if not row.is_null():
-            job.ready_us = _ready_at(store, job.key, row.value(), request, &is_due)
+        status = _read_ready_time(store, request, lock, &job, &is_due)
         if job.ready_us == candidate_us and is_due:
             since_us[0] = candidate_us
             query.reinsert(job.key, candidate_us)
@@ -214,6 +302,23 @@ cdef inline Status _find_oldest(
         if status.ok() and query.is_front(job.key):
             status = _scan_band(store, job.key, request, lock, query)
         # A stale candidate that is not a front can be dropped: the write that changed it has already updated the cache.
+    return status
+
+
+cdef inline Status _read_ready_time(
+    Store* store, const LeaseRequest* request, MutexLock* lock, Candidate* job, bint* is_due
+) noexcept nogil:
+    """Set `job.ready_us` from the stored row, if any, as `_ready_at` does. Releases the store mutex while reading."""
+    cdef Row row
+    cdef Status status
+    lock.unlock()
+    status = get_job(store, job.key, &row)
+    lock.lock()
+    job.ready_us = INT64_MAX
+    if not row.is_null():
+        job.ready_us = _ready_at(store, job.key, row.value(), request, is_due)
+    if status.code == CODE_NOT_FOUND:
+        return Status()
     return status
 
 
@@ -240,6 +345,7 @@ cdef inline Status _register_bands(Store* store, const char* scope, MutexLock* l
     else:
         status = cached_scopes(store, &scopes)
     query.begin()
+    rows.use_empty_ranges()
     for i in range(scopes.size()):
         if not status.ok():
             break
@@ -277,10 +383,12 @@ cdef inline Status _scan_band(
     memcpy(last, front, KEY_BYTES)
     start[KEY_BYTES] = 0
     query.begin_scan(front)
+    rows.use_empty_ranges()
     lock.unlock()
     rows.open_at(store, start, BAND_BYTES, start, KEY_BYTES + 1)
     lock.lock()
     while rows.valid() and query.is_tracking():
+        query.scanned_rows += 1
         if has_job_key(store, rows.key()):
             key = rows.key().data()
             if <int64_t>key_created_at_us(key) > query.earliest_us():

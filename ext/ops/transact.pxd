@@ -237,7 +237,7 @@ cdef inline void _notify_all(
                 continue
             if key_state(enqueued.at(i).at(j).row.key()) == PENDING:
                 notify_enqueued(store, enqueued.at(i).at(j), start_version)
-            elif store.scopes.is_complete():  # dead on creation; reported below as a side effect
+            else:  # dead on creation; reported below as a side effect
                 store.scopes.add(enqueued.at(i).at(j).row.key())
     for i in range(side_effects.size()):
         notify_updated(store, side_effects.at(i))

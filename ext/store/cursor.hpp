@@ -3,6 +3,7 @@
 
 #include <rocksdb/db.h>
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -27,6 +28,11 @@ class Cursor {
     options_.fill_cache = false;
   }
 
+  // Seeks past long runs of tombstones that earlier scans found, and records new ones (see cache/empty_ranges.hpp).
+  // Recording waits for in-flight writes, so do not move the cursor under the store mutex. Call before open(), and only
+  // with the default source.
+  void use_empty_ranges() noexcept { options_.max_skippable_internal_keys = kTombstonesPerStep; }
+
   // Seeks to the first key with the prefix. An empty prefix matches all keys.
   void open(Store* store, const char* prefix, size_t size) noexcept { open_at(store, prefix, size, prefix, size); }
 
@@ -39,13 +45,22 @@ class Cursor {
       upper_ = bound_;
       options_.iterate_upper_bound = &upper_;
     }
-    iterator_.reset(store->database.db()->NewIterator(options_, store->database.family(family_)));
-    iterator_->Seek(rocksdb::Slice(from < first ? first : from));
+    store_ = store;
+    create_iterator();
+    const std::string_view target = std::max(from, first);
+    seek(target.data(), target.size());
   }
 
-  void seek(const char* key, size_t size) noexcept { iterator_->Seek(rocksdb::Slice(key, size)); }
+  void seek(const char* key, size_t size) noexcept {
+    iterator_->Seek(rocksdb::Slice(key, size));
+    if (is_interrupted()) resume({key, size});
+  }
   bool valid() const noexcept { return iterator_->Valid(); }
-  void next() noexcept { iterator_->Next(); }
+  void next() noexcept {
+    if (options_.max_skippable_internal_keys != 0) previous_key_.assign(key().data(), key().size());
+    iterator_->Next();
+    if (is_interrupted()) resume(previous_key_ + '\0');
+  }
   rocksdb::Slice key() const noexcept { return iterator_->key(); }
   rocksdb::Slice value() const noexcept { return iterator_->value(); }
   Status status() const noexcept { return Status::from_read(iterator_->status()); }
@@ -54,11 +69,72 @@ class Cursor {
   bool skip_prefix(const char* prefix, size_t size) noexcept {
     const std::string next_prefix = successor(std::string_view(prefix, size));
     if (next_prefix.empty()) return false;
-    iterator_->Seek(next_prefix);
+    seek(next_prefix.data(), next_prefix.size());
     return iterator_->Valid();
   }
 
  private:
+  static constexpr uint64_t kTombstonesPerStep = 128;
+  static constexpr size_t kMinStepsToRecord = 8;
+
+  void create_iterator() noexcept {
+    sequence_ = store_->database.db()->GetLatestSequenceNumber();
+    iterator_.reset(store_->database.db()->NewIterator(options_, store_->database.family(family_)));
+  }
+
+  // True if RocksDB stopped after kTombstonesPerStep tombstones and overwritten rows.
+  bool is_interrupted() const noexcept {
+    return options_.max_skippable_internal_keys != 0 && !iterator_->Valid() && iterator_->status().IsIncomplete();
+  }
+
+  // The key at which the iterator was interrupted. It may be a row that has not been returned yet.
+  std::string interrupted_at() const noexcept {
+    std::string key;
+    (void)iterator_->GetProperty("rocksdb.iterator.internal-key", &key);
+    return key;
+  }
+
+  // Continues an interrupted move from `start`, its original target.
+  [[gnu::noinline]] void resume(const std::string& start) noexcept {
+    size_t steps = 0;
+    for (std::string position = start; is_interrupted(); ++steps) {
+      std::string target = std::max(interrupted_at(), position);
+      store_->observers.empty_ranges.skip(sequence_, &target);
+      if (steps > 0 && target == position) {  // no progress, which only the versions of a single key could cause
+        options_.max_skippable_internal_keys = 0;
+        create_iterator();
+      }
+      position = std::move(target);
+      iterator_->Seek(position);
+    }
+    if (steps >= kMinStepsToRecord) record_empty_range(start);
+  }
+
+  // Records that there is no row from `start` to the current position.
+  void record_empty_range(const std::string& start) noexcept {
+    WriteObservers& observers = store_->observers;
+    std::string end = end_of_empty_range();
+    if (end <= start || !observers.empty_ranges.propose(start, end)) return;
+    observers.barrier.block();
+    observers.barrier.unblock();
+    if (store_->database.db()->GetLatestSequenceNumber() != sequence_) {
+      Cursor latest;  // finds any row written before propose(), and cannot propose a range itself
+      const rocksdb::Slice upper(end);
+      latest.options_.iterate_upper_bound = &upper;
+      latest.use_empty_ranges();
+      latest.open_at(store_, nullptr, 0, start.data(), start.size());
+      end = latest.end_of_empty_range();
+    }
+    observers.empty_ranges.confirm(end, store_->database.db()->GetLatestSequenceNumber());
+  }
+
+  // The key up to which the last move found no row, or empty if it failed.
+  std::string end_of_empty_range() const noexcept {
+    if (valid()) return key().ToString();
+    if (!iterator_->status().ok()) return {};
+    return bound_.empty() ? std::string(JobKey::kBytes, '\xFF') : bound_;
+  }
+
   // The smallest string greater than every key with the prefix, or empty if there is none.
   static std::string successor(std::string_view prefix) noexcept {
     std::string next_prefix(prefix);
@@ -67,6 +143,9 @@ class Cursor {
     return next_prefix;
   }
 
+  Store* store_ = nullptr;
+  uint64_t sequence_ = 0;  // the iterator sees at least the writes up to this one
+  std::string previous_key_;
   // Order matters: the iterator refers to the members above it and must be destroyed first.
   ColumnFamily family_ = ColumnFamily::kJobs;
   std::string bound_;

@@ -7,7 +7,7 @@ blocked, expired or paused.
 ready windows (cache/ready_window.hpp), which `fill_window` fills incrementally. A test checks that the two agree.
 """
 
-from libc.stdint cimport int64_t
+from libc.stdint cimport SIZE_MAX, int64_t
 from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
@@ -20,10 +20,15 @@ from storage.storage cimport JOBS, ColumnFamily, Status
 from store.pauses cimport is_paused, load_pauses
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
+cdef extern from "<unistd.h>" nogil:
+    int usleep(unsigned int duration_us) noexcept
+
 cdef enum:
     ORDER_BYTES = KEY_BYTES - PRIORITY_AT
-    # A fill holds the store mutex, so it is bounded. It scans MAX_SCAN_ROWS rows, but at least MIN_SCAN_ROWS per scope,
-    # and adds at most 1/FILL_DIVISOR of a window's capacity per scope.
+    # A scan reads MAX_SCAN_ROWS rows, but at least MIN_SCAN_ROWS per scope, and adds at most 1/FILL_DIVISOR of a
+    # window's capacity per scope. It holds the store mutex, so it runs in steps that end after MAX_STEP_SCOPES scopes
+    # or MAX_SCAN_ROWS rows.
+    MAX_STEP_SCOPES = 512
     MAX_SCAN_ROWS = 20_000
     MIN_SCAN_ROWS = 256
     FILL_DIVISOR = 8
@@ -108,87 +113,93 @@ cdef inline bint is_leasable(
 
 
 cdef inline Status fill_window(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    """Run one bounded scan from the window's cursor. Requires the store mutex.
+    """Run one bounded step of a scan from the window's cursor. Requires the store mutex.
 
-    On success, the window has a ready job, is complete, or has advanced its cursor.
+    Repeat until the window has a ready job or is complete, and call `yield_store_mutex` between steps.
     """
+    cdef size_t rows = 0
     cdef Status status = load_pauses(store)
     if not status.ok():
         return status
     store.cache_version.fetch_add(1)
+    if not window.is_scanning():
+        window.begin_scan()
     if window.scope() == NULL:
-        return _fill_all_scopes(store, window, now_us)
-    return _fill_scope(store, window, now_us)
-
-
-cdef inline Status _fill_scope(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    cdef char[ORDER_BYTES] last
-    cdef bint has_more = False
-    cdef Status status
-    window.begin_scan()
-    status = _scan_scope(store, window, window.scope(), now_us, MAX_SCAN_ROWS, last, &has_more)
-    if status.ok():
-        window.end_scan(<const char*>last if has_more else <const char*>NULL)
+        status = _scan_next_scopes(store, window, now_us)
     else:
+        status = _scan_scope(store, window, window.scope(), now_us, MAX_SCAN_ROWS, &rows)
+        window.end_scan(NULL)
+    if not status.ok():
         window.restart()
     return status
 
 
-cdef inline Status _fill_all_scopes(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    """Scan every scope, then advance the cursor only as far as all scopes have been scanned."""
-    cdef List[string] scopes
-    cdef char[ORDER_BYTES] last
-    cdef char[ORDER_BYTES] min_last
-    cdef bint has_more = False
-    cdef bint any_has_more = False
-    cdef size_t i
-    cdef size_t rows_left
-    cdef Status status = cached_scopes(store, &scopes)
+cdef inline void yield_store_mutex(Store* store) noexcept nogil:
+    """Release the store mutex briefly. It is not fair: without the sleep, a waiter would wake too late to take it."""
+    store.mutex.unlock()
+    usleep(1)
+    store.mutex.lock()
+
+
+cdef inline Status _scan_next_scopes(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
+    """Continue a scan of all scopes for one step, and end it after the last scope."""
+    cdef size_t rows = 0
+    cdef size_t rows_per_scope
+    cdef size_t _i
+    cdef Status status
+    if not store.scopes.is_complete():
+        status = _load_next_scopes(store)
+    if not store.scopes.is_complete():
+        return status
     # Divide the row limit among the scopes, with a minimum so that each makes progress.
-    rows_left = max(<size_t>MAX_SCAN_ROWS // max(scopes.size(), <size_t>1), <size_t>MIN_SCAN_ROWS)
-    window.begin_scan()
-    for i in range(scopes.size()):
-        if not status.ok():
+    rows_per_scope = max(<size_t>MAX_SCAN_ROWS // max(store.scopes.size(), <size_t>1), <size_t>MIN_SCAN_ROWS)
+    for _i in range(window.step_scale() * MAX_STEP_SCOPES):
+        if not store.scopes.advance(&window.scanned_scope):
+            window.end_scan(NULL)
             break
-        status = _scan_scope(store, window, scopes.at(i).data(), now_us, rows_left, last, &has_more)
-        if has_more and (not any_has_more or memcmp(last, min_last, ORDER_BYTES) < 0):
-            memcpy(min_last, last, ORDER_BYTES)
-            any_has_more = True
-    if status.ok():
-        window.end_scan(<const char*>min_last if any_has_more else <const char*>NULL)
-    else:
-        window.restart()
+        status = _scan_scope(store, window, window.scanned_scope.data(), now_us, rows_per_scope, &rows)
+        if not status.ok() or rows > window.step_scale() * MAX_SCAN_ROWS:
+            break
     return status
 
 
 cdef inline Status cached_scopes(Store* store, List[string]* out) noexcept nogil:
-    """Append the scopes that have jobs, loading the cache on first use. Requires the store mutex."""
-    cdef List[string] found
-    cdef size_t i
+    """Append the scopes that have jobs. Requires the store mutex, and releases it at times while loading the cache."""
     cdef Status status
-    if not store.scopes.is_complete():
-        status = list_scopes(store, JOBS, &found)
+    while not store.scopes.is_complete():
+        status = _load_next_scopes(store)
         if not status.ok():
             return status
-        for i in range(found.size()):
-            store.scopes.add(found.at(i).data())
-        store.scopes.set_complete()
+        if not store.scopes.is_complete():
+            yield_store_mutex(store)
     store.scopes.copy_to(out)
     return status
 
 
-cdef inline Status _scan_scope(
-    Store* store, ReadyWindow* window, const char* scope, int64_t now_us, size_t rows_left, char* last, bint* has_more
-) noexcept nogil:
-    """Add one scope's jobs to a window, starting at its cursor.
+cdef inline Status _load_next_scopes(Store* store) noexcept nogil:
+    """Continue loading the scope cache for one step. Requires the store mutex."""
+    cdef List[string] found
+    cdef size_t i
+    cdef Status status
+    store.scopes.begin_tracking()
+    status = _list_scopes_after(store, JOBS, store.scopes.loaded_scope, MAX_STEP_SCOPES, &found)
+    for i in range(found.size()):
+        store.scopes.add(found.at(i).data())
+        assign_bytes(&store.scopes.loaded_scope, found.at(i).data(), SCOPE_BYTES)
+    if status.ok() and found.size() < MAX_STEP_SCOPES:
+        store.scopes.set_complete()
+    return status
 
-    Sets `has_more` if a limit stopped the scan at `last`.
-    """
+
+cdef inline Status _scan_scope(
+    Store* store, ReadyWindow* window, const char* scope, int64_t now_us, size_t rows_left, size_t* rows
+) noexcept nogil:
+    """Add one scope's jobs to a window, starting at its cursor, and add the number of rows read to `rows`."""
+    cdef char[ORDER_BYTES] last
     cdef Cursor cursor
     cdef char[KEY_BYTES + 1] start
     cdef RecordView job
     cdef size_t added = 0
-    has_more[0] = False
     if store.windows.pauses.is_paused(scope):
         return Status()  # resuming the scope restarts the window
     state_prefix(start, scope, PENDING)
@@ -197,9 +208,10 @@ cdef inline Status _scan_scope(
     while cursor.valid():
         if has_job_key(store, cursor.key()):
             if rows_left == 0 or added == store.settings.window_jobs // FILL_DIVISOR:
-                has_more[0] = True
+                window.limit_scan(last)
                 return Status()
             rows_left -= 1
+            rows[0] += 1
             memcpy(last, cursor.key().data() + PRIORITY_AT, ORDER_BYTES)
             if not decode_at(&cursor, &job).ok():
                 store.corrupt_rows.fetch_add(1)
@@ -215,12 +227,21 @@ cdef inline Status _scan_scope(
 
 cdef inline Status list_scopes(Store* store, ColumnFamily family, List[string]* out) noexcept nogil:
     """Append the scopes that have rows in `family` (JOBS or ARCHIVE), in key order. Costs one seek per scope."""
+    cdef string beginning
+    return _list_scopes_after(store, family, beginning, SIZE_MAX, out)
+
+
+cdef inline Status _list_scopes_after(
+    Store* store, ColumnFamily family, const string& after, size_t limit, List[string]* out
+) noexcept nogil:
     cdef Cursor cursor
     cdef char[SCOPE_BYTES] scope
     if family != JOBS:
         cursor.set_source(family, NULL)
-    cursor.open(store, NULL, 0)
-    while cursor.valid():
+    cursor.open_at(store, NULL, 0, after.data(), after.size())
+    if cursor.valid() and after.size() > 0 and not cursor.skip_prefix(after.data(), SCOPE_BYTES):
+        return cursor.status()
+    while cursor.valid() and out.size() < limit:
         if not has_job_key(store, cursor.key()):
             cursor.next()
             continue

@@ -25,7 +25,7 @@ cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept n
     store.windows.remove(outcome.row.key())
     if not outcome.old_row.is_null():
         store.windows.remove(outcome.old_row.key())
-        if outcome.old_row.is_archived() and store.scopes.is_complete():
+        if outcome.old_row.is_archived():
             store.scopes.add(outcome.row.key())  # the scope may have had only archived jobs at load time
     if key_state(outcome.row.key()) == LEASED:
         store.leased_rows.put(outcome.row)
@@ -63,8 +63,7 @@ cdef inline void notify_enqueued(Store* store, const Outcome* job, uint64_t star
     New jobs are not locked. If `cache_version` differs from `start_version`, its value before the write, another thread
     may already have leased the job. The windows then cache only its key.
     """
-    if store.scopes.is_complete():
-        store.scopes.add(job.row.key())
+    store.scopes.add(job.row.key())
     _notify_pending(store, job.row, job.due_us, store.cache_version.load() == start_version)
 
 
@@ -87,6 +86,7 @@ cdef inline void _notify_pending(Store* store, const Row& row, int64_t not_befor
             and matches_kind(&store.windows.oldest_ready.at(i).kinds, kind)
         ):
             store.windows.oldest_ready.at(i).offer(row.key(), not_before)
+    store.windows.oldest_ready.offer_by_kind(row.key(), kind, not_before)
     _wake_waiters(store, row.key(), kind)
 
 

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "cache/clock.hpp"
+#include "cache/empty_ranges.hpp"
 #include "cache/job_counts.hpp"
 #include "cache/job_locks.hpp"
 #include "cache/outcome.hpp"
@@ -34,11 +35,12 @@
 
 namespace telha {
 
-// Derived state that every write updates: the job counts and the change feed.
+// Derived state that every write updates: the job counts, the change feed and the empty key ranges.
 struct WriteObservers {
   WriteBarrier barrier;
   JobCounts counts;
   ChangeFeed feed;
+  EmptyRanges empty_ranges;
 
   struct Entry {
     CountDeltas* deltas;    // null if the write changes no counts
@@ -48,6 +50,7 @@ struct WriteObservers {
   // begin() and end() bracket every write. begin() may append change rows to the batch.
   Entry begin(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
     barrier.enter();
+    empty_ranges.before_write(database, *batch);
     return {count_deltas_of(batch), feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0};
   }
 
@@ -297,6 +300,7 @@ class Store : public StoreClock {
     reconstruct(&windows);
     windows.set_ready_limit(settings.window_jobs);
     reconstruct(&scopes);
+    reconstruct(&observers.empty_ranges);
     group_commit_.reset();
     observers.counts.invalidate();
     lease_deadlines.clear();

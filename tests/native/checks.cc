@@ -131,6 +131,14 @@ int check_ready_window(unsigned seed) {
       const std::string value = "row " + std::to_string(entry.version);
       window.add(key.data(), Bytes{value.data(), value.size()}, entry.not_before > now ? entry.not_before : -1);
     }
+    while (random() % 2 == 0) {  // other calls run between the steps of a scan
+      require(window.first(now) == nullptr, "an unfinished scan yields a job", scanned);
+      const int job = static_cast<int>(random() % 300);
+      window.remove(key_of(job).data());
+      if (model.erase(job) != 0) continue;
+      model[job] = {-1, 0};
+      window.offer(row_of(job, 0), -1, true);
+    }
     window.end_scan(is_partial ? last.data() : nullptr);
   };
   for (int step = 0; step < 100'000; ++step) {
