@@ -10,7 +10,7 @@ from telha_queue import JobSpec, Queue, QueueConfig, Scope
 
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 FOOTER_BYTES, TRAILER_BYTES = 53, 5
-FIRST_PROPERTY = b"rocksdb.block.based.table.index.type"
+FIRST_PROPERTY = b"rocksdb.block.based.table."  # the rest of the name depends on the RocksDB release
 
 
 @pytest.fixture(scope="module")
