@@ -12,16 +12,13 @@ from __future__ import annotations
 
 import ipaddress
 import json
-import os
 import socket
 import socketserver
-import stat
 import threading
-from contextlib import suppress
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from typing import Any
+from http.server import BaseHTTPRequestHandler
 
-from telha_queue.errors import ConfigError
+from telha_queue._unix_socket import SocketFile
+from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.extras import MissingExtra
 from telha_queue.worker.metrics import exposition
 from telha_queue.worker.status import WorkerView
@@ -33,16 +30,25 @@ class HealthServer:
     """HTTP server in a background thread. `address` is "unix:PATH" or a loopback "HOST:PORT" (port 0: any free one)."""
 
     def __init__(self, worker: WorkerView, address: str) -> None:
-        self._server = _UnixServer(address[5:], worker) if address.startswith("unix:") else _bind_tcp(address, worker)
+        self.address = address
+        """The bound address."""
+        self._file: SocketFile | None = None
+        tcp_address = None if address.startswith("unix:") else _parse_loopback(address)
+        try:
+            if tcp_address is None:
+                self._file = SocketFile(address.removeprefix("unix:"))
+                listener = self._file.listen()
+            else:
+                is_ipv6 = ":" in tcp_address[0]
+                listener = socket.create_server(tcp_address, family=socket.AF_INET6 if is_ipv6 else socket.AF_INET)
+                host, port = listener.getsockname()[:2]
+                self.address = f"[{host}]:{port}" if is_ipv6 else f"{host}:{port}"
+        except (OSError, JobError) as error:
+            raise ConfigError(f"health endpoint cannot listen on {address}: {error}") from None
+        self._server = _Server(listener, worker)
         self._thread = threading.Thread(
             target=self._server.serve_forever, args=(0.2,), name="telha-health", daemon=True
         )
-
-    @property
-    def address(self) -> str:
-        """The bound address."""
-        address: Any = self._server.server_address
-        return f"unix:{address}" if isinstance(address, str) else f"{address[0]}:{address[1]}"
 
     def start(self) -> None:
         self._thread.start()
@@ -50,12 +56,14 @@ class HealthServer:
     def stop(self) -> None:
         if self._thread.is_alive():
             self._server.shutdown()
+        if self._file is not None:
+            self._file.remove()  # while still listening, so that it cannot be a successor's socket
         self._server.server_close()
 
 
 class _Handler(BaseHTTPRequestHandler):
     timeout = _TIMEOUT_SECS
-    server: _TcpServer | _UnixServer
+    server: _Server
 
     def do_GET(self) -> None:
         worker = self.server.worker
@@ -95,37 +103,18 @@ class _Handler(BaseHTTPRequestHandler):
         pass  # frequent probes would flood the log
 
 
-class _TcpServer(ThreadingHTTPServer):
+class _Server(socketserver.ThreadingTCPServer):
+    """Serves a listening socket of any address family."""
+
     daemon_threads = True
 
-    def __init__(self, address: tuple[str, int], worker: WorkerView) -> None:
+    def __init__(self, listener: socket.socket, worker: WorkerView) -> None:
+        socketserver.BaseServer.__init__(self, listener.getsockname(), _Handler)  # TCPServer would open its own socket
+        self.socket = listener
         self.worker = worker
-        super().__init__(address, _Handler)
 
 
-class _UnixServer(socketserver.ThreadingMixIn, socketserver.UnixStreamServer):
-    daemon_threads = True
-
-    def __init__(self, path: str, worker: WorkerView) -> None:
-        self.worker = worker
-        self._path: str | None = None  # set after binding, so a failed bind never unlinks an existing file
-        if is_dead_socket(path):
-            os.unlink(path)
-        try:
-            super().__init__(path, _Handler)
-            self._path = path
-            os.chmod(path, 0o600)
-        except OSError as error:
-            raise ConfigError(f"health endpoint cannot listen on unix:{path}: {error}") from None
-
-    def server_close(self) -> None:
-        super().server_close()
-        if self._path is not None:
-            with suppress(FileNotFoundError):
-                os.unlink(self._path)
-
-
-def _bind_tcp(address: str, worker: WorkerView) -> _TcpServer:
+def _parse_loopback(address: str) -> tuple[str, int]:
     host, _, port = address.rpartition(":")
     try:
         is_local = host == "localhost" or ipaddress.ip_address(host.strip("[]")).is_loopback
@@ -134,24 +123,6 @@ def _bind_tcp(address: str, worker: WorkerView) -> _TcpServer:
         raise ConfigError(f"address must be HOST:PORT or unix:PATH, not {address!r}") from None
     if not is_local:
         raise ConfigError(f"the health endpoint is unauthenticated: use a loopback address or unix:PATH, not {host}")
-    try:
-        return _TcpServer((host.strip("[]"), port_number), worker)
-    except (OSError, OverflowError) as error:
-        raise ConfigError(f"health endpoint cannot listen on {address}: {error}") from None
-
-
-def is_dead_socket(path: str) -> bool:
-    """Return True if `path` is a socket with no listener, as left by a killed process, and so is safe to remove."""
-    try:
-        if not stat.S_ISSOCK(os.lstat(path).st_mode):
-            return False
-    except OSError:
-        return False
-    with socket.socket(socket.AF_UNIX) as probe:
-        try:
-            probe.connect(path)
-        except ConnectionRefusedError:
-            return True
-        except OSError:
-            return False
-    return False
+    if not 0 <= port_number <= 65535:
+        raise ConfigError(f"health endpoint cannot listen on {address}: the port must be from 0 to 65535")
+    return host.strip("[]"), port_number

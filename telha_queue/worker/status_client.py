@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import http.client
 import json
-import socket
 from typing import Any
 
+from telha_queue._unix_socket import connect
 from telha_queue.errors import ConfigError
 
 TIMEOUT_SECS = 5.0
@@ -44,6 +44,4 @@ class _UnixConnection(http.client.HTTPConnection):
         self._path = path
 
     def connect(self) -> None:
-        self.sock = socket.socket(socket.AF_UNIX)
-        self.sock.settimeout(self.timeout)
-        self.sock.connect(self._path)
+        self.sock = connect(self._path, self.timeout)
