@@ -27,6 +27,7 @@ from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, serve
+from telha_queue.worker.environment import shadowing_hint
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
@@ -223,7 +224,7 @@ class _Child:
             reason = f"what it sent cannot be read: {format_error(error)}"
         if self._has_started:
             return Failed(f"the process of the handler died: {reason}", cause="crash")
-        return Failed(f"the process could not start: {reason}; {_MAIN_GUARD_HINT}")
+        return Failed(f"the process could not start: {reason}; {shadowing_hint() or _MAIN_GUARD_HINT}")
 
     def _stop(self, job: RunningJob) -> None:
         """Kill the child unless it has already finished this job."""

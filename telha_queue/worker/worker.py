@@ -43,6 +43,7 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.counters import Counters
+from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
 from telha_queue.worker.health import HealthServer
 from telha_queue.worker.lanes import Lane
@@ -103,6 +104,7 @@ class Worker:
         health: str | None = None,
     ) -> None:
         tasks = _validate_tasks(tasks)
+        check_green_threads(tasks)
         try:
             self.worker_id = check.worker(_generate_worker_id() if worker_id is None else worker_id)
             check.late(late)
