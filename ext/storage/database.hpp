@@ -22,6 +22,7 @@
 #include "storage/open_check.hpp"
 #include "storage/settings.hpp"
 #include "storage/synced_files.hpp"
+#include "storage/thread_check.hpp"
 #include "storage/version_check.hpp"
 #include "storage/wal_check.hpp"
 #include "storage/write_failure.hpp"
@@ -220,6 +221,7 @@ class Database {
     WalGapFilter gap_filter;
     options.wal_filter = &gap_filter;
     options.max_file_opening_threads = 1;
+    if (rocksdb::Status limit = fit_to_thread_limit(&options); !limit.ok()) return limit;
     const std::vector<rocksdb::ColumnFamilyDescriptor> families = {
         {kColumnFamilyNames[0], family_options(ColumnFamily::kMeta, settings, nullptr)}};
     std::vector<rocksdb::ColumnFamilyHandle*> handles;
@@ -245,6 +247,7 @@ class Database {
     gap_filter_.begin();
     options.wal_filter = &gap_filter_;
     if (options_override_) options_override_(&options, &families[static_cast<size_t>(ColumnFamily::kJobs)].options);
+    if (rocksdb::Status limit = fit_to_thread_limit(&options); !limit.ok()) return limit;
     synced_files_.current_file_error = rocksdb::Status::OK();
     // During Open, RocksDB 7.8 rewrites and rereads its OPTIONS file after each column family that it creates. A new
     // database therefore opens with only the default one and creates the rest in a single call.

@@ -10,11 +10,11 @@
 #include <condition_variable>
 #include <exception>
 #include <mutex>
-#include <string>
 #include <thread>
 
 #include "storage/database.hpp"
 #include "storage/settings.hpp"
+#include "storage/thread_check.hpp"
 #include "storage/write_failure.hpp"
 
 namespace telha {
@@ -29,8 +29,7 @@ class SyncThread {
     try {
       if (settings_->durability != Durability::kOs) thread_ = std::thread([this] { run(); });
     } catch (const std::exception& error) {
-      return rocksdb::Status::IOError(std::string("cannot start the WAL sync thread: ") + error.what() +
-                                      "; raise the limit on threads (ulimit -u, pids.max) or memory");
+      return thread_error(error);
     }
     return rocksdb::Status::OK();
   }
