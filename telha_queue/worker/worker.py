@@ -199,7 +199,7 @@ class Worker:
             if self._health is not None:
                 self._health.start()
             self._is_started = True
-        log.info("worker %s started for kinds %s", self.worker_id, ", ".join(self.counters.kinds))
+        log.info("worker %s works on %s", self.worker_id, ", ".join(self.counters.kinds))
 
     def stop(self, grace_secs: float | None = None) -> bool:
         """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
