@@ -49,7 +49,8 @@ def top(
     of the workers at those health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or
     Worker(health=...)). Press Ctrl-C to exit.
     """
-    if not 0.001 <= every_secs <= 86_400:
+    uses_interval = bool(addresses) or not once
+    if uses_interval and not 0.001 <= every_secs <= 86_400:
         raise CommandError(f"--every-secs must be from 1ms to 1d, got {every_secs:g}; pass --once to print once")
     if not addresses:
         with served_queue(path) as queue:
