@@ -44,7 +44,8 @@ def record_outcome(outcome: Outcome) -> Outcome:
 
         summary = outcome.error.partition("\n")[0]
         name = summary.partition(":")[0]
-        error_type = outcome.cause if outcome.cause != "error" else "_OTHER" if " " in name else name
+        exception_type = "_OTHER" if " " in name else name  # OpenTelemetry's fallback, for text that names no class
+        error_type = exception_type if outcome.cause == "error" else outcome.cause
         current = trace.get_current_span()
         current.set_attribute("error.type", error_type)
         current.set_status(trace.Status(trace.StatusCode.ERROR, summary))
