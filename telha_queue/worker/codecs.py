@@ -7,14 +7,16 @@ deliberately no codec, such as pickle, that could execute code from a payload.
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+import re
 from typing import Any, Protocol, runtime_checkable
 
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
-from telha_queue.worker import json_keys
 from telha_queue.worker.extras import import_extra
 from telha_queue.worker.retry_classification import Permanent
 
+_JSON_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+_MAYBE_CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+0-9.e]*|true|false|null)":')
+"""Matches any key that `json` converted to a string. Searching is faster than visiting every value."""
 _ENCODING_ERRORS = (TypeError, ValueError, OverflowError, RecursionError)
 
 
@@ -42,37 +44,31 @@ class ResultCodec(Codec, Protocol):
 
 
 class JsonCodec:
-    """A JSON object in UTF-8. Encoding raises InvalidArgument for NaN and infinities.
-
-    Maps in arguments must have string keys, so that every worker reads the same value. A result may also have numbers,
-    booleans and None as keys, because rejecting it would fail a job whose work is done.
-    """
+    """A JSON object in UTF-8. Encoding raises InvalidArgument for NaN, infinities and keys that are not strings."""
 
     name = "json"
 
     def encode(self, arguments: dict[str, Any]) -> bytes:
-        payload = self.encode_result(arguments)
-        if key := json_keys.first_marked_key(payload):
-            raise InvalidType(
-                f"JSON keys must be strings, not {short_repr(json.loads(key))}; convert it with str() or use MSGPACK"
-            )
-        return payload
+        return self.encode_result(arguments)
 
     def decode(self, payload: bytes) -> dict[str, Any]:
-        return _check_arguments(json.loads(payload))
+        return _check_arguments(self.decode_result(payload))
 
     def encode_result(self, value: Any) -> bytes:
         try:
-            return json_keys.dumps(value)
+            text = _JSON_ENCODER.encode(value)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
+        if _MAYBE_CONVERTED_KEY.search(text):
+            _require_string_keys(value)
+        return text.encode(errors="backslashreplace")  # a surrogate, as in a non-UTF-8 file name, becomes a JSON escape
 
     def decode_result(self, result: bytes) -> Any:
-        return json_keys.loads(result)
+        return json.loads(result)
 
 
 class MsgpackCodec:
-    """A msgpack map, which can also hold bytes and keys that are not strings. Requires the `worker` extra."""
+    """A msgpack map, which can also hold bytes and numeric keys. Requires the `worker` extra."""
 
     name = "msgpack"
 
@@ -88,14 +84,14 @@ class MsgpackCodec:
             packed: bytes = msgpack.packb(value)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
+        try:
+            msgpack.unpackb(packed, strict_map_key=False, raw=True)
+        except TypeError:
+            raise InvalidType("msgpack cannot decode a tuple as a map key; use a string, bytes or a number") from None
         return packed
 
     def decode_result(self, result: bytes) -> Any:
-        unpack = import_extra("msgpack", "worker").unpackb
-        try:
-            return unpack(result, strict_map_key=False)
-        except TypeError:  # a tuple key was decoded as a list, which is not hashable
-            return unpack(result, strict_map_key=False, object_pairs_hook=_with_tuple_keys)
+        return import_extra("msgpack", "worker").unpackb(result, strict_map_key=False)
 
 
 JSON = JsonCodec()
@@ -110,14 +106,19 @@ def _unencodable(codec: str, error: Exception) -> InvalidArgument:
     return (InvalidType if isinstance(error, TypeError) else InvalidArgument)(f"cannot encode as {codec}: {error}")
 
 
-def _with_tuple_keys(pairs: Iterable[tuple[Any, Any]]) -> dict[Any, Any]:
-    return {_hashable(key): value for key, value in pairs}
-
-
-def _hashable(key: Any) -> Any:
-    if isinstance(key, dict):
-        raise ValueError("a map cannot be the key of another map")
-    return tuple(map(_hashable, key)) if isinstance(key, list) else key
+def _require_string_keys(value: Any) -> None:
+    pending = [value]
+    while pending:
+        item = pending.pop()
+        if isinstance(item, dict):
+            for key in item:
+                if not isinstance(key, str):
+                    raise InvalidType(
+                        f"JSON keys must be strings, not {short_repr(key)}; convert the key with str() or use MSGPACK"
+                    )
+            pending.extend(item.values())
+        elif isinstance(item, (list, tuple)):
+            pending.extend(item)
 
 
 def _check_arguments(value: Any) -> dict[str, Any]:
