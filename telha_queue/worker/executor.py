@@ -53,6 +53,7 @@ class Executor:
         lease_one: Callable[[Share, Sequence[Exact]], RunningJob | None],
     ) -> None:
         self._config = config
+        self._concurrency = concurrency
         self._slots = slots
         self._monitor = monitor
         self._writer = writer
@@ -75,8 +76,8 @@ class Executor:
 
     @property
     def is_stuck(self) -> bool:
-        """True if the limit on abandoned threads has been reached."""
-        return not self._threads.may_abandon() or self._loop.is_stuck
+        """True if the limit on abandoned handlers or on hung `asyncio.to_thread` calls has been reached."""
+        return self._threads.abandoned + self._hung_coroutines >= self._concurrency or self._loop.is_stuck
 
     def start(self, job: RunningJob) -> None:
         """Start a job that already holds a slot."""
@@ -168,6 +169,8 @@ class Executor:
 
     def _prepare(self, job: RunningJob) -> Outcome | None:
         """Start the job's timers. Returns an outcome if the handler must be skipped, otherwise None."""
+        if job.has_outcome:  # shutdown released it before its thread started
+            return _CANCELLED
         job.started_ns = time.monotonic_ns()
         if job.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
@@ -187,6 +190,7 @@ class Executor:
         return None
 
     def _finish_on_loop(self, job: RunningJob, outcome: Outcome) -> None:
+        job.is_finishing = True
         if job.is_hung:
             job.is_hung = False
             self._hung_coroutines -= 1
@@ -197,6 +201,7 @@ class Executor:
 
     def _finish_in_thread(self, job: RunningJob, outcome: Outcome) -> RunningJob | None:
         """Finish a job and return the next one for this thread, leasing it directly to avoid a thread handoff."""
+        job.is_finishing = True
         kinds = self._slots.direct_lease_kinds(job)
         self._submit_outcome(job, outcome)
         next_job = self._lease_one(job.share, kinds) if kinds else None

@@ -18,8 +18,8 @@ class RunningJob:
     """A leased job with its task and execution state. Also implements `JobBackend` for the handler's `Job`."""
 
     __slots__ = (
-        "_throttle", "handle", "has_outcome", "held", "is_hung", "is_starting", "leased_ns", "queue", "record", "share",
-        "started_ns", "stop", "task", "thread_id", "wait_us",
+        "_throttle", "handle", "has_outcome", "held", "is_finishing", "is_hung", "is_starting", "leased_ns", "queue",
+        "record", "share", "started_ns", "stop", "task", "thread_id", "wait_us",
     )  # fmt: skip
 
     def __init__(
@@ -39,6 +39,8 @@ class RunningJob:
         """True once the handler, a timeout or shutdown has decided the outcome."""
         self.stop: Callable[[], object] | None = None
         """Cancels the coroutine or kills the process. None for thread handlers, which cannot be stopped."""
+        self.is_finishing = False
+        """True once the handler has returned."""
         self.is_hung = False
         """True while a cancelled coroutine keeps running past the cancellation timeout."""
         self.is_starting = False

@@ -183,6 +183,11 @@ class Slots:
                 self._changed.wait(min(remaining_secs, 0.1))
             return True
 
+    def wait_for_finishing(self, timeout_secs: float) -> bool:
+        """Block until every job whose handler has returned has freed its slot. Returns False on timeout."""
+        with self._lock:
+            return self._changed.wait_for(lambda: not any(job.is_finishing for job in self._running), timeout_secs)
+
     def load(self) -> dict[str, Load]:
         """Return the utilization of each share, by name."""
         with self._lock:

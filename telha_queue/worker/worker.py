@@ -66,6 +66,7 @@ MAX_TASKS = 64
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
+_FINISH_TIMEOUT_SECS = 3.0
 _CLOSE_TIMEOUT_SECS = 5.0
 
 
@@ -252,11 +253,13 @@ class Worker:
             self.hurry()
             raise
         finally:
-            unfinished = self._slots.running()
+            unfinished = [job for job in self._slots.running() if not job.is_finishing]
             for job in unfinished:
                 self._executor.requeue(job)
+            # The writer must outlive threads that are still submitting an outcome or leasing their next job.
+            all_submitted = self._slots.wait_for_finishing(_FINISH_TIMEOUT_SECS)
             self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
-            all_written = not self._writer.is_alive and self.counters.total("unwritten") == 0
+            all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()
         log.info("worker %s stopped; released %d jobs", self.worker_id, len(unfinished) + len(prefetched))
         return not unfinished and all_written
@@ -366,7 +369,7 @@ class Worker:
 
     @property
     def is_healthy(self) -> bool:
-        """False if the queue closed before `stop`, an internal thread has died or too many handler threads are hung."""
+        """False if the queue closed before `stop`, an internal thread has died or too many handlers are hung."""
         components = (self._poller, self._writer, self._monitor)
         threads_ok = self._is_stopped or not self._is_started or all(component.is_alive for component in components)
         return threads_ok and not self._has_lost_queue and not self._executor.is_stuck

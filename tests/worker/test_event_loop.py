@@ -65,9 +65,11 @@ def test_coroutine_ignoring_cancellation_is_abandoned(queue, clock, start_worker
     started.wait(20)
     clock.advance(secs=5)
     wait_until(lambda: worker.abandoned == 1)
+    assert not worker.is_healthy
     assert worker.load()["general"].used == 0
     worker._executor._loop._loop.call_soon_threadsafe(proceed.set)
     wait_until(lambda: worker.abandoned == 0)
+    assert worker.is_healthy
 
 
 class AsyncCallable:

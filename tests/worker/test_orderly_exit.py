@@ -108,3 +108,43 @@ def test_stop_before_start_frees_socket_and_keeper(queue, tmp_path):
     assert worker.stop()
     assert not (tmp_path / "health").exists()
     assert not queue._keepers
+
+
+def test_stop_releases_a_job_that_a_handler_thread_is_leasing(queue, monkeypatch):
+    leased, proceed = threading.Event(), threading.Event()
+    jobs = [queue.enqueue(Scope.SYSTEM, "quick") for _ in range(2)]
+    worker = Worker(queue, tasks=[task("quick")(lambda job: None)], concurrency=1)
+    lease_one, wait_for = worker._executor._lease_one, worker._slots._changed.wait_for
+
+    def lease_slowly(*args):
+        job = lease_one(*args)
+        leased.set()
+        proceed.wait(20)
+        return job
+
+    def proceed_once_stop_waits(*args):
+        if threading.current_thread() is threading.main_thread():
+            proceed.set()
+        return wait_for(*args)
+
+    monkeypatch.setattr(worker._executor, "_lease_one", lease_slowly)
+    monkeypatch.setattr(worker._slots._changed, "wait_for", proceed_once_stop_waits)
+    worker.start()
+    assert leased.wait(20)
+    is_drained = worker.stop(0)
+    assert [queue.find(job.job_id).events[-1].transition for job in jobs] == ["completed", "released"]
+    assert is_drained
+
+
+def test_job_released_before_its_thread_starts_does_not_run(queue, monkeypatch, wait_until):
+    submitted, ran = [], []
+    queue.enqueue(Scope.SYSTEM, "late")
+    worker = Worker(queue, tasks=[task("late")(lambda job: ran.append(job.job_id))])
+    monkeypatch.setattr(worker._executor._threads, "submit", submitted.append)
+    monkeypatch.setattr(worker._writer, "put", lambda job, outcome: None)  # the release is not written yet
+    with worker:
+        wait_until(lambda: submitted)
+        worker._executor.requeue(submitted[0])
+        worker._executor._run_in_thread(submitted[0])
+        worker.hurry()
+    assert ran == []
