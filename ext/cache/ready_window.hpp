@@ -299,8 +299,13 @@ class ReadyWindows {
   }
 
   // Evicts the least recently used windows until the totals are within limits. The most recent may be in use and stays.
+  // So does a window in mid-scan, of which each call has at most one: scans that evict each other might never finish.
   void trim() noexcept {
-    while (lru_.size() > 1 && is_over_limit()) evict_oldest();
+    if (!is_over_limit()) return;
+    for (auto slot = std::prev(lru_.end()); slot != lru_.begin() && is_over_limit();) {
+      const auto candidate = slot--;
+      if (!candidate->window.is_scanning()) evict(candidate);
+    }
   }
 
   // Clears every window that covers `scope` (null: all windows). Call when a pause is added or removed.
@@ -337,8 +342,8 @@ class ReadyWindows {
     return lru_.size() > kMaxWindows || entries_ > kMaxEntries || row_bytes_ > kMaxRowBytes;
   }
 
-  void evict_oldest() noexcept {
-    Slot& slot = lru_.back();
+  void evict(std::list<Slot>::iterator position) noexcept {
+    Slot& slot = *position;
     const char* scope = slot.window.scope();
     const auto found = scope ? by_scope_.find(std::string_view(scope, JobKey::kScopeBytes)) : by_scope_.end();
     Group& windows = scope ? found->second : all_scopes_;
@@ -348,7 +353,7 @@ class ReadyWindows {
     if (scope != nullptr && windows.empty()) by_scope_.erase(found);
     last_scope_.clear();
     by_name_.erase(slot.name);
-    lru_.pop_back();
+    lru_.erase(position);
   }
 
   size_t ready_limit_ = 4096;

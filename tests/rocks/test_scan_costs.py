@@ -5,6 +5,7 @@ from __future__ import annotations
 import ctypes
 import random
 from concurrent.futures import ThreadPoolExecutor
+from threading import Barrier
 from uuid import UUID
 
 import pytest
@@ -157,3 +158,20 @@ def test_jobs_written_during_a_scan_of_all_scopes_are_leased_once_and_in_order(q
     for leased in results:
         times = [job.created_at for job in leased if job.priority != 0]
         assert times == sorted(times)
+
+
+def test_concurrent_scans_do_not_evict_each_other(tmp_path, clock):
+    scopes, callers = 5000, 48  # each caller's window caches 4 MiB of rows, and all windows share 64 MiB
+    start = Barrier(callers)
+
+    def lease(n):
+        start.wait()
+        return queue.lease_next_any(("k", f"other {n}"), worker_id="w").job_id
+
+    with Queue.open(tmp_path / "queue", QueueConfig(durability="os"), clock) as queue:
+        for n in range(1, scopes + 1):
+            queue.enqueue(Scope.tenant(UUID(int=n)), "k", b"p" * 4000)
+        before = queue._engine.cache_version()
+        with ThreadPoolExecutor(callers) as pool:
+            assert len(set(pool.map(lease, range(callers)))) == callers
+        assert queue._engine.cache_version() - before <= callers * (scopes // 512 + 3)
