@@ -5,10 +5,13 @@ from libc.string cimport memcmp
 from libcpp.string cimport string
 
 from cache.cache cimport List, MutexLock, append_bytes, assign_bytes
-from record.keys cimport SCOPE_BYTES, get_be64, put_be64
+from record.keys cimport DEAD, SCOPE_BYTES, get_be64, put_be64
+from record.record cimport Bytes, is_utf8
 from storage.rocksdb cimport Slice, WriteBatch
 from storage.storage cimport CHANGES, Status, status_corrupt
-from store.store cimport CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CallGuard, Cursor, FeedBounds, Store
+from store.store cimport (
+    CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT, CallGuard, Cursor, FeedBounds, Store,
+)
 
 cdef enum:
     # Maximum rows that one call scans, including those of other scopes.
@@ -62,7 +65,7 @@ cdef inline Status read_changes(
     """Append up to `limit` changes of a scope (NULL: all) with `after` < sequence number < `end`.
 
     Each item is the row key followed by its value. Advances `after` past the scanned rows. If the read started below
-    `oldest`, changes may have been trimmed and the caller must discard the result. A truncated row ends the
+    `oldest`, changes may have been trimmed and the caller must discard the result. A corrupt row ends the
     read, and is an error if it comes first.
     """
     cdef CallGuard guard
@@ -84,10 +87,10 @@ cdef inline Status read_changes(
         sequence = get_be64(rows.key().data())
         if sequence >= end:
             break
-        if not _is_complete(rows.value()):
+        if not _is_valid(rows.value()):
             if scanned > 0:
                 return Status()
-            return status_corrupt(b"the next change in the feed is truncated; add 1 to `after` to skip it")
+            return status_corrupt(b"the next change in the feed is truncated or malformed; add 1 to `after` to skip it")
         if scope == NULL or memcmp(rows.value().data() + CHANGE_SCOPE_AT, scope, SCOPE_BYTES) == 0:
             assign_bytes(out.add(), rows.key().data(), CHANGE_NUMBER_BYTES)
             append_bytes(out.at(out.size() - 1), rows.value().data(), rows.value().size())
@@ -99,7 +102,15 @@ cdef inline Status read_changes(
     return rows.status()
 
 
-cdef inline bint _is_complete(const Slice& value) noexcept nogil:
-    """Whether a change row holds its fixed fields and the whole kind."""
-    cdef size_t kind_at = CHANGE_KIND_AT
-    return value.size() > kind_at and value.size() > kind_at + <uint8_t>value.data()[kind_at]
+cdef inline bint _is_valid(const Slice& value) noexcept nogil:
+    """Whether a change row holds its fixed fields, a known state, and a kind and a transition in UTF-8."""
+    cdef size_t kind_at = CHANGE_KIND_AT + 1  # after the length byte
+    cdef Bytes kind
+    cdef Bytes transition
+    if value.size() < kind_at or <uint8_t>value.data()[CHANGE_STATE_AT] > <uint8_t>DEAD:
+        return False
+    kind.data, kind.size = value.data() + kind_at, <uint8_t>value.data()[CHANGE_KIND_AT]
+    if value.size() < kind_at + kind.size:
+        return False
+    transition.data, transition.size = kind.data + kind.size, value.size() - kind_at - kind.size
+    return is_utf8(kind) and is_utf8(transition)

@@ -48,14 +48,16 @@ def test_restored_queue_rejects_cursors_of_original(path):
         assert [change.kind for change in queue.changes(caught.value.oldest).changes] == ["c"]
 
 
-@pytest.mark.parametrize("length", [1, 57, 60])
-def test_truncated_change_is_reported_and_can_be_skipped(path, ldb, length):
+@pytest.mark.parametrize(
+    ("offset", "byte"), [(1, None), (57, None), (60, None), (8, b"\5"), (58, b"\xff"), (61, b"\xff")]
+)
+def test_corrupt_change_is_reported_and_can_be_skipped(path, ldb, offset, byte):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         after = queue.keep_changes()
         for kind in ("one", "two", "three"):
             queue.enqueue(ACME, kind)
     key, value = sorted(ldb.rows("changes").items())[1]
-    ldb.put("changes", key, value[:length])
+    ldb.put("changes", key, value[:offset] + (byte + value[offset + 1 :] if byte else b""))
     ldb.put("changes", (after + 1).to_bytes(8, "big") + b"stray", value)
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         page = queue.changes(after)
