@@ -49,6 +49,7 @@ PROFILES = {
     ),
     "graph": Profile(("graph",), CONFIG.replace(max_attempts=1, archive_after_secs=30, purge_after_secs=60), 40),
 }
+PROFILES["joins"] = PROFILES["graph"]._replace(groups=("graph", "joins"))
 
 
 class Step(NamedTuple):

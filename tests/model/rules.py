@@ -34,7 +34,7 @@ class Rule(NamedTuple):
     weight: float
     """Relative frequency."""
     group: str = "core"
-    """One of "core", "extended" and "graph". Each profile in driver.py selects groups."""
+    """One of "core", "extended", "graph" and "joins". Each profile in driver.py selects groups."""
     max_transitions: int | None = 1
     """How many job transitions a step may make: 0, 1, or None for any number."""
     may_purge: bool = False
@@ -84,6 +84,9 @@ class Draw(Random):
 
     def job(self) -> JobRecord:
         return self.existing(list(self._machine.jobs.values()))
+
+    def join(self) -> JobRecord:
+        return self.existing([job for job in self._machine.jobs.values() if job.kind == "join"])
 
     def target(self) -> tuple[Scope, UUID]:
         """Draw a scope and a job id. Those of a forged lease may not belong together."""
@@ -481,3 +484,50 @@ def graph_maintenance(machine, draw):
             for job_id in ids:
                 machine.call("reschedule", ACME, job_id, delay_secs=amount)
                 machine.call("dependents", ACME, job_id)
+
+
+# Joins with so many parents that the RocksDB engine records completions in a settlement log
+
+
+@rule(3, "joins", max_transitions=None)
+def join_add(machine, draw):
+    """Add a join on new parents, or on the parents of an existing join."""
+    if any(job.kind == "join" for job in machine.jobs.values()) and draw.flag(0.7):
+        parents = [job_id for job_id in draw.join().depends_on if job_id in machine.jobs]
+    else:
+        specs = [JobSpec("parent")] * draw.choice((16, 17, 18, 40))
+        parents = [job.job_id for job in machine.call("enqueue_many", ACME, specs)]
+    draw.shuffle(parents)
+    unique = Unique("join", on_conflict=draw.choice(("return", "replace", "coalesce"))) if draw.flag(0.3) else None
+    spec = JobSpec("join", expires_secs=draw.choice((None, 15)), unique=unique)
+    machine.call("enqueue", ACME, **draw.dependent(spec, parents)._asdict())
+
+
+@rule(8, "joins", max_transitions=None)
+def join_finish_parents(machine, draw):
+    """Finish some parents, sometimes in the write that cancels or retries a join."""
+    join = draw.join()
+    leases = machine.call("lease_many", ACME, draw.choice((1, 1, 3, 12, 33)), "parent", worker_id="w")
+    changes = [("fail", (lease, "boom"), {}) if draw.flag(0.03) else ("complete", (lease,), {}) for lease in leases]
+    if draw.flag(0.2):
+        changes.append(("retry" if join.state == JobState.DEAD else "cancel", (ACME, join.job_id), {}))
+    draw.shuffle(changes)
+    machine.call(transaction, changes)
+
+
+@rule(5, "joins", max_transitions=None, may_purge=True)
+def join_maintenance(machine, draw):
+    join = draw.join()
+    match action := draw.choice(("cancel", "retry", "reschedule", "depend", "bulk", "purge", "reopen", "crash")):
+        case "cancel" | "retry":
+            machine.call(action, ACME, join.job_id)
+        case "reschedule":
+            machine.call(action, ACME, join.job_id, priority=draw.choice(PRIORITIES))
+        case "depend":
+            machine.call("enqueue", ACME, **draw.graph_node([join.job_id])._asdict())
+        case "bulk":
+            machine.call(action, draw.choice(("cancel", "retry")), JobFilter(kinds="join"), actor="alice")
+        case "purge":
+            machine.call(draw.choice((purge_jobs, "archive")), ACME, list(join.depends_on))
+        case _:
+            machine.restart(action)

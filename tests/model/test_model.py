@@ -14,7 +14,7 @@ from tests.model.rules import RULES
 from tests.seed import SEED
 
 EXAMPLES = int(os.environ.get("TELHA_ORACLE_EXAMPLES", "100"))
-STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25}
+STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25, "joins": 4}
 
 
 @pytest.mark.timeout(300)
