@@ -42,6 +42,7 @@ class Reaper:
         self._queue = queue
         self._interval_secs = interval_secs
         self._on_pass = on_pass
+        # Callers take this lock only if the thread is alive: a forked child may have inherited it locked.
         self._condition = threading.Condition()
         self._passes = 0
         self._is_in_pass = False
@@ -65,6 +66,8 @@ class Reaper:
 
     def run_now(self) -> int:
         """Request an immediate pass. To wait for it, give the return value to `wait_pass`."""
+        if not self._thread.is_alive():
+            return self._passes
         with self._condition:
             self._is_requested = True
             self._condition.notify_all()
@@ -73,18 +76,18 @@ class Reaper:
 
     def wait_pass(self, beyond: int, timeout_secs: float | None = None) -> bool:
         """Wait until more than `beyond` passes have finished. Returns False on timeout or if the reaper is stopped."""
-        with self._condition:
-            if self._thread.is_alive():  # false in a forked child, for example
+        if self._thread.is_alive():
+            with self._condition:
                 self._condition.wait_for(lambda: self._passes > beyond or self._stopping, timeout_secs)
-            return self._passes > beyond
+        return self._passes > beyond
 
     def stop(self) -> None:
         """Stop the thread after the current pass and wait for it to exit."""
-        with self._condition:
-            self._stopping = True
-            self._condition.notify_all()
-        if self._thread.is_alive() and self._thread is not threading.current_thread():
-            self._thread.join()
+        self._stopping = True
+        if self._thread.is_alive():
+            self._mark_stopped()
+            if self._thread is not threading.current_thread():
+                self._thread.join()
 
     def _run(self) -> None:
         try:

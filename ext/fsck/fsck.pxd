@@ -40,8 +40,6 @@ cdef inline Status fsck(Store* store, bint is_repairing, Audit* audit) noexcept 
     for _i in range(MAX_RESTARTS + 1):
         audit.reset()
         status = _check_once(store, audit, &was_interrupted)
-        if is_repairing:
-            store.observers.counts.invalidate()  # force a recount: duplicate job rows may have skewed the counts
         if not was_interrupted:
             return status
     return status_from_read(
@@ -74,6 +72,8 @@ cdef inline Status _check_once(Store* store, Audit* audit, bint* was_interrupted
     if status.ok():
         status = check_pauses(store, audit)
     audit.reader.end()
+    if audit.is_repairing:
+        store.observers.counts.invalidate()  # force a recount: duplicate job rows may have skewed the counts
     lock.unlock()
     was_interrupted[0] = status.code == CODE_CLOSED  # by close() or reopen()
     return status

@@ -91,6 +91,39 @@ assert all(queue.get(ACME, job_id) for job_id in acknowledged)
         assert sum(queue.counts().values()) == int(total)
 
 
+def test_child_forked_while_counts_are_locked_rejects_all_operations(run_child):
+    program = """
+queue.enqueue_many(ACME, [JobSpec(f"kind{n}") for n in range(1000)])
+stop = threading.Event()
+def count():
+    while not stop.is_set():
+        queue.counts()  # holds the lock on the counts while it adds up the kinds
+threads = [threading.Thread(target=count) for _ in range(4)]
+[thread.start() for thread in threads]
+emit(*{in_child(lambda emit: check_all_rejected(queue, lease, emit)).strip() for _ in range(20)})
+stop.set()
+[thread.join() for thread in threads]
+"""
+    assert run_child(FORK_PREAMBLE + program) == ["done"]
+
+
+def test_inherited_reaper_does_not_wait_for_its_lock(run_child):
+    program = """
+reaper = queue.start_reaper()
+reaper.wait_pass(beyond=0)
+barrier = threading.Barrier(2)
+def hold():
+    with reaper._condition:
+        barrier.wait()
+        barrier.wait()
+threading.Thread(target=hold).start()
+barrier.wait()
+emit(in_child(lambda emit: emit(reaper.wait_pass(reaper.run_now()), reaper.stop())).strip())
+barrier.wait()
+"""
+    assert run_child(FORK_PREAMBLE + program) == ["False None"]
+
+
 @pytest.mark.parametrize("with_reaper", [False, True])
 def test_close_and_garbage_collection_in_child_are_no_ops(run_child, path, with_reaper):
     program = """
