@@ -52,7 +52,8 @@ cdef inline object error_of(
     if status.code == CODE_WRITE_FAILED:
         text = f"an earlier write failed, so the queue rejects writes until it is reopened: {text}"
     outcome = "unknown" if status.outcome_unknown else "none"
-    if status.rocks_status().IsNoSpace():
+    # RocksDB wraps a failure to write its OPTIONS file in a plain I/O error, which keeps only the text of the cause.
+    if status.rocks_status().IsNoSpace() or b": IO error: No space left on device" in raw:
         return errors.StorageFull(text, outcome=outcome)
     if status.rocks_status().IsCorruption():
         return errors.CorruptionError(text, outcome=outcome)

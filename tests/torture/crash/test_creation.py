@@ -29,7 +29,8 @@ def test_directory_and_lock_are_durable_before_other_files(tmp_path: Path) -> No
     assert {Path(path).name for path in created} >= {"telha.lock", "telha.mark", "CURRENT"}
 
 
-def test_enospc_on_current_file_raises_storage_full(tmp_path: Path) -> None:
+@pytest.mark.parametrize("file", ["CURRENT", "OPTIONS"])
+def test_enospc_on_metadata_file_raises_storage_full(tmp_path: Path, file: str) -> None:
     if shim.compiler() is None:
         pytest.skip("no C compiler")
     library, trace_file, root = shim.Shim(tmp_path, tmp_path / "root"), tmp_path / "trace", tmp_path / "root"
@@ -42,10 +43,11 @@ def test_enospc_on_current_file_raises_storage_full(tmp_path: Path) -> None:
 
     run_workload("first", library.environment(trace=trace_file))
     calls = [call for call in trace.read(trace_file) if call.kind not in trace.NOT_NUMBERED]
-    current_opens = [at for at, call in enumerate(calls, 1) if call.kind == b"O" and call.path.endswith("/CURRENT")]
-    assert len(current_opens) > 1
-    for at in current_opens:
+    opens = [at for at, call in enumerate(calls, 1) if call.kind == b"O" and f"/{file}" in call.path]
+    assert len(opens) > 1
+    for at in opens:
         child = run_workload(f"failed{at}", library.environment(at=at, action="ENOSPC"))
         assert "open of" in child.errors
         assert [line for line in child.lines if "Error" in line] == []
-        assert f"failed session {StorageFull.__name__}" in child.lines
+        if file == "CURRENT":  # older RocksDB releases ignore a failure to write OPTIONS
+            assert f"failed session {StorageFull.__name__}" in child.lines
