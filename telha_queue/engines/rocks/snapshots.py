@@ -125,10 +125,24 @@ def _staging_path(destination: str) -> Iterator[str]:
                 raise InvalidPath(f"{destination}: already exists")
             os.rename(staged, destination)
         finally:
-            shutil.rmtree(staging, ignore_errors=True)
+            for leftover in (f"{staged}.tmp", staged, staging):  # RocksDB builds a checkpoint in PATH.tmp
+                _discard(leftover)
         sync(parent)
     except OSError as error:
         raise path_error(destination, error.errno) from error
+
+
+def _discard(directory: str) -> None:
+    """Delete a directory of files, ignoring errors.
+
+    Needs one free descriptor, or none if the directory is empty. `shutil.rmtree` needs several, and a lack of
+    descriptors may be the reason for the cleanup.
+    """
+    with suppress(OSError):
+        for name in os.listdir(directory):
+            os.unlink(os.path.join(directory, name))
+    with suppress(OSError):
+        os.rmdir(directory)
 
 
 def _list_files(source: str) -> list[os.DirEntry[str]]:
