@@ -1,7 +1,8 @@
 """Compiles the extension modules. Package metadata and tool settings are in pyproject.toml.
 
 TELHA_ROCKSDB=system|bundled      which RocksDB to link; scripts/build-rocksdb.sh builds the bundled one
-TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment
+TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment;
+                                  if DIR has a newer libstdc++ than the system, run with LD_LIBRARY_PATH=DIR/lib
 TELHA_SANITIZE=address,undefined  instrument the extensions
 TELHA_WERROR=1                    C++ and Cython warnings are errors
 TELHA_BUILD=build                 build directory; use a separate one to avoid invalidating other builds

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -14,7 +15,7 @@ from typing import Any
 
 import pytest
 
-from telha_queue import Queue, QueueConfig, build_info, restore
+from telha_queue import Queue, QueueConfig, restore
 from telha_queue.testing import ManualClock
 from tests.torture.shim import preload
 
@@ -190,7 +191,7 @@ class Ldb:
         assert "OK" in self._run(family, "delete", f"0x{key.hex()}")
 
     def _run(self, family: str, *args: str) -> str:
-        command = ["ldb", f"--db={self.path}", f"--column_family={family}", "--hex", *args]
+        command = ["ldb", "--ignore_unknown_options", f"--db={self.path}", f"--column_family={family}", "--hex", *args]
         result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=TIMEOUT_SECS)
         assert result.returncode == 0, result.stdout + result.stderr
         return result.stdout
@@ -198,14 +199,9 @@ class Ldb:
 
 @pytest.fixture
 def ldb(path: Path) -> Ldb:
-    """An Ldb for the test's queue. Skips the test if `ldb` is too old to read this build's files."""
-    try:
-        output = subprocess.run(["ldb", "--version"], capture_output=True, text=True, check=True).stdout
-    except FileNotFoundError:
+    """An Ldb for the test's queue."""
+    if shutil.which("ldb") is None:
         pytest.fail("`ldb` was not found: install the Debian package rocksdb-tools")
-    ldb_version, library_version = output.split()[-1], str(build_info()["rocksdb"])
-    if int(ldb_version.partition(".")[0]) < int(library_version.partition(".")[0]):
-        pytest.skip(f"ldb {ldb_version} is older than the RocksDB {library_version} that wrote the files")
     return Ldb(path)
 
 

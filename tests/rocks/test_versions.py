@@ -77,6 +77,8 @@ def test_newer_format_row_is_unsupported(path, ldb, is_flushed):
 
 @pytest.mark.usefixtures("ldb")
 def test_unknown_column_family_is_unsupported(path):
+    for options in path.glob("OPTIONS-*"):  # this ldb command cannot ignore the options of a newer RocksDB
+        options.unlink()
     subprocess.run(["ldb", f"--db={path}", "create_column_family", "future"], check=True, capture_output=True)
     assert_unsupported(path, 'column family "future" is unknown; .* upgrade telha-queue')
 

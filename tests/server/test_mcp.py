@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -104,7 +105,9 @@ def test_mcp_command_serves_stdio(jobs: Queue, dead: JobRecord, directory: Any) 
 
     async def run_client(*options: str) -> list[str]:
         command = ["-m", "telha_queue.cli", "mcp", "--path", str(directory), *options]
-        async with Client(stdio_client(StdioServerParameters(command=sys.executable, args=command))) as client:
+        # By default the client drops most variables, including the LD_LIBRARY_PATH that a custom RocksDB may need.
+        server = StdioServerParameters(command=sys.executable, args=command, env=dict(os.environ))
+        async with Client(stdio_client(server)) as client:
             listed = await client.call_tool("list_work_items", {"status": "failed"})
             assert len(listed.structured_content["work_items"]) == 1
             return sorted(tool.name for tool in (await client.list_tools()).tools)

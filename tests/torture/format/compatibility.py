@@ -15,7 +15,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from telha_queue import JobRecord, JobState, Queue, build_info
+from telha_queue import JobRecord, JobState, Queue
 from telha_queue.errors import JobError, UnsupportedVersion
 from telha_queue.model.record import RecordFields
 from telha_queue.testing import START_US, ManualClock
@@ -47,7 +47,7 @@ class Store:
         return bytes.fromhex(self._ldb("get", f"0x{key.hex()}").strip().removeprefix("0x"))
 
     def _ldb(self, *args: str) -> str:
-        command = ["ldb", f"--db={self.path}", "--column_family=jobs", "--hex", *args]
+        command = ["ldb", "--ignore_unknown_options", f"--db={self.path}", "--column_family=jobs", "--hex", *args]
         return subprocess.run(command, capture_output=True, text=True, check=True, timeout=LDB_TIMEOUT_SECS).stdout
 
 
@@ -184,16 +184,14 @@ ROW_CHECKS = (check_future_version, check_unknown_field, check_counter_limits)
 
 
 def run(request: Request) -> Result:
-    done, failures, counters = 0, [], {"stores": 0, "cases skipped (ldb too old)": 0}
-    with_ldb = is_ldb_compatible()
+    done, failures, counters = 0, [], {"stores": 0}
     for golden in sorted(GOLDEN.glob("*.json")):
         counters["stores"] += 1
         rows = len(json.loads(golden.read_text())["rows"])
         cases: list[tuple[Callable[..., list[str]], int | None]] = [(check_contents, None), (check_usable, None)]
         first, step = (request.seed % CI_ROW_STRIDE, CI_ROW_STRIDE) if request.scale == "ci" else (0, 1)
         changes = [(change, n) for change in ROW_CHECKS for n in range(first, rows, step)]
-        counters["cases skipped (ldb too old)"] += 0 if with_ldb else len(changes)
-        for case, number in cases + (changes if with_ldb else []):
+        for case, number in cases + changes:
             with TemporaryDirectory(dir=request.folder) as folder:
                 store = Store(golden.stem, Path(folder))
                 found = case(store) if number is None else case(store, _job(store, number))
@@ -205,12 +203,6 @@ def run(request: Request) -> Result:
 def _job(store: Store, number: int) -> JobRecord:
     with store.open() as queue:
         return queue.list(limit=1000)[number]
-
-
-def is_ldb_compatible() -> bool:
-    """Whether the installed `ldb` can read the files that this build writes."""
-    output = subprocess.run(["ldb", "--version"], capture_output=True, text=True, check=True).stdout
-    return int(output.split()[-1].partition(".")[0]) >= int(str(build_info()["rocksdb"]).partition(".")[0])
 
 
 HARNESS = Harness(
