@@ -92,8 +92,8 @@ def test_ignored_wakeup_passes_to_next_waiter(fleet: Fleet) -> None:
 
 
 def test_due_delayed_job_wakes_one_waiter(fleet: Fleet) -> None:
-    fleet.queue.enqueue(ACME, "x", delay_secs=0.3)
     fleet.wait(WAITERS)
+    fleet.queue.enqueue(ACME, "x", delay_secs=0.3)
     wait_until(lambda: fleet.leased == ["x"])
     pause(0.05)
     assert fleet.wakeup_count == 1
@@ -118,8 +118,8 @@ def test_other_kinds_and_scopes_do_not_wake(fleet: Fleet) -> None:
 
 def test_jobs_due_together_are_all_leased(fleet: Fleet) -> None:
     """The first waiter sees all jobs become due, and the other waiters must still be woken."""
-    fleet.queue.enqueue_many(ACME, [JobSpec("x", delay_secs=0.3) for _ in range(8)])
     fleet.wait(WAITERS)
+    fleet.queue.enqueue_many(ACME, [JobSpec("x", delay_secs=0.3) for _ in range(8)])
     wait_until(lambda: len(fleet.leased) == 8)
 
 

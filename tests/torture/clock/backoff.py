@@ -111,7 +111,7 @@ def check_invalid_settings() -> list[str]:
             text = str(value)
             try:
                 QueueConfig.from_env({f"TELHA_JOBS_{field.upper()}": text})
-                if text != "1":  # valid in the environment, where every value is a string
+                if text not in ("1", "SYNC"):  # environment values are strings and ignore case
                     failures.append(f"{field}={text!r} was accepted from the environment")
             except ConfigError:
                 pass
