@@ -15,5 +15,6 @@ SEED = int(os.environ.get(VARIABLE) or random.SystemRandom().randrange(1, 2**32)
 SEED_SETTING = f"{VARIABLE}={SEED}"
 os.environ[VARIABLE] = str(SEED)
 
-settings.register_profile("no_deadline", deadline=None, suppress_health_check=[HealthCheck.too_slow])
+# Hypothesis derandomizes when CI is set, which would override --hypothesis-seed.
+settings.register_profile("no_deadline", deadline=None, derandomize=False, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("no_deadline")
