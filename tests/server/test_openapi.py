@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import schemathesis
-from hypothesis import HealthCheck, Phase, given, settings
+from hypothesis import HealthCheck, Phase, given, seed, settings
 from schemathesis.specs.openapi.checks import positive_data_acceptance
 
 from telha_queue import Queue
@@ -35,10 +35,10 @@ def test_schema_declares_bearer_tokens(http_client: HttpClientFactory) -> None:
 def fuzz_operation(operation: Any) -> None:
     """Send valid and invalid requests to one operation, and validate each response."""
 
+    @seed(1)
     @settings(
         max_examples=EXAMPLES,
         deadline=None,
-        derandomize=True,
         database=None,
         phases=[Phase.generate],
         suppress_health_check=list(HealthCheck),

@@ -30,16 +30,17 @@ def blocking_task():
 
 def test_stop_releases_prefetched_and_unfinished_jobs(queue, start_worker, wait_until):
     proceed = threading.Event()
-    lost = []
+    started, lost = [], []
 
     @task("x", max_attempts=1)
     def hold(job: Job) -> None:
+        started.append(job)
         proceed.wait(20)
         lost.append(job.lost.reason)
 
     jobs = [hold.enqueue(queue, ACME) for _ in range(6)]
     worker = start_worker(hold, concurrency=2, prefetch=2)
-    wait_until(lambda: queue.counts()[JobState.LEASED] == 4)
+    wait_until(lambda: queue.counts()[JobState.LEASED] == 4 and len(started) == 2)
     assert worker.stop(grace_secs=0) is False
     after = [queue.get(ACME, job.job_id) for job in jobs]
     assert [(job.state, job.attempts, job.crashes) for job in after] == [(JobState.PENDING, 0, 0)] * 6
@@ -57,7 +58,7 @@ def test_stop_waits_for_handlers(queue, start_worker, wait_until):
 
     job = hold.enqueue(queue, ACME)
     worker = start_worker(hold)
-    wait_until(lambda: queue.counts()[JobState.LEASED] == 1)
+    wait_until(lambda: worker.status()["running"])
     stop_thread = threading.Thread(target=lambda: worker.stop(grace_secs=20))
     stop_thread.start()
     proceed.set()
