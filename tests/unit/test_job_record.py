@@ -214,4 +214,5 @@ def test_codec_imports_no_other_modules():
     )
     run = subprocess.run([sys.executable, "-I", "-c", program], capture_output=True, text=True, check=True)
     loaded = {name for name in run.stdout.split() if not name.startswith(("_cython_", "cython_runtime"))}
-    assert loaded <= {"_codec", "telha_queue._codec"}
+    # Cython 3.2 imports zlib to decompress its string constants.
+    assert loaded <= {"zlib", "_codec", "telha_queue._codec"}
