@@ -218,7 +218,8 @@ def catch_error(call):
 while (first := catch_error(lambda: queue.enqueue(ACME, "filling", b"p" * 300))) is None:
     pass
 assert type(first) is StorageFull
-assert queue.failure == str(first), (queue.failure, str(first))
+cause = queue.failure  # names the WAL, or another file if a background flush failed first
+assert all(text.endswith(os.strerror(int(sys.argv[3]))) for text in (cause, str(first))), (cause, first)
 calls = [lambda: queue.enqueue(ACME, "x"), lambda: queue.enqueue_many(ACME, [JobSpec("x")], atomic=True),
          lambda: queue.complete(lease), lambda: queue.extend(lease), queue.reap_expired, queue.flush]
 if config.durability == "sync":
@@ -234,8 +235,8 @@ while time.monotonic() < deadline:
         assert (type(later), later.outcome) == (StorageFull, "none"), later
         messages.add(str(later))
 [message] = messages
-assert message.endswith(f": {first}"), (message, first)
-assert queue.failure == str(first), (queue.failure, str(first))
+assert message.endswith(f": {cause}"), (message, cause)
+assert queue.failure == cause, (queue.failure, cause)
 assert queue.find(lease.job_id).state == JobState.LEASED
 set_faults()
 assert enqueue_with_retry("after") < 30
