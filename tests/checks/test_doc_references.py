@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import errors
+from telha_queue import _arguments, errors
 from telha_queue.config import QueueConfig
 from tests.checks.pages import ROOT, SUFFIXES, page, quoted
 
@@ -64,3 +64,18 @@ def test_install_commands_use_a_clone() -> None:
 def test_readme_lists_every_page() -> None:
     links = re.findall(r"^\| \[.+\]\((docs/.+\.md)\) \|", page("README.md"), re.MULTILINE)
     assert sorted(ROOT / link for link in links) == sorted((ROOT / "docs").rglob("*.md"))
+
+
+@pytest.mark.parametrize(
+    ("argument", "validate"),
+    [
+        ("recover", _arguments.recover),
+        ("late", _arguments.late),
+        ("durability", lambda mode: QueueConfig(durability=mode)),
+    ],
+)
+def test_documented_argument_values_are_accepted(argument, validate) -> None:
+    values = {value for path in PAGES for value in re.findall(rf'\b{argument}="(\w+)"', path.read_text())}
+    assert values
+    for value in values:
+        validate(value)
