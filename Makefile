@@ -54,12 +54,12 @@ demo: build ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
-# The full suite runs in two processes. With ARGS it runs in one, which starts faster and gives more detailed output.
-test: build .venv/.browser ## Run every test: make test [ARGS="tests/unit -k keys"]
-	@$(PY) -m pytest $(or $(ARGS),--numprocesses=2 --dist=worksteal)
+# With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
+test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
+	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=2 --dist=worksteal)
 
 .PHONY: test-matrix
-test-matrix: .venv/.browser ## Test with the lowest declared dependencies and the newest RocksDB (needs micromamba)
+test-matrix: .venv/.browser ## Run every test with the lowest declared dependencies and the newest RocksDB (needs micromamba)
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
 # Results are saved and the report is updated after each harness. One harness is skipped if clang is missing.

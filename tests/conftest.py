@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gc
 import os
 import shutil
 import signal
@@ -20,6 +21,7 @@ from telha_queue.engines.interface import Engine
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
+from tests import selection
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
@@ -135,6 +137,30 @@ def tmpfs_path(tmp_path: Path) -> Iterator[Path]:
     has_room = TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
     with TemporaryDirectory(prefix="telha-", dir=TMPFS if has_room else tmp_path) as path:
         yield Path(path)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add the option that `make test` uses."""
+    parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    """Register the `matrix` marker."""
+    config.addinivalue_line("markers", selection.MARKER)
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect the tests that `--quick` omits."""
+    if config.getoption("quick"):
+        selected = dict.fromkeys(selection.quick_tests(items))
+        config.hook.pytest_deselected(items=[item for item in items if item not in selected])
+        items[:] = selected
+
+
+def pytest_collection_finish() -> None:
+    """Exempt the imported modules and collected tests from garbage collection, which would rescan them every time."""
+    gc.collect()
+    gc.freeze()
 
 
 @pytest.hookimpl(wrapper=True)

@@ -1,0 +1,28 @@
+"""Chooses the tests that run with `--quick`, as in `make test`. Without that option, every test runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from fnmatch import fnmatchcase
+
+import pytest
+
+MARKER = "matrix(keep=[]): omit the test with --quick, except for the cases whose id matches a glob in `keep`"
+REMOTE_ENGINES = ("served", "tls", "async")
+
+
+def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
+    """Apply the `matrix` markers. An unmarked test runs only its first case on each remote engine."""
+    seen: set[tuple[str, str]] = set()
+    for item in items:
+        case = getattr(item, "callspec", None)
+        if marker := item.get_closest_marker("matrix"):
+            if case and any(fnmatchcase(case.id, pattern) for pattern in marker.kwargs.get("keep", ())):
+                yield item
+        elif case and (engine := case.params.get("engines")) in REMOTE_ENGINES:
+            key = item.nodeid.partition("[")[0], engine
+            if key not in seen:
+                seen.add(key)
+                yield item
+        else:
+            yield item
