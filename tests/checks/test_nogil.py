@@ -62,12 +62,14 @@ def test_detects_throwing_call_in_inline_function(check):
     assert "maths.pxd:11 halve: the nogil function uses" in check(CLEAN_PYX, pxd)
 
 
+@pytest.mark.matrix
 def test_detects_throwing_call_in_method(check):
     found = check(THROWING + CLEAN_PYX.replace("2 * value", "may_throw(value)"))
     assert "twice: the nogil function uses" in found
     assert "__Pyx_WriteUnraisable" in found
 
 
+@pytest.mark.matrix
 def test_detects_throwing_call_in_cpp_method(check):
     thrower = "\ncdef cppclass Thrower:\n    int run(int value) noexcept nogil:\n        return may_throw(value)\n"
     pyx = CLEAN_PYX.replace("        cdef int result", "        cdef int result\n        cdef Thrower thrower")
@@ -75,6 +77,7 @@ def test_detects_throwing_call_in_cpp_method(check):
     assert "run: the nogil function uses" in found
 
 
+@pytest.mark.matrix
 def test_detects_throwing_call_in_nogil_block(check):
     found = check(THROWING + CLEAN_PYX.replace("self.twice(value)", "self.twice(may_throw(value))"))
     assert "_planted.pyx:16: the `with nogil:` block uses" in found
@@ -85,6 +88,7 @@ def test_detects_gil_acquisition_in_nogil_block(check):
     assert "the `with nogil:` block uses" in check(CLEAN_PYX.replace("with nogil:", taken))
 
 
+@pytest.mark.matrix
 def test_detects_checked_division(check):
     checked = CLEAN_PYX.replace("2 * value", "2 // value").replace(
         "    cdef int twice", "    @cdivision(False)\n    cdef int twice"
@@ -102,6 +106,7 @@ def test_detects_unused_file(check):
     assert "halve: is in no generated C++" in check(pyx)
 
 
+@pytest.mark.matrix
 def test_checks_files_in_subfolders(check, tmp_path):
     pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
     (tmp_path / "layer").mkdir()

@@ -58,6 +58,7 @@ def test_stream_close_releases_undelivered_jobs_without_using_attempts(
 
 
 @pytest.mark.parametrize("address", ["unix:telha.sock", "127.0.0.1:0"])
+@pytest.mark.matrix(keep=["127.*"])
 def test_revoking_token_ends_stream(served: RestartableServer, address: str) -> None:
     served.stop()
     served.start(grpc=address)

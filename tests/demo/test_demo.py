@@ -70,6 +70,7 @@ def test_ingests_every_file_despite_failures(folder: Path, tmp_path: Path) -> No
         assert "checkpoint" in [event.transition for event in large.events]
 
 
+@pytest.mark.matrix
 def test_ctrl_c_leaves_readable_replaceable_queue(folder: Path, tmp_path: Path) -> None:
     path = tmp_path / "queue"
     with start(folder, "--queue", path) as process:

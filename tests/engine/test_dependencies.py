@@ -420,6 +420,7 @@ def test_unblocked_job_respects_pause(queue):
     assert [job.kind for job in lease_all(queue)] == ["join"]
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_large_fan_out_and_fan_in(queue):
     split, pages = JobSpec("split"), [JobSpec("page")] * 998
     queue.enqueue_many(ACME, [split, *pages, JobSpec("join", depends_on=pages)], atomic=True)

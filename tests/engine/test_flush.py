@@ -42,6 +42,7 @@ def test_closed_queue_rejects_flush_and_reopen(queue):
             call()
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_reopen_is_transparent_to_concurrent_threads(queue, run_concurrently):
     enqueued: list[object] = []
     done: list[object] = []

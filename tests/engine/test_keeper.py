@@ -43,6 +43,7 @@ def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, rene
     assert renewals(lease) == 1
 
 
+@pytest.mark.matrix(keep=["*-rocks"])
 def test_keeper_renews_more_leases_than_one_batch(queue, keeper, lease_jobs, wait_until, renewals):
     leases = lease_jobs(1000) + lease_jobs(500)
     keeper.hold(leases[:1000], timeout_secs=NEVER_SECS)
@@ -79,6 +80,7 @@ def test_lease_completed_by_holder_is_not_reported_lost(queue, keeper, lease_job
 
 
 @pytest.mark.parametrize("reason", ["timeout", "stalled"])
+@pytest.mark.matrix(keep=["manual_clock-*", "*-rocks-timeout"])
 def test_timed_out_or_stalled_hold_is_dropped_and_reported_once(
     keeper, lease_jobs, wait_dropped, wait_until, reason, time_source, renewals
 ):
@@ -194,6 +196,7 @@ def test_each_dropped_hold_is_reported_to_one_waiter(queue, keeper, lease_jobs, 
     assert sorted(map(id, reported)) == sorted(map(id, holds))
 
 
+@pytest.mark.matrix(keep=["*-rocks"])
 def test_concurrent_hold_and_end_lose_no_lease(queue, keeper, lease_jobs, run_concurrently):
     leases = lease_jobs(400)
     sizes = (1, 2, 16)

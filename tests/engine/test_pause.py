@@ -53,6 +53,7 @@ def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
         assert not lease()
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, run_concurrently):
     queue = make_queue(window_jobs=16, durability="os")  # a small window forces frequent refills
     stop = threading.Event()
@@ -275,6 +276,7 @@ def test_pause_survives_engine_reopen(queue):
     assert queue.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_number_of_pauses_is_limited(queue):
     queue.enqueue(ACME, "k7")
     for n in range(MAX_PAUSES):

@@ -70,6 +70,7 @@ def test_job_scope_is_readable_after_close(queue, engines):
     assert [job.scope for job in jobs] == [ACME, UNNAMED]
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_names_resolve_correctly_with_many_scopes(queue):
     scopes = [Scope.named(f"tenant {n}") for n in range(1500)]
     for scope in scopes:

@@ -32,6 +32,7 @@ def fill(queue, count, scope=ACME, kind="embed"):
         queue.enqueue_many(scope, [JobSpec(kind)] * min(1000, count - start))
 
 
+@pytest.mark.matrix(keep=["rocks*"])
 def test_concurrent_workers_lease_each_job_exactly_once(queue, run_concurrently):
     fill(queue, 4000)
 
@@ -65,6 +66,7 @@ def test_each_thread_leases_in_order(queue, run_concurrently):
     assert len({at for created in parts for at in created}) == 2000
 
 
+@pytest.mark.matrix(keep=["rocks*"])
 def test_concurrent_producers_and_consumers_lose_no_job(queue, run_concurrently):
     scopes = (ACME, OTHER, Scope.SYSTEM)
 
@@ -137,6 +139,7 @@ def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, run_concurre
         queue.complete(abandoned[0])
 
 
+@pytest.mark.matrix(keep=["rocks*"])
 def test_no_lost_wakeup_on_enqueue(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, f"kind:{n % 3}").job_id for n in range(600)]
@@ -150,6 +153,7 @@ def test_no_lost_wakeup_on_enqueue(queue, run_concurrently):
 
 
 @pytest.mark.parametrize("wait_secs", [0, 60])
+@pytest.mark.matrix(keep=["rocks*"])
 def test_rejected_completion_does_not_hide_job_from_other_workers(queue, run_concurrently, wait_secs):
     first, _ = queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
     stale = queue.lease_next(ACME, worker_id="dead")
@@ -174,6 +178,7 @@ def test_rejected_completion_does_not_hide_job_from_other_workers(queue, run_con
     assert run_concurrently(work, submit_stale)[0] < 60
 
 
+@pytest.mark.matrix(keep=["rocks*"])
 def test_mixed_concurrent_operations_keep_counts_exact(queue, clock, run_concurrently):
     fill(queue, 900)
 

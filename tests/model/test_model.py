@@ -19,6 +19,7 @@ STEPS_PER_EXAMPLE = {"core": 25, "full": 50, "graph": 25, "joins": 4}
 
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize("profile", driver.PROFILES)
+@pytest.mark.matrix(keep=["rocks-full", "rocks-joins", "served-full", "served-graph"])
 def test_engine_matches_reference(engines, profile):
     _, failure = driver.explore(engines, profile, SEED, EXAMPLES * STEPS_PER_EXAMPLE[profile] // engines.slowdown)
     assert failure is None, failure

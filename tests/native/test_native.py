@@ -28,19 +28,23 @@ def run(*command):
 
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("scenario", ["job_table", "window"])
+@pytest.mark.matrix
 def test_matches_reference_model(program, scenario, seed):
     run(program(CHECKS, "address,undefined"), scenario, seed)
 
 
 @pytest.mark.parametrize("threads", [1, 2, 8])
+@pytest.mark.matrix
 def test_write_turns_are_exclusive(program, threads):
     run(program(CHECKS, "thread"), "turns", threads)
 
 
+@pytest.mark.matrix
 def test_oldest_ready_does_not_rescan(program):
     run(program(CHECKS, "address,undefined"), "age", 300)
 
 
+@pytest.mark.matrix
 def test_write_turns_shutdown_releases_waiters(program):
     run(program(CHECKS, "thread"), "end", 100)
 
@@ -68,6 +72,7 @@ def test_recount_includes_each_concurrent_write_once(program):
 
 @pytest.mark.parametrize("scenario", [("holds", 1), ("holds", 6), ("closes", 200), ("bounds", 1), ("bounds", 2)])
 @pytest.mark.parametrize("sanitizer", ["thread", "address,undefined"])
+@pytest.mark.matrix(keep=["thread-*"])
 def test_keeper_reports_each_hold_once_and_closes_cleanly(program, sanitizer, scenario):
     run(program(KEEPER, sanitizer), *scenario)
 

@@ -134,6 +134,7 @@ def test_bulk_retry_shows_preview(
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.matrix(keep=["light"])
 def test_no_accessibility_violations(
     scheme: str,
     open_page: Callable[..., Page],

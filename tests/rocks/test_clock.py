@@ -26,6 +26,7 @@ MALFORMED_IDS = {
 
 
 @pytest.mark.parametrize("back_secs", [0, 0.000001, 1, HOUR_SECS, DAY_SECS, 10 * 365 * DAY_SECS])
+@pytest.mark.matrix(keep=["0", "3600"])
 def test_created_at_increases_across_restarts_when_clock_steps_back(path, back_secs):
     clock = ManualClock()
     created, ids = [], []

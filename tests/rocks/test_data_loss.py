@@ -94,6 +94,7 @@ CORRUPTIONS = [
 
 @pytest.mark.parametrize("populate", [populate_and_close, populate_and_kill])
 @pytest.mark.parametrize(("pattern", "corrupt"), CORRUPTIONS)
+@pytest.mark.matrix(keep=["*_kill"])
 def test_file_corruption_fails_every_open(path, run_child, rng, pattern, corrupt, populate):
     populate(path, run_child)
     for case in range(CASES):
@@ -151,6 +152,7 @@ def test_recovery_of_intact_store_reports_nothing(path):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.timeout(120)
+@pytest.mark.matrix(keep=["group"])
 def test_loss_of_unsynced_data_is_not_corruption(path, rng, run_and_kill, durability):
     """Simulate a power failure: keep the synced prefix of each file, and truncate or garble the rest.
 

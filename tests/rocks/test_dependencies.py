@@ -105,6 +105,7 @@ def test_dependency_graph_is_enqueued_atomically(kill_at_each_call):
     assert sizes == {0, 6}
 
 
+@pytest.mark.matrix
 def test_dependency_failure_reaches_all_dependents_after_kill(kill_at_each_call, ldb):
     interrupted_releases = 0
     for path in kill_at_each_call(OPEN + ENQUEUE + LEASE, FAIL_PERMANENTLY):

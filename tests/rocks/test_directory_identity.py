@@ -74,6 +74,7 @@ WORKLOAD_KINDS = [f"early{n}" for n in range(30)] + [f"late{n}" for n in range(3
 OTHER_KINDS = [f"other{n}" for n in range(50)]
 
 
+@pytest.mark.matrix(keep=["sync"])
 def test_relative_path_survives_chdir(run_child, tmp_path, durability):
     run_child(
         WORKLOAD_PREAMBLE + "os.chdir(PATH)\nqueue = open_queue('jobs')\nos.chdir('/')\nrun_workload(queue)",
@@ -86,6 +87,7 @@ def test_relative_path_survives_chdir(run_child, tmp_path, durability):
 
 
 @pytest.mark.parametrize("redirection", ["chdir", "symlink"])
+@pytest.mark.matrix(keep=["sync-chdir", "os-symlink"])
 def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redirection):
     before = read_files(root / "two" / "jobs")
     retarget_link = "os.unlink('current'), os.symlink('two', 'current')"
@@ -103,6 +105,7 @@ def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redi
     assert stored_kinds(root / "two" / "jobs") == OTHER_KINDS
 
 
+@pytest.mark.matrix(keep=["os"])
 def test_queues_with_same_relative_path_are_independent(run_child, root, durability):
     run_child(
         WORKLOAD_PREAMBLE
@@ -125,6 +128,7 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert stored_kinds(root / "two" / "jobs") == [*OTHER_KINDS, "more"]
 
 
+@pytest.mark.matrix(keep=["group"])
 def test_renamed_queue_keeps_working_and_frees_old_path(run_child, root, durability):
     queue, renamed = root / "jobs", root / "jobs.bad"
     with Queue.open(root / "two" / "jobs", SMALL_MEMTABLE_CONFIG) as other:

@@ -18,6 +18,7 @@ FAULTS = [
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize(("fault", "error_code"), FAULTS, ids=[f"{fault} {errno.errorcode[n]}" for fault, n in FAULTS])
+@pytest.mark.matrix(keep=["write ENOSPC-group", "sync EIO-sync", "open EMFILE-os"])
 def test_disk_fault_fails_writes_allows_reads_and_recovers(run_with_disk_faults, fault, error_code, durability):
     run_with_disk_faults(
         """
@@ -125,6 +126,7 @@ queue.close()
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
+@pytest.mark.matrix(keep=["sync"])
 def test_open_during_disk_fault_fails_without_data_loss(run_with_disk_faults, durability):
     run_with_disk_faults(
         """
@@ -147,6 +149,7 @@ for fault in ({"write": errno.ENOSPC}, {"write": errno.EIO}, {"sync": errno.EIO}
 
 
 @pytest.mark.parametrize("durability", ["group", "os"])
+@pytest.mark.matrix(keep=["group"])
 def test_fsync_concurrent_with_failed_write_does_not_crash(run_with_disk_faults, durability):
     run_with_disk_faults(
         """
@@ -204,6 +207,7 @@ queue.close()
 
 @pytest.mark.parametrize("error_code", [errno.EDQUOT, errno.ENOSPC], ids=errno.errorcode.get)
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
+@pytest.mark.matrix(keep=["sync-EDQUOT"])
 def test_later_errors_report_first_cause_until_recovery(run_with_disk_faults, error_code, durability):
     run_with_disk_faults(
         """

@@ -84,6 +84,7 @@ def count_stored_jobs(path):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", EXIT_MODES)
+@pytest.mark.matrix(keep=["*-group"])
 def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, stderr_suffix = EXIT_MODES[exit_mode]
     run_child(f"{OPEN}\n{line}", durability, code=code, stderr_suffix=stderr_suffix)
@@ -92,6 +93,7 @@ def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM", "os._exit"])
+@pytest.mark.matrix(keep=["return-*", "exit inside with-group"])
 def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, _ = EXIT_MODES[exit_mode]
     print_count = "\nemit(sum(acknowledged) + 1)\n"

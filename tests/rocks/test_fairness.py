@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import threading
 
+import pytest
+
 from telha_queue import JobSpec, Queue, QueueConfig, Scope
 
 ACME = Scope.named("acme")
@@ -36,6 +38,7 @@ def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
         assert sorted(overtakes)[len(overtakes) // 2] <= 4 * len(leases)
 
 
+@pytest.mark.matrix
 def test_ready_window_memory_is_bounded_without_leasing(run_child, path):
     program = """
 import resource

@@ -77,6 +77,7 @@ def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
 
 
 @pytest.mark.parametrize("column_family", ["ids", "payloads", "results", "idempotency"])
+@pytest.mark.matrix(keep=["payloads"])
 def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, column_family):
     jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)

@@ -50,6 +50,7 @@ def kill(path, run_and_kill):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.timeout(60 + 10 * CYCLES)
+@pytest.mark.matrix(keep=["group"])
 def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     rng = random.Random(f"{SEED} {durability}")
     ledger, follower = Ledger(), ChangeFollower()

@@ -101,6 +101,7 @@ def observe_random_run(queue, clock, seed, policy):
 
 
 @pytest.mark.parametrize(("seed", "policy"), list(enumerate(["hold", "cancel", "proceed"])))
+@pytest.mark.matrix(keep=["0-hold"])
 def test_callers_see_the_same_as_with_the_memory_engine(path, clock, seed, policy):
     with Queue.open(path, CONFIG, clock) as queue, memory_queue(CONFIG, clock) as reference:
         actual, expected = (observe_random_run(each, clock, seed, policy) for each in (queue, reference))

@@ -64,6 +64,7 @@ def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wai
 
 
 @pytest.mark.parametrize(("mode", "reason"), [("sigkill", "poison"), ("permanent", "not_retryable")])
+@pytest.mark.matrix(keep=["rocks-*"])
 def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode, reason):
     job = worker_tasks.fail_with.enqueue(queue, ACME, mode=mode)
     start_worker(worker_tasks.fail_with)

@@ -154,6 +154,7 @@ def test_stop_returns_false_with_unwritten_outcomes(queue, start_worker, wait_un
 
 
 @pytest.mark.parametrize("error", [StorageError("broken"), TooBusy("later"), JobError("unexpected")])
+@pytest.mark.matrix(keep=["rocks-*"])
 def test_lease_error_clears_readiness_until_recovery(queue, start_worker, wait_until, quick, monkeypatch, error):
     def fails(*args, **kwargs):
         raise error

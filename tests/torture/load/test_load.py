@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.torture import runner
 from tests.torture.load import backlog, soak
 
 
+@pytest.mark.matrix
 def test_lease_does_not_scan_completed_jobs():
     runner.check(backlog.TOMBSTONES)
 
