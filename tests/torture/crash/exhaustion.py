@@ -24,7 +24,7 @@ MODES = ("sync", "group", "os")
 
 def run_disk(request: Request) -> Result:
     if not mounts.can_mount():
-        return Result(0, counters={"not run (no permission to mount)": 1})
+        return Result(0, skipped="no permission to mount")
     results = []
     for number in range(request.cycles):
         rng = request.rng("disk", number)

@@ -24,6 +24,7 @@ COMPILE_SECS = 300
 ROUNDS_PER_PROCESS = 100
 TIMEOUT_SECS = 600
 FUZZ_SECS = {"ci": 10, "nightly": 600}
+FUZZ_SANITIZERS = "fuzzer,address,undefined"
 INPUTS_PER_KEY = 100
 
 
@@ -69,10 +70,12 @@ def run_fuzz(request: Request) -> Result:
     compiler = fuzzing_compiler()
     if compiler is None:
         return Result(0, skipped="no clang")
+    if not has_libfuzzer(compiler, request.folder):
+        return Result(0, skipped="no libFuzzer")
     try:
-        program = build(FUZZER, "fuzzer,address,undefined", request.folder, compiler, "-O1")
+        program = build(FUZZER, FUZZ_SANITIZERS, request.folder, compiler, "-O1")
     except subprocess.CalledProcessError as error:
-        return Result(0, skipped=f"no libFuzzer: {error.stderr[-200:]!r}")
+        return Result(0, failures=(f"{FUZZER.name} does not compile: {error.stderr.decode(errors='replace')[:3000]}",))
     corpus = request.folder / "corpus"
     corpus.mkdir()
     for name, case in json.loads(GOLDEN.read_text()).items():
@@ -107,6 +110,17 @@ def fuzz_keys(rng: Random, count: int) -> list[str]:
         if not correct:
             failures.append(f"key {key.hex()} was decoded incorrectly")
     return failures[:10]
+
+
+def has_libfuzzer(compiler: str, folder: Path) -> bool:
+    """Return whether the compiler can link an empty fuzz target."""
+    source = folder / "probe.cc"
+    source.write_text('extern "C" int LLVMFuzzerTestOneInput(const unsigned char*, unsigned long) { return 0; }')
+    try:
+        build(source, FUZZ_SANITIZERS, folder, compiler)
+    except subprocess.CalledProcessError:
+        return False
+    return True
 
 
 def fuzzing_compiler() -> str | None:

@@ -11,6 +11,7 @@ from tests.torture import runner
 from tests.torture.native import sanitizers
 
 
+@pytest.mark.matrix
 def test_fuzzed_records_are_rejected_or_round_trip():
     result = runner.run(sanitizers.FUZZ, "ci", SEED)
     if result.skipped:
@@ -20,7 +21,7 @@ def test_fuzzed_records_are_rejected_or_round_trip():
 
 
 def test_fuzzer_inputs_exist():
-    """A missing source file would otherwise look like a missing libFuzzer, and skip the harness."""
+    """Without libFuzzer the harness is skipped, and would not notice a missing file."""
     assert sanitizers.FUZZER.exists()
     assert sanitizers.GOLDEN.exists()
 

@@ -13,6 +13,7 @@ import sys
 from functools import partial
 from pathlib import Path
 
+from tests import seed
 from tests.torture import programs
 from tests.torture.children import ROOT
 from tests.torture.harness import Harness, Request, Result, total
@@ -38,8 +39,7 @@ NOT_COPIED = ("build", "dist", ".venv", ".git", "*.so", "__pycache__", ".*_cache
 
 
 def run_repeatedly(files: tuple[str, ...], request: Request) -> Result:
-    rounds = [_run_pytest(f"round {number}", files, ROOT, {}) for number in range(request.cycles)]
-    return total(rounds)
+    return total(_run_pytest(request, f"round {number}", files, ROOT, {}) for number in range(request.cycles))
 
 
 def run_sanitized(request: Request) -> Result:
@@ -68,7 +68,12 @@ def run_sanitized(request: Request) -> Result:
         "TELHA_ENGINES": "memory,rocks",  # the served engine adds no native code
     }
     result = _run_pytest(
-        "sanitized", (*SANITIZED_TESTS, f"--deselect={MEMORY_USAGE_TEST}"), SANITIZED_TREE, extra_env, SANITIZED_SECS
+        request,
+        "sanitized",
+        (*SANITIZED_TESTS, f"--deselect={MEMORY_USAGE_TEST}"),
+        SANITIZED_TREE,
+        extra_env,
+        SANITIZED_SECS,
     )
     texts = [file.read_text() for file in sorted(reports.iterdir())]
     found = tuple(text[:3000] for text in texts)
@@ -80,9 +85,18 @@ def run_sanitized(request: Request) -> Result:
 
 
 def _run_pytest(
-    label: str, files: tuple[str, ...], root: Path, extra_env: dict[str, str], timeout_secs: int = ROUND_SECS
+    request: Request,
+    label: str,
+    files: tuple[str, ...],
+    root: Path,
+    extra_env: dict[str, str],
+    timeout_secs: int = ROUND_SECS,
 ) -> Result:
-    code, out, err = programs.run_python([*PYTEST, *files], timeout_secs, root=root, extra_env=extra_env)
+    run_seed = str(request.rng(label).randrange(1, 2**32))
+    args = [*PYTEST, f"--hypothesis-seed={run_seed}", *files]
+    env = {**extra_env, seed.VARIABLE: run_seed, "PYTHONHASHSEED": run_seed}
+    code, out, err = programs.run_python(args, timeout_secs, root=root, extra_env=env)
+    label += f" ({seed.VARIABLE}={run_seed})"
     passed = re.search(r"(\d+) passed", out)
     failures = (f"{label} exited with {code}: {out[-3000:]} {err[-1000:]}",) if code != 0 else ()
     return Result(
