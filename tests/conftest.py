@@ -131,11 +131,14 @@ class Engines:
         return engine
 
 
+def _tmpfs_has_room() -> bool:
+    return TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
+
+
 @pytest.fixture
 def tmpfs_path(tmp_path: Path) -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
-    has_room = TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
-    with TemporaryDirectory(prefix="telha-", dir=TMPFS if has_room else tmp_path) as path:
+    with TemporaryDirectory(prefix="telha-", dir=TMPFS if _tmpfs_has_room() else tmp_path) as path:
         yield Path(path)
 
 
@@ -144,9 +147,15 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--quick", action="store_true", help="omit long tests and repeated combinations")
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Register the `matrix` marker."""
+    """Register the `matrix` marker. With `--quick`, put `tmp_path` on tmpfs too; the full suite uses the disk."""
     config.addinivalue_line("markers", selection.MARKER)
+    can_use_tmpfs = _tmpfs_has_room() and not os.statvfs(TMPFS).f_flag & os.ST_NOEXEC  # tests compile programs
+    if config.getoption("quick") and config.option.basetemp is None and can_use_tmpfs:
+        directory = TemporaryDirectory(prefix="telha-", dir=TMPFS, ignore_cleanup_errors=True)
+        config.add_cleanup(directory.cleanup)
+        config.option.basetemp = directory.name
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:

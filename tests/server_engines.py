@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import atexit
 import inspect
+import shutil
 import time
 from functools import cache, wraps
 from itertools import count
@@ -65,6 +66,7 @@ class MultiQueueSessionFactory:
 def shared_server(is_tls: bool) -> tuple[MultiQueueSessionFactory, ServerAddress]:
     """Start the in-process server on first use. Return its session factory and address."""
     sessions, directory = MultiQueueSessionFactory(), mkdtemp(prefix="telha-served-")
+    atexit.register(shutil.rmtree, directory, ignore_errors=True)
     address, certificate, credentials, ca_file = Address(f"{directory}/socket"), None, None, None
     if is_tls:
         ca = trustme.CA()

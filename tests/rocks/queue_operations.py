@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from tempfile import mkdtemp
+from tempfile import TemporaryDirectory
 
 from telha_queue.bulk import JobFilter
 from telha_queue.job import JobRecord, JobSpec
@@ -16,6 +16,11 @@ ACME = Scope.named("acme")
 def commit(queue: Queue) -> None:
     with queue.transaction() as tx:
         tx.put("f", b"k", b"v")
+
+
+def snapshot(queue: Queue) -> None:
+    with TemporaryDirectory() as directory:
+        queue.snapshot(f"{directory}/snapshot")
 
 
 def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]]:
@@ -75,6 +80,6 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "flush": lambda: queue.flush(),
         "reopen": lambda: queue.reopen(),
         "fsck": lambda: queue.fsck(repair=True),
-        "snapshot": lambda: queue.snapshot(f"{mkdtemp()}/snapshot"),
+        "snapshot": lambda: snapshot(queue),
         "payload": lambda: lease.payload,
     }
