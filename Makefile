@@ -3,15 +3,14 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
-PYTHON ?= python3
-export TELHA_ROCKSDB ?= system
+PYTHON ?= $$($(SYSTEM) --python)
+export TELHA_ROCKSDB ?= auto
 PY := .venv/bin/python
 PIP := $(PY) -m pip --disable-pip-version-check -qq
 INSTALL := TELHA_COMPILE=0 $(PIP) install --no-build-isolation --editable
 COMPILE := $(PY) setup.py --quiet build_ext
 SYSTEM := scripts/system-packages.sh
 STRICT := $(if $(filter 1,$(TELHA_WERROR)),,build/werror/done)
-BUNDLED := $(if $(filter bundled,$(TELHA_ROCKSDB)),rocksdb)
 EXT_HEADERS := $(sort $(shell find ext -name '*.hpp'))
 EXT_CYTHON := $(sort $(shell find ext -name '*.pyx' -o -name '*.pxd' -o -name '*.pxi'))
 
@@ -20,18 +19,27 @@ EXT_CYTHON := $(sort $(shell find ext -name '*.pyx' -o -name '*.pxd' -o -name '*
 help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+# Checked on every run, because the packages depend on which RocksDB is linked.
+.PHONY: system-packages
+system-packages:
+	@PYTHON=$(if $(wildcard .venv/.made),$(PY),$(PYTHON)) $(SYSTEM) $(TELHA_ROCKSDB)
+
 # The virtual environment rarely changes, so stamp files record each installation step.
-.venv/.made: $(SYSTEM) | $(BUNDLED)
-	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB)
+.venv/.made: | system-packages
 	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
 	@$(PIP) install "setuptools>=77.0.3" "Cython>=3.2,<4"
 	@touch $@
 
+.venv/.cli: pyproject.toml .venv/.made
+	@$(INSTALL) ".[cli]"
+	@touch $@
+
 .venv/.installed: pyproject.toml .venv/.made
+	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
 	@echo "telha-queue: installing runtime and test dependencies" >&2
 	@$(INSTALL) ".[test]"
-	@touch $@
+	@touch $@ .venv/.cli
 
 .venv/.lint: .venv/.installed
 	@echo "telha-queue: installing linters" >&2
@@ -44,9 +52,9 @@ compile: .venv/.made
 	@ls telha_queue/_rocks.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
 	@$(COMPILE) --inplace
 
-build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=system or bundled)
+build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=auto|system|bundled)
 
-demo: build ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
+demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
 	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)") $(ARGS)
 
 # Dashboard tests need a browser. They are skipped if no Chromium package is available.
@@ -63,7 +71,9 @@ test-matrix: .venv/.browser ## Run every test with the lowest declared dependenc
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
 # Results are saved and the report is updated after each harness. One harness is skipped if clang is missing.
+# The default is the system's RocksDB, whose assertions detect misuse.
 .PHONY: torture
+torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
 	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
@@ -82,7 +92,7 @@ bench-peers: rocksdb build .venv/.peers ## Compare with other queues (5 minutes)
 	@$(INSTALL) ".[bench]"
 	@touch $@
 
-# Benchmarks link the bundled RocksDB. A later `make build` links the system library again.
+# Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
 bench: rocksdb build ## Run benchmarks and write docs/reference/performance.md: make bench [ARGS="--only flat --quick"]

@@ -1,6 +1,7 @@
 """Compiles the extension modules. Package metadata and tool settings are in pyproject.toml.
 
-TELHA_ROCKSDB=system|bundled      which RocksDB to link; scripts/build-rocksdb.sh builds the bundled one
+TELHA_ROCKSDB=auto|system|bundled which RocksDB to link. The default, auto, uses the bundled one if it is cached,
+                                  otherwise a usable system one, and otherwise builds the bundled one
 TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment;
                                   if DIR has a newer libstdc++ than the system, run with LD_LIBRARY_PATH=DIR/lib
 TELHA_SANITIZE=address,undefined  instrument the extensions
@@ -16,12 +17,13 @@ import shutil
 import subprocess
 import sys
 import sysconfig
+from contextlib import suppress
 from pathlib import Path
 
 from setuptools import Extension, setup
 from setuptools.command.build_ext import build_ext
 
-MODE = os.environ.get("TELHA_ROCKSDB") or "system"
+MODE = os.environ.get("TELHA_ROCKSDB") or "auto"
 PREFIX = os.environ.get("TELHA_ROCKSDB_PREFIX")
 SANITIZE = os.environ.get("TELHA_SANITIZE", "")
 WERROR = os.environ.get("TELHA_WERROR") == "1"
@@ -31,6 +33,7 @@ GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{B
 # Slowest to compile first, to shorten parallel builds.
 MODULES = ("_rocks", "_codec", "_facade", "_keeper", "_wire") if os.environ.get("TELHA_COMPILE") != "0" else ()
 ROCKSDB_SCRIPT = "scripts/build-rocksdb.sh"
+PACKAGES_SCRIPT = "scripts/system-packages.sh"
 
 DIRECTIVES = {
     "language_level": 3,
@@ -63,12 +66,50 @@ def find_library(name: str) -> Path | None:
     return path if path.is_absolute() else None
 
 
+def announce(message: str) -> None:
+    """Print a message, on the terminal too if output is captured: pip and uv show build output only after a failure."""
+    sys.stderr.write(f"telha-queue: {message}\n")
+    if not sys.stderr.isatty():
+        with suppress(OSError), open(os.open(os.ctermid(), os.O_WRONLY), "w") as terminal:
+            terminal.write(f"\ntelha-queue: {message}\n")
+
+
+def missing_packages(mode: str) -> str:
+    """Return a message with the command that installs this system's missing build dependencies, or "" if none."""
+    environment = {**os.environ, "PYTHON": sys.executable, "CXX": " ".join(CXX)}
+    command = [PACKAGES_SCRIPT, "--check", mode]
+    result = subprocess.run(command, env=environment, text=True, capture_output=True, check=False)
+    return result.stderr.strip() if result.returncode else ""
+
+
+def system_rocksdb(includes: list[str]) -> Path | None:
+    """Return the system's RocksDB library, or None if it is missing, lacks headers or is older than 7.8."""
+    library = Path(PREFIX, "lib/librocksdb.so") if PREFIX else find_library("librocksdb.so")
+    probe = "#include <rocksdb/version.h>\nstatic_assert(ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR >= 708);\n"
+    return library if library and library.exists() and compiles(probe, *includes) else None
+
+
+def cached_rocksdb() -> str:
+    """Return the directory of the bundled RocksDB, or "" if it has not been built."""
+    return subprocess.run([ROCKSDB_SCRIPT, "--where"], text=True, capture_output=True, check=False).stdout.strip()
+
+
+def build_rocksdb() -> str:
+    """Build the bundled RocksDB and return its directory."""
+    reason = "TELHA_ROCKSDB is bundled" if MODE == "bundled" else "no system RocksDB 7.8 or newer was found"
+    if missing := missing_packages("bundled"):
+        sys.exit(f"telha-queue: {reason}, and the bundled RocksDB cannot be built yet\n{missing}")
+    announce(f"{reason}; building the bundled RocksDB (about 10 minutes on 2 CPUs, cached for later installations)")
+    if subprocess.run([ROCKSDB_SCRIPT], stdout=subprocess.DEVNULL, check=False).returncode:
+        sys.exit("telha-queue: the bundled RocksDB was not built; fix the error above, or install RocksDB 7.8 or newer")
+    return cached_rocksdb()
+
+
 def rocksdb_options() -> dict[str, list]:
-    """Return the Extension options for linking RocksDB, or exit with a one-line remedy if it is missing."""
-    if MODE == "bundled":
-        prefix = subprocess.run([ROCKSDB_SCRIPT, "--where"], text=True, capture_output=True, check=False).stdout.strip()
-        if not prefix:
-            sys.exit('telha-queue: the bundled RocksDB is not built yet; run "make rocksdb" first')
+    """Return the Extension options for linking RocksDB, building it if necessary, or exit with a remedy."""
+    includes = ["-isystem", f"{PREFIX}/include"] if PREFIX else []
+    if MODE == "bundled" or (MODE == "auto" and not PREFIX and (cached_rocksdb() or not system_rocksdb(includes))):
+        prefix = cached_rocksdb() or build_rocksdb()
         return {
             "extra_compile_args": ["-isystem", f"{prefix}/include"],
             "extra_objects": [f"{prefix}/lib/librocksdb.a"],
@@ -76,14 +117,11 @@ def rocksdb_options() -> dict[str, list]:
             "libraries": ["lz4", "zstd"],  # shared: Debian's libzstd.a cannot be linked into a shared object
             "define_macros": [("TELHA_ROCKSDB_MODE", '"bundled"'), ("TELHA_ROCKSDB_ASSERTS", "0")],
         }
-    if MODE != "system":
-        sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be system or bundled")
-    library = Path(PREFIX, "lib/librocksdb.so") if PREFIX else find_library("librocksdb.so")
-    includes = ["-isystem", f"{PREFIX}/include"] if PREFIX else []
-    if library is None or not library.exists() or not compiles("#include <rocksdb/version.h>\n", *includes):
+    library = system_rocksdb(includes)
+    if library is None:
         sys.exit(
-            "telha-queue: RocksDB headers not found; install librocksdb-dev (Debian/Ubuntu), "
-            'or build the bundled one with "make rocksdb" and set TELHA_ROCKSDB=bundled'
+            f"telha-queue: RocksDB 7.8 or newer was not found in {PREFIX or 'the system directories'}; "
+            "install it with its headers, or set TELHA_ROCKSDB=bundled"
         )
     # A RocksDB built with assertions aborts on some errors instead of returning them, so record which kind is linked.
     asserts = str(int(b"__assert_fail" in library.read_bytes()))
@@ -100,12 +138,14 @@ class BuildExt(build_ext):
     """Defers toolchain checks and Cython to compile time, so that metadata and sdist builds need neither."""
 
     def run(self) -> None:
+        if MODE not in ("auto", "system", "bundled"):
+            sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be auto, system or bundled")
         if not CXX or not shutil.which(CXX[0]):
-            sys.exit("telha-queue: no C++ compiler found; install g++ (Debian/Ubuntu)")
+            sys.exit(f"telha-queue: C++ compiler {shlex.join(CXX)} not found\n{missing_packages(MODE)}")
         if not compiles("#include <span>\nstd::span<int> s;\n"):
             sys.exit(f"telha-queue: {CXX[0]} does not compile C++20; install g++ 11 or newer")
         if not compiles("#include <Python.h>\n"):
-            sys.exit("telha-queue: Python.h not found; install python3-dev (Debian/Ubuntu)")
+            sys.exit(f"telha-queue: Python.h not found\n{missing_packages(MODE)}")
         rocks = rocksdb_options()
         from Cython.Build import cythonize
         from Cython.Compiler import Options
@@ -118,16 +158,17 @@ class BuildExt(build_ext):
         # Cython copies headers next to its output. Delete the copies, which would defeat "#pragma once".
         for header in Path(GENERATED).rglob("*.hpp"):
             header.unlink()
-        # The extensions depend on this file, so rewriting it when the mode or flags change triggers a rebuild.
-        configuration = Path(GENERATED, "configuration.txt")
-        text = f"{CXX} {FLAGS} {LINK_FLAGS} {rocks}\n"
-        if not configuration.exists() or configuration.read_text() != text:
-            configuration.write_text(text)
         for ext, cpp in zip(self.extensions, generated, strict=True):
+            options = rocks if ext.name.endswith("._rocks") else {}
+            # The extension depends on this file, so rewriting it when the mode or flags change triggers a rebuild.
+            configuration = Path(GENERATED, f"{ext.name}.txt")
+            text = f"{CXX} {FLAGS} {LINK_FLAGS} {options}\n"
+            if not configuration.exists() or configuration.read_text() != text:
+                configuration.write_text(text)
             ext.sources = cpp.sources
             ext.depends = [*ext.depends, str(configuration)]
             ext.extra_compile_args, ext.extra_link_args = list(FLAGS), list(LINK_FLAGS)
-            for attribute, values in rocks.items() if ext.name.endswith("._rocks") else ():
+            for attribute, values in options.items():
                 setattr(ext, attribute, [*getattr(ext, attribute), *values])
         super().run()
 
@@ -135,11 +176,15 @@ class BuildExt(build_ext):
 def extension(name: str) -> Extension:
     depends = sorted(str(path) for path in Path("ext").rglob("*") if path.suffix in (".pxd", ".hpp", ".pyx"))
     depends += map(str, sorted(Path("telha_queue").glob("*.pxd")))
-    depends.append(ROCKSDB_SCRIPT)
     return Extension(f"telha_queue.{name}", [f"ext/{name}.pyx"], language="c++", include_dirs=["ext"], depends=depends)
 
 
 if __name__ == "__main__":
+    if sys.platform != "linux":
+        sys.exit(
+            f"telha-queue: {sys.platform} is not supported: the core uses Linux system calls; "
+            "use a Linux container, a VM or WSL 2"
+        )
     setup(
         ext_modules=[extension(name) for name in MODULES],
         cmdclass={"build_ext": BuildExt},

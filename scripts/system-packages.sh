@@ -1,71 +1,183 @@
 #!/usr/bin/env bash
-# Installs missing build dependencies with apt. Exits quickly if none is missing.
+# Installs missing build dependencies with apt, or names them on other Linux systems. Exits quickly if none is missing.
 #
-#   scripts/system-packages.sh [system|bundled] [PROGRAM|LIBRARY...]
+#   scripts/system-packages.sh [--check] [auto|system|bundled] [PROGRAM|LIBRARY...]
+#   scripts/system-packages.sh --python
 #
-#   system|bundled   the RocksDB that the build will link; default: system
-#   PROGRAM          an additional program, provided by the package of the same name
-#   LIBRARY          an additional library package; its name must start with "lib"
+#   --check               install nothing; if compilation needs a package, print the command for it and exit 1
+#   auto|system|bundled   the RocksDB that the build will link, as in setup.py; default: auto
+#   PROGRAM               an additional program: ldb, or one provided by the package of the same name
+#   LIBRARY               an additional Debian library package; its name must start with "lib"
+#   --python              print the interpreter to use
 #
-#   PYTHON           environment variable: the interpreter that will run the queue; default: python3
+#   PYTHON                environment variable: the interpreter; default: python3, or python3.N if that is too old
 set -euo pipefail
 
-mode=${1:-system}
-python=${PYTHON:-python3}
-missing=()
-libraries=()
+say() { echo "telha-queue: $*" >&2; }
+fail() { say "$@"; exit 1; }
+has() { command -v "$1" >/dev/null; }
+is_supported_python() { "$1" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null; }
 
-fail() { echo "telha-queue: $*" >&2; exit 1; }
-need() { command -v "$1" >/dev/null || missing+=("$2"); }
+versioned_pythons=(python3.14 python3.13 python3.12 python3.11)
+python=${PYTHON:-python3}
+if [ "$python" = python3 ]; then
+    for name in python3 "${versioned_pythons[@]}"; do
+        if is_supported_python "$name"; then python=$name; break; fi
+    done
+fi
+
+check_only=false
+case "${1:-}" in
+    --python) echo "$python"; exit 0 ;;
+    --check) check_only=true; shift ;;
+esac
+mode=${1:-auto}
+[[ $mode =~ ^(auto|system|bundled)$ ]] || fail "TELHA_ROCKSDB is '$mode'; it must be auto, system or bundled"
+[ "$(uname -s)" = Linux ] ||
+    fail "$(uname -s) is not supported: the core uses Linux system calls; use a Linux container, a VM or WSL 2"
+
+read -ra cxx <<<"${CXX:-c++}"
+missing=() # Debian's package names
+as_root=()
+[ "$(id -u)" -eq 0 ] || as_root=(sudo)
+
+need() { has "$1" || missing+=("$2"); }
+preprocesses() { printf '%s\n' "$@" | "${cxx[@]}" -E -x c++ - >/dev/null 2>&1; }
+need_header() { preprocesses "#include <$1>" || missing+=("$2"); }
+has_usable_rocksdb() {
+    [ -n "${TELHA_ROCKSDB_PREFIX:-}" ] ||
+        preprocesses '#include <rocksdb/version.h>' '#if ROCKSDB_MAJOR * 100 + ROCKSDB_MINOR < 708' '#error' '#endif'
+}
+
+can_install() { ! $check_only && has apt-get && { [ ${#as_root[@]} -eq 0 ] || has sudo; }; }
+apt_get() { "${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300 "$@" >/dev/null; }
+apt_candidate() { LC_ALL=C apt-cache policy "^$1\$" | awk '$1 == "Candidate:" && $2 != "(none)" { print $2 }'; }
+
+# The package lists may be missing (in a fresh container) or stale. One unreachable repository must not stop the rest.
+lists_updated=false
+update_lists() {
+    if ! $lists_updated && can_install; then apt_get update || true; fi
+    lists_updated=true
+}
+
+# Succeeds if apt can install package $1, in version $2 or newer.
+apt_offers() {
+    has apt-get || return 1
+    [ -n "$(apt_candidate "$1")" ] || update_lists
+    dpkg --compare-versions "$(apt_candidate "$1")" ge "${2:-0}"
+}
+
+# Prints the missing packages under the names in column $1.
+package_names() {
+    awk -v column="$1" -v missing="${missing[*]}" '
+        { names[$1] = $column }
+        END {
+            count = split(missing, packages)
+            for (i = 1; i <= count; i++) {
+                name = (packages[i] in names) ? names[packages[i]] : packages[i]
+                if (!seen[name]++) printf " %s", name
+            }
+        }' <<'TABLE'
+apt                      dnf            zypper         pacman    apk
+g++                      gcc-c++        gcc-c++        gcc       g++
+python3                  python3        python3        python    python3
+python3-venv             python3        python3        python    python3
+python3-dev              python3-devel  python3-devel  python    python3-dev
+librocksdb-dev           rocksdb-devel  rocksdb-devel  rocksdb   rocksdb-dev
+rocksdb-tools            rocksdb-tools  rocksdb-tools  rocksdb   rocksdb
+liblz4-dev               lz4-devel      liblz4-devel   lz4       lz4-dev
+libzstd-dev              libzstd-devel  libzstd-devel  zstd      zstd-dev
+chromium-headless-shell  chromium       chromium       chromium  chromium
+TABLE
+}
+
+report_missing() {
+    local column=1 command
+    for command in "apt-get install" "dnf install" "zypper install" "pacman -S" "apk add"; do
+        ! has "${command% *}" || fail "packages are missing; run as root: $command$(package_names $column)"
+        column=$((column + 1))
+    done
+    fail "packages are missing; install the equivalents of Debian's ${missing[*]}"
+}
+
+reject_python() {
+    fail "$("$python" --version) is too old; Python 3.11 or newer is needed (make PYTHON=/path/to/python3 ...)"
+}
+
+# Probes the interpreter instead of dpkg: a Python installed without apt ships its own venv module and headers.
+need_python() {
+    local package=python3
+    if is_supported_python "$python"; then
+        if has apt-get; then package=$("$python" -c 'import sys; print("python3.%d" % sys.version_info[1])'); fi
+        $check_only || "$python" -c 'import ensurepip, venv' 2>/dev/null || missing+=("$package-venv")
+        [ -f "$("$python" -c 'import sysconfig; print(sysconfig.get_path("include"))')/Python.h" ] ||
+            missing+=("$package-dev")
+        return
+    fi
+    if [ "$python" != python3 ]; then
+        has "$python" || fail "PYTHON is '$python', which was not found; name a Python 3.11 or newer"
+        reject_python
+    fi
+    for package in "${versioned_pythons[@]}" python3; do
+        if apt_offers "$package" 3.11; then break; fi
+    done
+    if ! has python3; then
+        [ "$package" = python3 ] || missing+=(python3)
+    elif [ "$package" = python3 ]; then
+        reject_python
+    fi
+    python=$package
+    missing+=("$package" "$package-venv" "$package-dev")
+}
+
+need_rocksdb() {
+    if [ "$mode" = system ] || [[ $mode = auto && -n ${TELHA_ROCKSDB_PREFIX:-} ]]; then
+        has_usable_rocksdb || missing+=(librocksdb-dev)
+        return
+    fi
+    if ! "$(dirname "$0")/build-rocksdb.sh" --where >/dev/null; then
+        if [ "$mode" = auto ]; then
+            if has_usable_rocksdb; then return; fi
+            if apt_offers librocksdb-dev 7.8; then missing+=(librocksdb-dev); return; fi
+        fi
+        need cmake cmake
+        if has apt-get; then need_package ca-certificates; fi # to download the source
+    fi
+    need_header lz4.h liblz4-dev
+    need_header zstd.h libzstd-dev
+}
+
 need_package() {
     [ "$(dpkg-query --show --showformat='${db:Status-Status}' "$1" 2>/dev/null)" = installed ] || missing+=("$1")
 }
 
+# Ubuntu ships Chromium only as a snap, which cannot be installed in a container.
+need_browser() {
+    if has "$1" || has chromium || has google-chrome; then return; fi
+    if has apt-get && ! apt_offers "$1"; then
+        say "apt has no $1; browser tests are skipped until Chromium or Google Chrome is on the PATH"
+    else
+        missing+=("$1")
+    fi
+}
+
 need make make
-need c++ g++
+need "${cxx[0]}" g++
+need_python
+need_rocksdb
 for name in "${@:2}"; do
     case "$name" in
-        lib*) libraries+=("$name") ;;
+        ldb) need ldb rocksdb-tools ;;
+        chromium-headless-shell) need_browser "$name" ;;
+        lib*) if has apt-get; then need_package "$name"; fi ;; # elsewhere the compiler reports a missing library
         *) need "$name" "$name" ;;
     esac
 done
-# Probe the interpreter instead of dpkg: a Python installed without apt ships its own venv module and headers.
-if command -v "$python" >/dev/null; then
-    "$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
-        fail "$("$python" --version) is too old; Python 3.11 or newer is needed (make PYTHON=/path/to/python3 ...)"
-    "$python" -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv)
-    "$python" -c 'import os, sysconfig as s, sys; sys.exit(not os.path.exists(s.get_path("include") + "/Python.h"))' ||
-        missing+=(python3-dev)
-else
-    missing+=(python3 python3-venv python3-dev)
-fi
-
-if command -v dpkg-query >/dev/null; then
-    case "$mode" in
-        system) need_package librocksdb-dev; need ldb rocksdb-tools ;; # the tests read the store with ldb
-        bundled) need cmake cmake; need_package liblz4-dev; need_package libzstd-dev ;;
-        *) fail "TELHA_ROCKSDB is '$mode'; it must be system or bundled" ;;
-    esac
-    for name in "${libraries[@]}"; do need_package "$name"; done
-elif [ ${#missing[@]} -eq 0 ]; then
-    exit 0 # libraries cannot be checked without dpkg; the compiler will report any that is missing
-fi
 [ ${#missing[@]} -gt 0 ] || exit 0
+can_install || report_missing
 
-command -v apt-get >/dev/null ||
-    fail "apt-get not found; install the RocksDB development files and the equivalents of Debian's ${missing[*]}"
-as_root=()
-if [ "$(id -u)" -ne 0 ]; then
-    command -v sudo >/dev/null || fail "please run as root: apt-get install ${missing[*]}"
-    as_root=(sudo)
-fi
-echo "telha-queue: installing ${missing[*]}" >&2
-install=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qq -o DPkg::Lock::Timeout=300)
-{
-    # The package lists may be missing (in a fresh container) or stale. On failure, update them and retry.
-    "${install[@]}" install --yes --no-install-recommends "${missing[@]}" 2>/dev/null ||
-        { "${install[@]}" update && "${install[@]}" install --yes --no-install-recommends "${missing[@]}"; }
-} >/dev/null || fail "apt could not install: ${missing[*]}"
-command -v "$python" >/dev/null || fail "$python is still missing after the installation"
-"$python" -c 'import sys; sys.exit(sys.version_info < (3, 11))' ||
-    fail "$("$python" --version) is too old; Python 3.11 or newer is needed (make PYTHON=/path/to/python3 ...)"
+say "installing ${missing[*]}"
+install=(apt_get install --yes --no-install-recommends "${missing[@]}")
+"${install[@]}" 2>/dev/null || { update_lists && "${install[@]}"; } || fail "apt could not install: ${missing[*]}"
+is_supported_python "$python" || reject_python
+is_supported_python python3 || say "python3 is too old; create virtual environments with $python"
