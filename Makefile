@@ -142,6 +142,24 @@ build/werror/done: setup.py $(EXT_CYTHON) $(EXT_HEADERS) | compile
 	@TELHA_WERROR=1 $(COMPILE) --build-lib build/werror/lib --build-temp build/werror/temp
 	@touch $@
 
+.venv/.docs: pyproject.toml .venv/.made
+	@$(INSTALL) ".[docs]"
+	@touch $@
+
+# The site includes Mermaid, so its diagrams work offline.
+MERMAID := 12.4.0
+build/mermaid-js-tiny-$(MERMAID).tgz:
+	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) npm
+	@mkdir -p build/mermaid && cd build && npm pack --loglevel=error @mermaid-js/tiny@$(MERMAID) >/dev/null
+	@tar -xf $@ -C build/mermaid --strip-components=1
+
+# Always a full build: an incremental one misses broken links in unchanged pages.
+.PHONY: docs
+docs: compile .venv/.docs build/mermaid-js-tiny-$(MERMAID).tgz ## Build the documentation site in build/docs/
+	@rm -rf build/docs build/doctrees
+	@$(PY) -m sphinx --quiet --fail-on-warning --conf-dir docs/site --doctree-dir build/doctrees . build/docs
+	@echo "Open build/docs/index.html, or serve it: $(PY) -m http.server -b 127.0.0.1 -d build/docs"
+
 .PHONY: proto
 proto: build ## Regenerate the protobuf descriptor after editing telha_queue/wire/jobs.proto
 	@$(PY) -m grpc_tools.protoc -I telha_queue/wire --descriptor_set_out=telha_queue/wire/jobs.binpb jobs.proto

@@ -101,6 +101,7 @@ ACTIONS = {
     "archive": Action(FINISHED_STATES, _archive, is_for_archived=False),
     "purge": Action(FINISHED_STATES, _purge, is_for_archived=True),
 }
+"""The bulk actions by name: "retry", "cancel", "archive" and "purge"."""
 
 
 def action_of(name: str) -> Action:
