@@ -33,6 +33,7 @@ def run_queue(path: Path) -> tuple[int, int, int]:
 
 @pytest.mark.parametrize("order", ["phases", "cycle"])
 @pytest.mark.parametrize("batch", [1, 3])
+@pytest.mark.matrix
 def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
     with Queue.open(tmpfs_path / "empty", CONFIG):
         pass

@@ -19,20 +19,20 @@ WAITER_COUNT = 1000
 
 
 def test_async_waiters_need_no_threads(run_async: Callable[..., None], on_wait: Callable[..., None]) -> None:
-    def client_thread_count() -> int:
+    def client_threads() -> set[threading.Thread]:
         # The telha-grpc threads belong to the in-process server.
-        return sum(not thread.name.startswith("telha-grpc") for thread in threading.enumerate())
+        return {thread for thread in threading.enumerate() if not thread.name.startswith("telha-grpc")}
 
     async def scenario(queue: AsyncQueue) -> None:
         wait_started = asyncio.Semaphore(0)
         on_wait(queue._blocking, wait_started.release)
-        before = client_thread_count()
+        before = client_threads()
         waiting = [
             asyncio.create_task(queue.lease_next(ACME, worker_id="w", wait_secs=600)) for _ in range(WAITER_COUNT)
         ]
         for _ in waiting:
             await wait_started.acquire()
-        assert client_thread_count() == before
+        assert client_threads() <= before  # threads of earlier tests may exit meanwhile
         await queue.close()
         assert {type(outcome) for outcome in await asyncio.gather(*waiting, return_exceptions=True)} == {StoreClosed}
 

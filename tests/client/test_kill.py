@@ -82,12 +82,14 @@ def test_kills_lose_no_jobs_and_duplicate_no_leases(
 ) -> None:
     server = launcher.serve()
     stored = threading.Semaphore(0)
-    done = threading.Event()
+    done, produced = threading.Event(), threading.Event()
     keys: list[str] = []
     leases: Counter[tuple[object, int]] = Counter()
 
     def produce() -> None:
-        with connect(launcher.address) as queue:
+        with ExitStack() as stack:
+            stack.callback(produced.set)  # the last enqueue can finish after `done` is set
+            queue = stack.enter_context(connect(launcher.address))
             while not done.is_set():
                 key = str(len(keys))
                 retry_unknown_outcome(lambda key=key: queue.enqueue(ACME, "mail", idempotency_key=key))  # type: ignore[misc]
@@ -95,7 +97,7 @@ def test_kills_lose_no_jobs_and_duplicate_no_leases(
                 stored.release()
 
     def work(queue: Queue, worker_id: str) -> None:
-        while not done.is_set() or queue.counts(ACME)[JobState.COMPLETED] < len(keys):
+        while not produced.is_set() or queue.counts(ACME)[JobState.COMPLETED] < len(keys):
             try:
                 lease = queue.lease_next(ACME, worker_id=worker_id, wait_secs=0.1)
                 if lease is not None:

@@ -26,6 +26,13 @@ from tests.conftest import TIMEOUT_SECS
 ACME = Scope.named("acme")
 
 
+@pytest.fixture
+def short_polls(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make an idle stream check its token and connection more often."""
+    for module in ("lease_stream", "local_connection"):
+        monkeypatch.setattr(f"telha_queue.server.grpc.{module}.DISCONNECT_POLL_SECS", 0.05)
+
+
 def test_stream_delivers_in_order_within_credit(connect: Callable[..., Queue], served: RestartableServer) -> None:
     queue = connect()
     jobs = queue.enqueue_many(ACME, [JobSpec("mail", str(n).encode()) for n in range(100)])
@@ -58,7 +65,7 @@ def test_stream_close_releases_undelivered_jobs_without_using_attempts(
 
 
 @pytest.mark.parametrize("address", ["unix:telha.sock", "127.0.0.1:0"])
-@pytest.mark.matrix(keep=["127.*"])
+@pytest.mark.usefixtures("short_polls")
 def test_revoking_token_ends_stream(served: RestartableServer, address: str) -> None:
     served.stop()
     served.start(grpc=address)
@@ -94,6 +101,7 @@ def test_delivered_jobs_stay_leased_after_queue_close(served: RestartableServer,
     assert [type(outcome) for outcome in outcomes] == [JobRecord] * 100
 
 
+@pytest.mark.usefixtures("short_polls")
 def test_stream_resumes_after_server_restart(connect: Callable[..., Queue], served: RestartableServer) -> None:
     queue = connect()
     queue.enqueue(ACME, "mail")

@@ -6,7 +6,10 @@ import subprocess
 
 import pytest
 
-from tests.torture.native.sanitizers import CHECKS, COUNTS, KEEPER, NATIVE, RACES, build
+from tests.torture.native.sanitizers import CHECKS, COMPILE_SECS, COUNTS, KEEPER, NATIVE, RACES, TIMEOUT_SECS, build
+
+# Whichever test runs first also compiles the program. The compiler and the program have separate timeouts.
+pytestmark = pytest.mark.timeout(COMPILE_SECS + TIMEOUT_SECS)
 
 
 @pytest.fixture(scope="module")
@@ -18,7 +21,7 @@ def program(tmp_path_factory):
 
 def execute(*command):
     arguments = [str(part) for part in command]
-    return subprocess.run(arguments, capture_output=True, text=True, timeout=120, check=False)
+    return subprocess.run(arguments, capture_output=True, text=True, timeout=TIMEOUT_SECS, check=False)
 
 
 def run(*command):
@@ -63,6 +66,7 @@ def test_races_detects_injected_bug(program, bug, message):
     assert message in result.stderr
 
 
+@pytest.mark.matrix
 def test_recount_includes_each_concurrent_write_once(program):
     run(program(COUNTS, "thread"), 30)
     result = execute(program(COUNTS, "thread"), 1000, "skip-barrier")

@@ -161,15 +161,15 @@ def test_concurrent_close_with_running_reaper(path, run_concurrently):
 
 def test_close_does_not_wait_for_group_sync_interval(run_child):
     program = """
-def thread_count():
-    return len(os.listdir("/proc/self/task"))
+def thread_ids():
+    return set(os.listdir("/proc/self/task"))
 def open_new(name, durability):
     return Queue.open(f"{PATH}-{name}", QueueConfig(durability=durability, group_sync_ms=60_000))
 with open_new("first", "os"):
-    baseline = thread_count()  # includes RocksDB's background threads
+    baseline = thread_ids()  # includes RocksDB's background threads, and others that are still exiting
 for n in range(50):
     with open_new(n, "group") as queue:
-        assert thread_count() > baseline
+        assert thread_ids() - baseline
         queue.enqueue(ACME, "x")
 """
     run_child(program)

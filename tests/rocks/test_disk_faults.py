@@ -111,6 +111,10 @@ for call in (queue.reopen, queue.flush):
 def test_failed_per_call_sync_has_unknown_outcome(run_with_disk_faults, durability):
     assert run_with_disk_faults(
         """
+queue.close()
+# A new queue has no background flush or fsync that could fail first and get the call rejected.
+queue = Queue.open(f"{PATH}-idle", QueueConfig(durability=config.durability, group_sync_ms=60_000))
+queue.enqueue(ACME, "x")
 lease = queue.lease_next(ACME, worker_id="w")
 set_faults(sync=errno.EIO)
 try:

@@ -6,6 +6,7 @@ import gc
 import os
 import signal
 import threading
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
@@ -21,6 +22,8 @@ ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
 TIMEOUT_SECS = 30
 DAY_US = 86_400_000_000
+PF_EXITING = 4
+"""The kernel flag of an exiting thread, which can remain in /proc briefly after it is joined."""
 
 KEEPER_PREAMBLE = """
 import ctypes, time
@@ -59,9 +62,15 @@ def wait_for_renewal(queue, lease):
         threading.Event().wait(0.002)
 
 
-def keeper_thread_count():
-    """Count the lease keeper threads in this process."""
-    return [path.read_text() for path in Path("/proc/self/task").glob("*/comm")].count("telha-keeper\n")
+def keeper_threads():
+    """Return the ids of the running lease keeper threads in this process."""
+    found = set()
+    for thread_id in os.listdir("/proc/self/task"):
+        with suppress(FileNotFoundError, ProcessLookupError):  # any thread may exit during the scan
+            name, _, fields = Path(f"/proc/self/task/{thread_id}/stat").read_text().rpartition(")")
+            if name.endswith("(telha-keeper") and not int(fields.split()[6]) & PF_EXITING:
+                found.add(thread_id)
+    return found
 
 
 def test_lease_is_renewed_while_gil_is_held_for_three_ttls(run_child):
@@ -87,6 +96,7 @@ assert final_wal_bytes > initial_wal_bytes  # but the lease keeper wrote
 assert leased_at_us <= renewal.at <= end_us
 assert renewal.last_at >= start_us
 assert renewal.last_at > lease.lease_deadline
+queue.extend(lease, lease_ttl_secs=3600)  # a loaded machine can delay the next renewal past the deadline
 assert queue.reap_expired().reclaimed == 1
 assert queue.find(control.job_id).state == JobState.PENDING  # this lease was not renewed
 assert hold.over is None
@@ -96,16 +106,17 @@ assert queue.complete(lease).state == JobState.COMPLETED
 
 
 def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
+    others = keeper_threads()
     keeper = queue.keeper()
-    assert keeper_thread_count() == 0
+    assert keeper_threads() <= others
     [hold] = keeper.hold(lease_jobs(1))
     assert type(hold) is _keeper.Held
     keeper.hold(lease_jobs(5))
-    while keeper_thread_count() == 0:  # the thread sets its name after it starts
+    while keeper_threads() <= others:  # the thread sets its name after it starts
         threading.Event().wait(0.002)
-    assert keeper_thread_count() == 1
+    assert len(keeper_threads() - others) == 1
     keeper.close()
-    assert keeper_thread_count() == 0
+    assert keeper_threads() <= others
 
 
 @pytest.mark.parametrize("target", ["queue", "engine"])

@@ -29,12 +29,13 @@ def check_health(connection: socket.socket) -> None:
         response += chunk
 
 
-def wait_for_free_connection(server: Server, dial: Dial) -> None:
-    """Reconnect until the server accepts another connection."""
+def wait_for_free_connection(server: Server, dial: Dial) -> socket.socket:
+    """Reconnect until the server answers a request, and return that connection."""
     while True:
         with suppress(ConnectionError):
-            check_health(dial(server))
-            return
+            connection = dial(server)
+            check_health(connection)
+            return connection
 
 
 def send_slowly(connection: socket.socket, text: bytes) -> bytes:
@@ -70,8 +71,7 @@ def test_slow_headers_time_out(serve: Serve, dial: Dial) -> None:
 
 
 def test_header_timeout_applies_to_second_request(serve: Serve, dial: Dial) -> None:
-    connection = dial(serve(header_secs=0.2))
-    check_health(connection)
+    connection = wait_for_free_connection(serve(header_secs=0.2), dial)  # under load, the first request can time out
     connection.sendall(b"GET /hea")
     assert read_to_eof(connection) == b""
 
