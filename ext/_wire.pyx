@@ -18,7 +18,15 @@ from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, LeaseToken
 
 cdef extern from "Python.h":
+    """
+    #if PY_VERSION_HEX >= 0x030E0000
+    #define reset_tuple_hash(tuple) (reinterpret_cast<PyTupleObject*>(tuple)->ob_hash = -1)
+    #else
+    #define reset_tuple_hash(tuple)
+    #endif
+    """
     object PyType_GenericAlloc(type cls, Py_ssize_t size)
+    void reset_tuple_hash(object value) noexcept
 
 cdef enum:
     IS_ARCHIVED = 1
@@ -228,6 +236,7 @@ cdef object _make_named_tuple(type cls, list fields):
     """Build a named tuple without calling its constructor, which is ten times slower."""
     cdef Py_ssize_t i
     result = PyType_GenericAlloc(cls, len(fields))
+    reset_tuple_hash(result)  # from Python 3.14, zeroed memory would mean a cached hash of 0
     for i in range(len(fields)):
         value = fields[i]
         Py_INCREF(value)

@@ -15,6 +15,7 @@ A task can still be called like the original function. Type checkers check `enqu
 from __future__ import annotations
 
 import inspect
+import sys
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar, overload
@@ -319,7 +320,12 @@ def task(
 
 def _payload_signature(function: Callable[..., Any]) -> inspect.Signature:
     """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
-    signature = inspect.signature(function)
+    if sys.version_info >= (3, 14):  # annotations are evaluated on demand, and may use names that are not defined yet
+        from annotationlib import Format
+
+        signature = inspect.signature(function, annotation_format=Format.FORWARDREF)
+    else:
+        signature = inspect.signature(function)
     parameters = list(signature.parameters.values())[1:]
     for parameter in parameters:
         if parameter.kind in (parameter.POSITIONAL_ONLY, parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):

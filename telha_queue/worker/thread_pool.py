@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable
+from contextvars import Context
 from queue import SimpleQueue
 from typing import Generic, TypeVar
 
@@ -66,7 +67,9 @@ class ThreadPool(Generic[T]):
 
     def _add_thread_locked(self) -> None:
         self._last_number += 1
-        threading.Thread(target=self._thread_main, name=f"{self._name}-{self._last_number}", daemon=True).start()
+        name = f"{self._name}-{self._last_number}"
+        # On free-threaded Python, a thread would otherwise inherit the context variables of its creator.
+        threading.Thread(target=Context().run, args=(self._thread_main,), name=name, daemon=True).start()
         self._count += 1
         self._spare += 1
 
