@@ -66,19 +66,20 @@ cdef class JobRecord:
 
     cdef const RecordView* view(self) except NULL:
         cdef RecordView* view
-        if self._view == NULL:
-            if self._row.is_null():
-                raise make_error("InvalidType", "JobRecord is not initialized; use a record returned by a queue")
-            view = new RecordView()
-            try:
-                _decode(self._row.value(), view)
-                if not matches_key(view[0], self._row.key()):
-                    raise make_error("CorruptRecord", "record: stored under the key of another job or state")
-            except BaseException:
-                del view
-                raise
-            self._view = view
-        return self._view
+        with cython.critical_section(self):
+            if self._view == NULL:
+                if self._row.is_null():
+                    raise make_error("InvalidType", "JobRecord is not initialized; use a record returned by a queue")
+                view = new RecordView()
+                try:
+                    _decode(self._row.value(), view)
+                    if not matches_key(view[0], self._row.key()):
+                        raise make_error("CorruptRecord", "record: stored under the key of another job or state")
+                except BaseException:
+                    del view
+                    raise
+                self._view = view
+            return self._view
 
     @property
     def is_new(self):
@@ -122,14 +123,18 @@ cdef class JobRecord:
     @property
     def payload(self):
         """The job's input. A large payload is loaded on first access, which raises StoreClosed after `close`."""
-        if self._payload is None:
-            if not is_nil(self.view().payload):
-                self._payload = bytes_or_none(self.view().payload)
-            elif self._source is not None:
-                self._payload = self._source.load_payload(bytes_or_none(self.view().job_id))
-            else:
-                raise make_error("StorageError", "the payload is stored separately; read the job with Queue.get")
-        return self._payload
+        with cython.critical_section(self):
+            if self._payload is not None:
+                return self._payload
+        if not is_nil(self.view().payload):
+            payload = bytes_or_none(self.view().payload)
+        elif self._source is not None:
+            payload = self._source.load_payload(bytes_or_none(self.view().job_id))
+        else:
+            raise make_error("StorageError", "the payload is stored separately; read the job with Queue.get")
+        with cython.critical_section(self):
+            self._payload = payload
+        return payload
 
     @property
     def payload_bytes(self):
@@ -252,14 +257,20 @@ cdef class JobRecord:
 
         A large result is loaded on first access, which raises StoreClosed after `close`.
         """
-        if self._result is None and self.view().result_bytes >= 0:
-            if not is_nil(self.view().result):
-                self._result = bytes_or_none(self.view().result)
-            elif self._source is not None:
-                self._result = self._source.load_result(bytes_or_none(self.view().job_id))
-            else:
-                raise make_error("StorageError", "the result is stored separately; read the job with Queue.get")
-        return self._result
+        with cython.critical_section(self):
+            if self._result is not None:
+                return self._result
+        if self.view().result_bytes < 0:
+            return None
+        if not is_nil(self.view().result):
+            result = bytes_or_none(self.view().result)
+        elif self._source is not None:
+            result = self._source.load_result(bytes_or_none(self.view().job_id))
+        else:
+            raise make_error("StorageError", "the result is stored separately; read the job with Queue.get")
+        with cython.critical_section(self):
+            self._result = result
+        return result
 
     @property
     def result_bytes(self):
@@ -513,6 +524,7 @@ cdef class _Types:
 
 
 cdef _Types _cached_types = None
+cdef object _types_lock = object()
 
 
 cdef _Types _types():
@@ -527,5 +539,7 @@ cdef _Types _types():
         types = _Types()
         types.UUID, types.Scope, types.JobEvent, types.ExtendedEvent = UUID, Scope, JobEvent, ExtendedEvent
         types.states = tuple(JobState)
-        _cached_types = types
+        with cython.critical_section(_types_lock):
+            if _cached_types is None:  # never replace it: readers take no lock
+                _cached_types = types
     return _cached_types

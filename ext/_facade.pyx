@@ -45,7 +45,7 @@ cdef class GuardedClock:
     the wall clock is behind, time advances at the rate of the monotonic clock, so leases still expire and delayed jobs
     still become due. With an injected clock, time advances only when that clock does.
 
-    Safe to call from any thread or signal handler: after the clock is read, the update is one step under the GIL.
+    Safe to call from any thread or signal handler: after the clock is read, the update is atomic.
     """
 
     cdef object _clock  # None for the system clock
@@ -69,15 +69,18 @@ cdef class GuardedClock:
             return self.at(wall_us, monotonic_ns)
         read_us = self._clock()
         wall_us = read_us if _is_simple_int(read_us, 0, INT64_MAX) else _checks().clock_us(read_us)
-        return self._c.advance_time(wall_us)
+        with cython.critical_section(self):
+            return self._c.advance_time(wall_us)
 
     cpdef int64_t at(self, int64_t wall_us, int64_t monotonic_ns) except -1:
         """Advance and return the time as `__call__` would for these readings of the system clocks."""
-        return self._c.at(wall_us, monotonic_ns)
+        with cython.critical_section(self):
+            return self._c.at(wall_us, monotonic_ns)
 
     def advance_to(self, int64_t at_us):
         """Advance the clock to at least `at_us`, a trusted timestamp, and return the current time."""
-        self._c.advance_time(at_us)
+        with cython.critical_section(self):
+            self._c.advance_time(at_us)
         return self()
 
 
@@ -240,7 +243,7 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
             remaining_bytes -= PyBytes_GET_SIZE((<NewJob>job).payload)
             jobs.append(job)
         else:
-            if remaining_bytes >= 0:
+            if remaining_bytes >= 0 and len(jobs) <= MAX_BATCH_JOBS:  # the list may have grown before the copy
                 return jobs
     return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first)
 
@@ -261,7 +264,8 @@ def tokens(leases):
             else:
                 break
         else:
-            return lease_tokens
+            if len(lease_tokens) <= MAX_BATCH_JOBS:
+                return lease_tokens
     return _checks().tokens(leases)
 
 
@@ -274,6 +278,7 @@ def tokens(leases):
 cdef class QueueBase:
     """The compiled base class of `Queue`: the methods that run for every job, and the attributes that they use."""
 
+    # The methods read these without a lock. While other threads use the queue, a replaced value must stay alive.
     cdef public object _engine
     cdef public object _now_us
     cdef public object _lease_ttl_us
@@ -529,5 +534,8 @@ cdef object _import_modules():
     from telha_queue import _arguments as arguments
     from telha_queue.job import JobSpec
 
-    _arguments, _scope, _spec = arguments, arguments.Scope, JobSpec
+    scope_type = arguments.Scope
+    with cython.critical_section(arguments):
+        if _arguments is None:  # never replace them: readers take no lock
+            _arguments, _scope, _spec = arguments, scope_type, JobSpec
     return arguments

@@ -2,6 +2,7 @@
 
 cimport cython
 from cpython.exc cimport PyErr_CheckSignals
+from cpython.weakref cimport PyWeakref_NewRef
 from libc.stdint cimport int64_t
 from libcpp.vector cimport vector
 
@@ -15,11 +16,15 @@ from os import strerror
 from telha_queue._facade import tokens
 from telha_queue.errors import StorageError, StoreClosed, StoreForked
 
+cdef extern from *:
+    const bint IS_FREE_THREADED "CYTHON_COMPILING_IN_CPYTHON_FREETHREADING"
+
 # The main thread waits in slices of this length, and checks for signals such as Ctrl-C between them.
 cdef enum:
     SIGNAL_SLICE_US = 50_000
 
 cdef tuple STOP_REASONS = (None, "lost", "timeout", "stalled", "ended")
+cdef object _wrapper_lock = object()  # guards the `wrapper` field of every hold that a keeper has received
 
 
 @cython.final
@@ -29,14 +34,27 @@ cdef class Renewer:
 
 @cython.final
 @cython.freelist(256)
+@cython.no_gc
 cdef class Held:
     """A handle to one lease in a Keeper. Each native hold has at most one handle at a time."""
 
     cdef HoldPtr _c
+    cdef object _weak_self
+    cdef object __weakref__
 
     def __dealloc__(self):
         if self._c.get() != NULL:
-            self._c.get().wrapper = NULL
+            with cython.critical_section(_wrapper_lock):
+                self._c.get().wrapper = NULL
+
+    cdef int _register(self) except -1:
+        """Store a borrowed reference in the hold, through which `_wrap_hold` finds this handle."""
+        if IS_FREE_THREADED:  # a plain pointer could revive a handle that another thread has started to deallocate
+            self._weak_self = PyWeakref_NewRef(self, None)
+            self._c.get().wrapper = <void*>self._weak_self
+        else:
+            self._c.get().wrapper = <void*>self
+        return 0
 
     @property
     def over(self):
@@ -84,7 +102,7 @@ cdef class Keeper:
         for token, lease in zip(tokens(leases), leases):
             handle = Held.__new__(Held)
             handle._c = self._new_hold(token, lease, timeout_us, c_progress_us)
-            handle._c.get().wrapper = <void*>handle
+            handle._register()
             holds.push_back(handle._c)
             handles.append(handle)
         with nogil:
@@ -155,13 +173,16 @@ cdef class Keeper:
 
 
 cdef Held _wrap_hold(const HoldPtr& hold):
-    """Return the existing handle of a hold, or create one."""
+    """Return the existing handle of a hold, or a new one. A hold is reported once, so that one is not registered."""
     cdef Held handle
-    if hold.get().wrapper != NULL:
-        return <Held>hold.get().wrapper
-    handle = Held.__new__(Held)
-    handle._c = hold
-    hold.get().wrapper = <void*>handle
+    wrapper = None
+    with cython.critical_section(_wrapper_lock):
+        if hold.get().wrapper != NULL:
+            wrapper = <object>hold.get().wrapper
+    handle = wrapper() if IS_FREE_THREADED and wrapper is not None else wrapper
+    if handle is None:
+        handle = Held.__new__(Held)
+        handle._c = hold
     return handle
 
 

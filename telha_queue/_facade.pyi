@@ -20,7 +20,7 @@ class GuardedClock:
     the wall clock is behind, time advances at the rate of the monotonic clock, so leases still expire and delayed jobs
     still become due. With an injected clock, time advances only when that clock does.
 
-    Safe to call from any thread or signal handler: after the clock is read, the update is one step under the GIL.
+    Safe to call from any thread or signal handler: after the clock is read, the update is atomic.
     """
 
     def __init__(self, clock: Callable[[], int] | None = None, *, start_us: int = 0) -> None: ...

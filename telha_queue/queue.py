@@ -133,14 +133,14 @@ class Queue(QueueBase):
         """Stop the reaper and keepers, wake waiters, wait for running calls and unlock the directory. Idempotent."""
         with ExitStack() as steps:  # runs every step, last one first, even if one raises
             steps.callback(self._close)
-            for callback in tuple(self._before_close):
+            for callback in self._before_close.copy():  # unlike tuple(), atomic without the GIL
                 steps.callback(callback)
 
     def _close(self) -> None:
         self._before_close.clear()
         with self._reaper_lock:
             reaper, self._reaper = self._reaper, None
-            keepers, self._is_closed = tuple(self._keepers), True
+            keepers, self._is_closed = self._keepers.copy(), True
         for keeper in keepers:
             keeper.close()
         if reaper is not None:

@@ -395,7 +395,7 @@ class InFlightCalls:
         with self._changed:
             self._is_closing = True
             own_id = self._caller_id()
-            self._changed.wait_for(lambda: all(caller_id == own_id for caller_id in tuple(self._callers.values())))
+            self._changed.wait_for(lambda: all(caller_id == own_id for caller_id in self._callers.copy().values()))
 
 
 class GrpcStream:

@@ -42,8 +42,10 @@ class ThroughputCounter:
     def watch(self, queue: Queue) -> None:
         """Start counting on `queue`, replacing any counter attached earlier."""
         engine: Any = queue._engine
-        inner = engine._engine if isinstance(engine, _CountingEngine) else engine
-        queue._engine = cast(Any, _CountingEngine(inner, self))
+        if isinstance(engine, _CountingEngine):
+            engine._throughput = self  # keep the proxy alive: other threads read `queue._engine` without a lock
+        else:
+            queue._engine = cast(Any, _CountingEngine(engine, self))
 
     def totals(self, scope: Scope | None) -> Totals:
         """Return the totals for a scope, or for all scopes if it is None."""
