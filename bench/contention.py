@@ -29,8 +29,8 @@ def _measure(
 ) -> Measurement:
     speedups, rates, baseline_speedups = [], [], []
     for _ in range(options.size(7, 5)):
-        single = _rate(options, durability, 1, n, payload)
-        threaded = _rate(options, durability, THREADS, n, payload)
+        single = cycle_rate(options, durability, 1, n, payload)
+        threaded = cycle_rate(options, durability, THREADS, n, payload)
         speedups.append(threaded / single)
         rates.append((single, threaded))
         baseline_single = _baseline_rate(options, durability, 1, n, sizes)
@@ -42,7 +42,8 @@ def _measure(
     )
 
 
-def _rate(options: Options, durability: str, threads: int, n: int, payload: bytes) -> float:
+def cycle_rate(options: Options, durability: str, threads: int, n: int, payload: bytes) -> float:
+    """Return the jobs per second of `threads` threads that enqueue, lease and complete `n` jobs in total."""
     with temporary_queue(options, durability) as queue:
         start = threading.Barrier(threads + 1)
         workers = [

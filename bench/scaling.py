@@ -1,0 +1,64 @@
+"""Print throughput by number of threads as a Markdown table, to compare Python with and without the GIL.
+
+On free-threaded Python, run it once as it is and once with `-X gil=1`.
+"""
+
+from __future__ import annotations
+
+import sys
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+from statistics import median
+
+from bench import report
+from bench.contention import cycle_rate
+from bench.load import KIND, SCOPE, Options, fill, payload_for_records, temporary_queue, time_call
+from telha_queue.engines.rocks import build_info
+from telha_queue.worker import Job, Worker, task
+
+THREADS = (1, 2, 4, 8)
+ROUNDS = 3
+FOLDER = report.ROOT / "build" / "bench"
+
+
+@task(KIND)
+def compute(job: Job) -> None:
+    """Run about a millisecond of pure Python."""
+    sum(n * n for n in range(20_000))
+
+
+def main() -> None:
+    """Print one row of jobs per second for each workload."""
+    gil = "on" if getattr(sys, "_is_gil_enabled", lambda: True)() else "off"
+    FOLDER.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=FOLDER) as folder:
+        options = Options(quick=False, folder=Path(folder))
+        payload, _ = payload_for_records(options)
+        workloads: dict[str, Callable[[int], float]] = {
+            "life cycle, `os`": lambda threads: cycle_rate(options, "os", threads, 24_000, payload),
+            "life cycle, `sync`": lambda threads: cycle_rate(options, "sync", threads, 800, payload),
+            "CPU-bound handlers": lambda threads: _worker_rate(options, threads, 400),
+        }
+        print(f"| Workload | GIL | {' | '.join(map(str, THREADS))} |\n|---|---|{'---|' * len(THREADS)}")
+        for label, rate in workloads.items():
+            rounds = [[rate(threads) for threads in THREADS] for _ in range(ROUNDS)]
+            cells = " | ".join(f"{median(column):,.0f}" for column in zip(*rounds, strict=True))
+            print(f"| {label} | {gil} | {cells} |", flush=True)
+    rocksdb = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
+    print(f"\n{rocksdb}, {report.describe_machine()}\n")
+
+
+def _worker_rate(options: Options, threads: int, n: int) -> float:
+    with temporary_queue(options) as queue:
+        fill(queue, n)
+
+        def consume() -> None:
+            with Worker(queue, scope=SCOPE, tasks=[compute], concurrency=threads) as worker:
+                assert worker.wait_idle(600)
+
+        return n / time_call(consume)
+
+
+if __name__ == "__main__":
+    main()
