@@ -15,6 +15,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from threading import Event
 
+from costs import queue_secs_per_job, timed
 from documents import Document, find_documents
 from progress import Progress
 from report import Report, RunResult
@@ -65,16 +66,18 @@ def ingest(queue: Queue, documents: list[Document], corrupt_file: CorruptFile) -
     files = len(documents) + 1
 
     worker_exited = Event()
+    handler_secs: list[float] = []
     progress = Progress(queue, jobs=job_count(files), worker_exited=worker_exited)
     queue.start_reaper()
     for number in range(1, PARSERS + 1):
-        Worker(f"parser-{number}", queue, "ingest:", work.ingest, worker_exited).start()
-    Worker("embedder", queue, Exact("embed"), work.embed, worker_exited).start()
+        Worker(f"parser-{number}", queue, "ingest:", timed(work.ingest, handler_secs), worker_exited).start()
+    Worker("embedder", queue, Exact("embed"), timed(work.embed, handler_secs), worker_exited).start()
 
     progress.watch()
     dead = repair(queue, corrupt_file)
     secs = progress.watch()
-    result = RunResult(files, secs, abandoned, complete_stale_lease(queue, abandoned[0]), corrupt_job.job_id, dead)
+    conflict = complete_stale_lease(queue, abandoned[0])
+    result = RunResult(files, secs, sum(handler_secs), abandoned, conflict, corrupt_job.job_id, dead)
     return Report(queue, result, work)
 
 
@@ -170,12 +173,14 @@ def run(folder: Path, path: Path) -> int:
                     flush=True,
                 )
                 report = ingest(queue, documents, CorruptFile(Path(scratch)))
+            queue_secs = queue_secs_per_job(report.jobs, CONFIG, path.parent)
         except KeyboardInterrupt:
             print_interruption(path)
             return EXIT_INTERRUPTED
     report.print_summary()
     report.print_crash()
     report.print_event_trail()
+    report.print_costs(queue_secs)
     print_hint(path)
     for check in report.failed_checks():
         print(f"demo: check failed: {check}", file=sys.stderr)

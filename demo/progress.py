@@ -35,7 +35,7 @@ class Progress:
                 secs = time.monotonic() - self._started_at
                 done = counts[JobState.COMPLETED]
                 dead = f", {counts[JobState.DEAD]:,} dead (will be retried)" if counts[JobState.DEAD] else ""
-                show(done, f"{done / secs:,.0f} jobs/s, {counts[JobState.LEASED]:,} leased{dead}")
+                show(done, f"{secs:.0f} s, {counts[JobState.LEASED]:,} leased{dead}")
                 is_idle = counts[JobState.PENDING] == counts[JobState.LEASED] == 0
                 if is_idle or self._worker_exited.wait(REDRAW_SECS):
                     return secs

@@ -11,7 +11,7 @@ from uuid import UUID
 
 from work import Ingestion
 
-from telha_queue import JobRecord, JobState, Queue
+from telha_queue import JobRecord, JobState, Queue, build_info
 from telha_queue.errors import LeaseConflict
 
 PAGE_JOBS = 1000
@@ -24,6 +24,7 @@ class RunResult(NamedTuple):
 
     files: int
     secs: float
+    handler_cpu_secs: float
     abandoned: list[JobRecord]
     """The leases of the worker that crashed."""
     conflict: LeaseConflict | None
@@ -47,14 +48,31 @@ class Report:
         self._kinds = Counter(job.kind.partition(":")[0] for job in self._jobs.values())
         self._reclaim_count = sum(self._was_reclaimed(lease) for lease in result.abandoned)
 
+    @property
+    def jobs(self) -> list[JobRecord]:
+        return list(self._jobs.values())
+
+    def print_costs(self, queue_secs_per_job: float) -> None:
+        """Print the elapsed time, the cost per job of the handlers and of the queue, and the RocksDB build."""
+        result, jobs, build = self._result, len(self._jobs), build_info()
+        print(
+            f"\n{jobs:,} jobs in {result.secs:.1f} s, including the waits for retries and lease expiry."
+            f"\n  Handlers: {result.handler_cpu_secs / jobs * 1e6:7,.0f} µs of CPU time per job"
+            f"\n  Queue:    {queue_secs_per_job * 1e6:7,.0f} µs per job to enqueue, lease and complete"
+            f" ({1 / queue_secs_per_job:,.0f} jobs/s)"
+            "\nThe queue was timed by replaying the same jobs on one thread, without handlers."
+            f"\nBuild: {build['rocksdb_mode']} RocksDB {build['rocksdb']}."
+        )
+        if build["rocksdb_mode"] == "system":
+            print("The bundled RocksDB is up to twice as fast: make rocksdb demo (about 10 minutes, once).")
+
     def print_summary(self) -> None:
-        """Print throughput, ingestion totals, job counts per scope and event counts."""
-        result, digests = self._result, self._work.digests.values()
+        """Print ingestion totals, job counts per scope and event counts."""
+        digests = self._work.digests.values()
         characters, words = sum(digest.characters for digest in digests), sum(digest.words for digest in digests)
         chunks = [chunk for digest in digests for chunk in digest.chunks]
         print(
-            f"\n{len(self._jobs):,} jobs in {result.secs:.1f} s ({len(self._jobs) / result.secs:,.0f} jobs/s),"
-            f" including time to read {characters / 1e6:,.1f} million characters."
+            f"\nRead {characters / 1e6:,.1f} million characters."
             f"\n{words:,} words in {len(chunks):,} chunks, {len(set(chunks)):,} of them distinct;"
             f" {len(self._work.vectors):,} vectors.\n"
         )
