@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 
+from telha_queue._extras import install_command
 from telha_queue._process import reserve_standard_descriptors
 
 __all__ = ["main"]
@@ -28,7 +29,7 @@ def main() -> None:
     except ModuleNotFoundError as missing:
         if (missing.name or "").partition(".")[0] not in _CLI_DEPENDENCIES:
             raise
-        print("telha requires the cli extra: pip install 'telha-queue[cli]'", file=sys.stderr)
+        print(f"telha requires the cli extra: {install_command('cli')}", file=sys.stderr)
         sys.exit(2)
     except KeyboardInterrupt:
         sys.exit(130)

@@ -6,6 +6,7 @@ import asyncio
 
 import click
 
+from telha_queue._extras import install_command
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import path_option, server_option
@@ -23,9 +24,7 @@ def mcp(path: str | None, write: bool) -> None:
     try:
         from telha_queue.server.mcp.service import serve_pipe
     except ImportError as missing:
-        raise CommandError(
-            f"telha mcp requires the mcp extra: pip install 'telha-queue[cli,mcp]' ({missing})"
-        ) from missing
+        raise CommandError(f"telha mcp requires the mcp extra ({missing}): {install_command('mcp')}") from missing
     from telha_queue.server.access import Permission, Principal
     from telha_queue.server.session import Session
     from telha_queue.server.throughput import ThroughputCounter

@@ -7,6 +7,7 @@ same methods as coroutines. `LeaseStream` adds streaming leases, which only a se
 from __future__ import annotations
 
 import telha_queue.wire  # noqa: F401  # imported first, for its clear error if the extension is not built
+from telha_queue._extras import install_command
 from telha_queue.errors import ConfigError
 
 try:
@@ -14,6 +15,6 @@ try:
     from telha_queue.client.connecting import connect, connect_async
     from telha_queue.client.lease_stream import LeaseStream
 except ImportError as error:
-    raise ConfigError(f"client dependencies are missing: pip install 'telha-queue[client]' ({error})") from error
+    raise ConfigError(f"client dependencies are missing ({error}): {install_command('client')}") from error
 
 __all__ = ["AsyncQueue", "LeaseStream", "connect", "connect_async"]

@@ -10,6 +10,7 @@ from dataclasses import replace
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
+from telha_queue._extras import install_command
 from telha_queue._green import reject_green_threads
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError
@@ -115,7 +116,7 @@ def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) ->
                 HttpListener(sessions, address, settings, lambda: [listener.address for listener in grpc_listeners])
             )
     except ImportError as error:
-        raise ConfigError(f"server dependencies are missing: pip install 'telha-queue[server]' ({error})") from error
+        raise ConfigError(f"server dependencies are missing ({error}): {install_command('server')}") from error
     if not listeners:
         raise ConfigError("the server has no address to listen on: set a gRPC or an HTTP address")
     return listeners

@@ -5,6 +5,8 @@ from __future__ import annotations
 from importlib import import_module
 from types import ModuleType
 
+from telha_queue._extras import install_command
+
 
 class MissingExtra(ImportError):
     """An optional package is not installed. The message names the extra that provides it."""
@@ -16,4 +18,4 @@ def import_extra(module: str, extra: str) -> ModuleType:
         return import_module(module)
     except ImportError as error:
         package = module.partition(".")[0]
-        raise MissingExtra(f"package {package} is required: pip install 'telha-queue[{extra}]'") from error
+        raise MissingExtra(f"package {package} is required ({extra} extra): {install_command(extra)}") from error

@@ -85,8 +85,8 @@ class _Handler(BaseHTTPRequestHandler):
     def _metrics(self, worker: WorkerView) -> None:
         try:
             self._respond(200, "text/plain; version=0.0.4; charset=utf-8", exposition(worker))
-        except MissingExtra as error:
-            self._respond(501, "text/plain", f"{error}\n".encode())
+        except MissingExtra:  # its message has a local path, and this endpoint is unauthenticated
+            self._respond(501, "text/plain", b"the metrics extra is required: pip install prometheus-client\n")
 
     def _respond(self, code: int, content_type: str, body: bytes) -> None:
         self.send_response(code)
