@@ -173,7 +173,7 @@ def run(folder: Path, path: Path) -> int:
                     flush=True,
                 )
                 report = ingest(queue, documents, CorruptFile(Path(scratch)))
-            queue_secs = queue_secs_per_job(report.jobs, CONFIG, path.parent)
+                queue_secs = queue_secs_per_job(report.jobs, CONFIG, path.parent)
         except KeyboardInterrupt:
             print_interruption(path)
             return EXIT_INTERRUPTED
