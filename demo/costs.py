@@ -35,7 +35,7 @@ def queue_secs_per_job(jobs: Sequence[JobRecord], config: QueueConfig, folder: P
         started = time.perf_counter()
         for scope, kind, payload in replayed:
             queue.enqueue(scope, kind, payload)
-        while (lease := queue.lease_next_any("", worker_id="replay")) is not None:
+        while (lease := queue.lease_next_any(worker_id="replay")) is not None:
             queue.complete(lease)
         secs = time.perf_counter() - started
         assert queue.counts()[JobState.COMPLETED] == len(replayed)

@@ -53,11 +53,13 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
 def test_install_commands_use_a_clone() -> None:
     """The project is not on PyPI, so no page may install it by name."""
     installs = {
-        (path, target) for path in PAGES for target in re.findall(r"pip install '?([^\s'`]+)", path.read_text())
+        (path, target)
+        for path in PAGES
+        for target in re.findall(r"pip install '?(?:\S+ @ )?([^\s'`]+)", path.read_text())
     }
     assert (ROOT / "README.md", ".[cli]") in installs
     extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
-    allowed = re.compile(rf"\.(\[({extras})(,({extras}))*\])?|dist/\*\.whl")
+    allowed = re.compile(rf"\.(/\S+\.tar\.gz)?(\[({extras})(,({extras}))*\])?|dist/\S+\.whl|git\+file://\S+")
     assert [(path, target) for path, target in sorted(installs) if not allowed.fullmatch(target)] == []
 
 

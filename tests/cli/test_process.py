@@ -16,6 +16,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import __version__
+from telha_queue._extras import install_command
 from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -95,14 +96,14 @@ def test_missing_cli_extra_is_reported(missing: str) -> None:
     command = [sys.executable, "-c", program, "stats"]
     result = subprocess.run(command, capture_output=True, text=True, check=False, timeout=20)
     assert result.returncode == 2
-    assert result.stderr == "telha requires the cli extra: pip install 'telha-queue[cli]'\n"
+    assert result.stderr == f"telha requires the cli extra: {install_command('cli')}\n"
 
 
 @pytest.mark.parametrize(
     ("missing", "message"),
     [
-        ("grpc", "server dependencies are missing: pip install 'telha-queue[server]' ("),
-        ("fastapi", "server dependencies are missing: pip install 'telha-queue[server]' ("),
+        ("grpc", "server dependencies are missing ("),
+        ("fastapi", "server dependencies are missing ("),
         ("telha_queue._wire", "a compiled module of telha-queue is missing"),
     ],
 )

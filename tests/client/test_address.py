@@ -186,10 +186,9 @@ def test_unawaited_connect_async_raises_usage_hint(served: RestartableServer) ->
 def test_missing_client_extra_is_named(missing: str, statement: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; import telha_queue; {statement}"
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False, timeout=20)
-    assert (
-        "ConfigError: client dependencies are missing: pip install 'telha-queue[client]'"
-        in result.stderr.splitlines()[-1]
-    )
+    message = result.stderr.splitlines()[-1]
+    assert "ConfigError: client dependencies are missing (" in message
+    assert "'grpcio>=" in message
 
 
 def test_tls_uses_system_ca_certificates(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -11,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import Exact, JobState, Queue, Scope
+from telha_queue import Exact, JobState, Queue, Scope, build_info
 
 DEMO = Path(__file__).resolve().parents[2] / "demo" / "ingest.py"
 FILES = 6
@@ -32,7 +33,8 @@ def folder(tmp_path: Path) -> Path:
     (root / "a" / "packed.md.gz").write_bytes(gzip.compress(b"# Packed\nbut [legible](https://example.org)\n"))
     (root / "a" / "empty").touch()
     (root / "b" / "large.txt").write_text("Twelve words to a line make a large file of many lines.\n" * 18_000)
-    (root / "b" / "page.html").write_text("<html><body><p>marked up</p></body></html>")
+    words = " ".join(f"{number:040}" for number in range(250))  # makes a payload that is stored apart from its job
+    (root / "b" / "page.html").write_text(f"<html><body><p>{words}</p></body></html>")
     (root / "b" / "picture.png").write_bytes(b"\x89PNG\r\n\0\0\0")
     return root
 
@@ -56,6 +58,9 @@ def test_ingests_every_file_despite_failures(folder: Path, tmp_path: Path) -> No
     code, out, err = run(folder, "--queue", path)
     assert (code, err) == (0, "")
     assert f"\n{JOBS} jobs in " in out
+    assert re.search(r"Handlers: +[\d,]+ µs of CPU time per job\n  Queue: +[\d,]+ µs per job", out)
+    assert "Build: {rocksdb_mode} RocksDB {rocksdb}.".format_map(build_info()) in out
+    assert not list(tmp_path.glob("telha-demo-*"))
     assert "Dead after 3 attempts: ingest:text" in out
     assert "crashed-worker died with 3 leases; 3 were reclaimed" in out
     assert "LeaseConflict: job " in out

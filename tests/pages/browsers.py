@@ -3,10 +3,14 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
 
 CHROMIUMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
 
 
 def chromium() -> str | None:
-    """Return the first candidate found on PATH, or None."""
-    return next(filter(None, map(shutil.which, CHROMIUMS)), None)
+    """Return the first candidate on PATH that runs, or None. Ubuntu's chromium-browser fails without its snap."""
+    for path in filter(None, map(shutil.which, CHROMIUMS)):
+        if subprocess.run([path, "--version"], capture_output=True, check=False).returncode == 0:
+            return path
+    return None

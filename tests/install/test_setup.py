@@ -1,0 +1,68 @@
+"""How setup.py chooses a RocksDB, with a stand-in for the script that builds the bundled one."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from importlib.util import module_from_spec, spec_from_file_location
+from pathlib import Path
+
+import pytest
+
+SETUP = Path(__file__).resolve().parents[2] / "setup.py"
+
+
+@pytest.fixture
+def build(tmp_path: Path, monkeypatch):
+    """The setup module, in a temporary directory that holds the system's RocksDB 6.11 and the terminal."""
+    spec = spec_from_file_location("telha_setup", SETUP)
+    module = module_from_spec(spec)
+    spec.loader.exec_module(module)
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(os, "ctermid", lambda: "terminal")
+    for name in ("terminal", "librocksdb.so", "script"):
+        Path(name).touch(0o755)
+    Path("script").write_text('#!/bin/sh\n[ "$1" = --where ] || echo prefix >cached\ncat cached\n')
+    Path("rocksdb").mkdir()
+    set_system_version(6, 11)
+    module.MODE, module.PREFIX, module.ROCKSDB_SCRIPT, module.PACKAGES_SCRIPT = "auto", None, "./script", "true"
+    module.FLAGS.append("-I.")
+    module.find_library = Path
+    return module
+
+
+def set_system_version(major: int, minor: int) -> None:
+    Path("rocksdb/version.h").write_text(f"#define ROCKSDB_MAJOR {major}\n#define ROCKSDB_MINOR {minor}\n")
+
+
+def test_prefers_cached_to_system_rocksdb(build) -> None:
+    set_system_version(7, 8)
+    assert build.rocksdb_options()["extra_objects"] == ["librocksdb.so"]
+    Path("cached").write_text("earlier")
+    assert build.rocksdb_options()["extra_objects"] == ["earlier/lib/librocksdb.a"]
+
+
+def test_builds_rocksdb_and_reports_it_on_the_terminal(build, capsys) -> None:
+    assert build.rocksdb_options()["extra_objects"] == ["prefix/lib/librocksdb.a"]
+    for output in (capsys.readouterr().err, Path("terminal").read_text()):
+        assert "no system RocksDB 7.8 or newer was found; building the bundled RocksDB (about " in output
+
+
+def test_failed_build_is_reported(build) -> None:
+    build.ROCKSDB_SCRIPT = "false"
+    with pytest.raises(SystemExit, match="the bundled RocksDB was not built"):
+        build.rocksdb_options()
+
+
+def test_system_mode_never_falls_back(build) -> None:
+    build.MODE = "system"
+    with pytest.raises(SystemExit, match="or newer was not found in the system directories"):
+        build.rocksdb_options()
+
+
+def test_other_platforms_are_rejected() -> None:
+    program = "import runpy, setuptools.command.build_ext, sys, sysconfig; sysconfig.get_config_vars()"
+    program += f"; sys.platform = 'darwin'; runpy.run_path({str(SETUP)!r}, run_name='__main__')"
+    result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
+    assert result.stderr.startswith("telha-queue: darwin is not supported")

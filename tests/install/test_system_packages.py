@@ -1,0 +1,102 @@
+"""scripts/system-packages.sh on simulated systems, whose PATH has only stand-ins and a few basic tools."""
+
+from __future__ import annotations
+
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+SCRIPT = Path(__file__).resolve().parents[2] / "scripts" / "system-packages.sh"
+
+
+class System:
+    """A Linux system with Python and make, but no compiler, package manager or cached RocksDB."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        for tool in ("awk", "bash", "cp", "dirname", "env", "sort"):
+            (folder / tool).symlink_to(shutil.which(tool))
+        (folder / SCRIPT.name).symlink_to(SCRIPT)
+        (folder / "Python.h").touch()
+        self.add("uname", "echo Linux")
+        self.add("id", "echo 0")
+        self.add("make")
+        self.add("python3", 'case "$2" in *sysconfig*) echo .;; esac')
+        self.add("build-rocksdb.sh", "exit 1")
+
+    def add(self, name: str, body: str = "") -> None:
+        (self.folder / name).write_text(f"#!/bin/sh\n{body}\n")
+        (self.folder / name).chmod(0o755)
+
+    def add_apt(self, versions: dict[str, str]) -> None:
+        """Add an apt that offers these packages once its lists are updated."""
+        cases = "".join(f"'^{name}$') echo Candidate: {version};;" for name, version in versions.items())
+        self.add("apt-cache", f'[ ! -e lists ] || case "$2" in {cases} esac')
+        self.add("apt-get", 'case "$*" in *update) : >lists;; *python3.11*) cp make python3.11;; esac')
+        self.add("dpkg", r'printf "%s\n" "$4" "$2" | sort -CV')
+        self.add("dpkg-query", "echo installed")
+
+    def run(self, *arguments: str) -> tuple[int, str]:
+        command, environment = [self.folder / SCRIPT.name, *arguments], {"PATH": str(self.folder)}
+        result = subprocess.run(command, env=environment, cwd=self.folder, capture_output=True, text=True, check=False)
+        return result.returncode, (result.stdout + result.stderr).replace("telha-queue: ", "").strip()
+
+
+@pytest.fixture
+def system(tmp_path: Path) -> System:
+    return System(tmp_path)
+
+
+def test_ubuntu_22_04_gets_newer_python_and_bundled_rocksdb(system: System) -> None:
+    system.add("python3", "exit 1")
+    system.add_apt({"librocksdb-dev": "6.11.4-3", "python3": "3.10.6-1", "python3.11": "3.11.0~rc1-1"})
+    assert system.run() == (
+        0,
+        "installing g++ python3.11 python3.11-venv python3.11-dev cmake liblz4-dev libzstd-dev\n"
+        "python3 is too old; create virtual environments with python3.11",
+    )
+    assert system.run("--python") == (0, "python3.11")
+
+
+def test_ubuntu_24_04_gets_system_rocksdb_and_no_browser(system: System) -> None:
+    system.add_apt({"librocksdb-dev": "8.9.1-2"})
+    code, output = system.run("auto", "ldb", "chromium-headless-shell")
+    assert code == 0
+    assert output.startswith("apt has no chromium-headless-shell; browser tests are skipped")
+    assert output.endswith("\ninstalling g++ librocksdb-dev rocksdb-tools")
+
+
+def test_cached_rocksdb_needs_only_compression_libraries(system: System) -> None:
+    system.add_apt({"librocksdb-dev": "7.8.3-2"})
+    system.add("build-rocksdb.sh")
+    assert system.run() == (0, "installing g++ liblz4-dev libzstd-dev")
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "dnf install gcc-c++ cmake lz4-devel libzstd-devel",
+        "zypper install gcc-c++ cmake liblz4-devel libzstd-devel",
+        "pacman -S gcc cmake lz4 zstd",
+        "apk add g++ cmake lz4-dev zstd-dev",
+    ],
+)
+def test_other_linux_systems_get_a_command(system: System, command: str) -> None:
+    system.add(command.split()[0])
+    assert system.run() == (1, f"packages are missing; run as root: {command}")
+
+
+def test_check_installs_nothing(system: System) -> None:
+    system.add_apt({})
+    assert system.run("--check", "system") == (
+        1,
+        "packages are missing; run as root: apt-get install g++ librocksdb-dev",
+    )
+
+
+def test_other_platforms_are_rejected(system: System) -> None:
+    system.add("uname", "echo Darwin")
+    code, output = system.run()
+    assert (code, output.partition(":")[0]) == (1, "Darwin is not supported")
