@@ -7,6 +7,9 @@ from types import ModuleType
 
 from telha_queue._extras import install_command
 
+MISSING_METRICS_BODY = b"the metrics extra is required: pip install prometheus-client\n"
+"""Response of /metrics without its extra. The message of MissingExtra would reveal a local path to the client."""
+
 
 class MissingExtra(ImportError):
     """An optional package is not installed. The message names the extra that provides it."""

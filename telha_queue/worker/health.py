@@ -19,7 +19,7 @@ from http.server import BaseHTTPRequestHandler
 
 from telha_queue._unix_socket import SocketFile
 from telha_queue.errors import ConfigError, JobError
-from telha_queue.worker.extras import MissingExtra
+from telha_queue.worker.extras import MISSING_METRICS_BODY, MissingExtra
 from telha_queue.worker.metrics import exposition
 from telha_queue.worker.status import WorkerView
 
@@ -85,8 +85,8 @@ class _Handler(BaseHTTPRequestHandler):
     def _metrics(self, worker: WorkerView) -> None:
         try:
             self._respond(200, "text/plain; version=0.0.4; charset=utf-8", exposition(worker))
-        except MissingExtra:  # its message has a local path, and this endpoint is unauthenticated
-            self._respond(501, "text/plain", b"the metrics extra is required: pip install prometheus-client\n")
+        except MissingExtra:
+            self._respond(501, "text/plain", MISSING_METRICS_BODY)
 
     def _respond(self, code: int, content_type: str, body: bytes) -> None:
         self.send_response(code)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import sys
 from uuid import UUID, uuid4
 
 import pytest
@@ -195,6 +196,13 @@ def test_unknown_job_and_route_return_404(http_client: HttpClientFactory) -> Non
         assert (response.status_code, response.json()["error"]) == (404, "JobNotFound")
     assert http_client().get("/v1/nothing").status_code == 404
     assert http_client().delete(ITEMS).headers["allow"]
+
+
+def test_metrics_names_missing_extra(http_client: HttpClientFactory, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(sys.modules, "prometheus_client", None)
+    response = http_client().get("/metrics")
+    assert response.status_code == 501
+    assert response.text == "the metrics extra is required: pip install prometheus-client\n"
 
 
 def test_health_and_metrics_endpoints(jobs: Queue, http_client: HttpClientFactory) -> None:

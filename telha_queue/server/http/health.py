@@ -12,7 +12,7 @@ from starlette.responses import PlainTextResponse, Response
 from telha_queue.job import JobState
 from telha_queue.server.http.auth import Authenticator, CurrentSession
 from telha_queue.server.session import Session
-from telha_queue.worker.extras import import_extra
+from telha_queue.worker.extras import MISSING_METRICS_BODY, MissingExtra, import_extra
 
 router = APIRouter(include_in_schema=False)
 
@@ -35,7 +35,10 @@ def readyz(request: Request) -> PlainTextResponse:
 @router.get("/metrics")
 def metrics(session: CurrentSession) -> Response:
     """Return queue metrics in the Prometheus text format."""
-    client = import_extra("prometheus_client", "metrics")
+    try:
+        client = import_extra("prometheus_client", "metrics")
+    except MissingExtra:
+        return PlainTextResponse(MISSING_METRICS_BODY, 501)
     registry = client.CollectorRegistry()
     registry.register(QueueCollector(session))
     return Response(client.generate_latest(registry), media_type="text/plain; version=0.0.4; charset=utf-8")
