@@ -4,14 +4,18 @@
 #
 #   scripts/build-rocksdb.sh            build unless cached, then print the directory
 #   scripts/build-rocksdb.sh --where    print the directory, or exit 1 if RocksDB has not been built
+#   scripts/build-rocksdb.sh --licenses print a directory with RocksDB's license texts, fetching them unless cached
 #
-#   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; default: Debian's source package, fetched with apt
+#   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; default: the upstream release, then Debian's copy
 #   TELHA_CACHE_DIR        cache directory; default: ${XDG_CACHE_HOME:-~/.cache}/telha-queue
 #   TELHA_JOBS             number of parallel compiler jobs; default: number of CPUs
 set -euo pipefail
 
 version=9.11.2
-sha256=4005068f5099c54c39968f3466da216e0a7b97fc78e1c51c722e643763058a5c
+upstream_url=https://github.com/facebook/rocksdb/archive/v$version.tar.gz
+upstream_sha256=0466a3c220464410687c45930f3fa944052229c894274fddb7d821397f2b8fba
+# Debian's archive of the same release names its top directory differently, so it has its own checksum.
+debian_sha256=4005068f5099c54c39968f3466da216e0a7b97fc78e1c51c722e643763058a5c
 archive=rocksdb_$version.orig.tar.gz
 
 # x86-64-v2 runs on any server from the last decade and provides the hardware CRC used for every WAL record.
@@ -43,18 +47,26 @@ options=(
 )
 
 fail() { echo "telha-queue: $*" >&2; exit 1; }
+hint="set TELHA_ROCKSDB_SOURCE to the path or URL of a copy of $upstream_url"
 
 cache=${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}
-cache_key=$(printf '%s\n' "$sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
+cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
 prefix=$cache/rocksdb-$version-$cache_key
+licenses=$cache/rocksdb-$version-licenses
 
-if [ -f "$prefix/lib/librocksdb.a" ]; then
-    echo "$prefix"
-    exit 0
-fi
-[ "${1:-}" != --where ] || exit 1
+mode=${1:-}
+tools=(tar python3)
+case "$mode" in
+    "" | --where)
+        [ ! -f "$prefix/lib/librocksdb.a" ] || { echo "$prefix"; exit 0; }
+        [ "$mode" != --where ] || exit 1
+        compiler=${CXX:-c++}
+        tools+=(cmake make "${compiler%% *}") ;;
+    --licenses) [ ! -d "$licenses" ] || { echo "$licenses"; exit 0; } ;;
+    *) fail "unknown argument $mode; use --where, --licenses or none" ;;
+esac
 
-for tool in cmake make c++ tar python3; do
+for tool in "${tools[@]}"; do
     command -v "$tool" >/dev/null || fail "$tool not found; run scripts/system-packages.sh bundled, then try again"
 done
 mkdir -p "$cache"
@@ -90,7 +102,6 @@ debian_mirror() {
 
 fetch_from_debian() {
     local keyring=/usr/share/keyrings/debian-archive-keyring.gpg mirror package uri
-    local hint="set TELHA_ROCKSDB_SOURCE to the path or URL of RocksDB $version's source archive"
     command -v apt-get >/dev/null && [ -f "$keyring" ] || fail "apt-get or the Debian keyring is missing; $hint"
     mirror=$(debian_mirror)
     [ -n "$mirror" ] || fail "no Debian mirror is configured; $hint"
@@ -108,25 +119,57 @@ fetch_from_debian() {
     uri=$(private_apt apt-get source --print-uris --only-source "rocksdb=$package" |
         awk -v name="$archive" '$2 == name { gsub("\047", "", $1); print $1 }')
     [ -n "$uri" ] || fail "Debian's source package does not include $archive; $hint"
-    private_apt /usr/lib/apt/apt-helper download-file "$uri" "$work/$archive"
+    private_apt /usr/lib/apt/apt-helper download-file "$uri" "$work/$archive" || fail "cannot download $uri; $hint"
 }
 
-source_archive=${TELHA_ROCKSDB_SOURCE:-}
-echo "telha-queue: fetching RocksDB $version" >&2
-case "$source_archive" in
-    "") fetch_from_debian >&2 ;;
-    *://*)
-        python3 -c 'import sys, urllib.request as u; u.urlretrieve(*sys.argv[1:])' "$source_archive" "$work/$archive" ;;
-    *) cp -- "$source_archive" "$work/$archive" ;;
-esac
-echo "$sha256  $work/$archive" | sha256sum --check --status ||
-    fail "the RocksDB archive does not match SHA-256 $sha256; set TELHA_ROCKSDB_SOURCE to a copy of $archive"
+download() {
+    python3 - "$1" "$work/$archive" <<'PYTHON'
+import http.client, socket, sys, urllib.request
 
-mkdir "$work/source"
+socket.setdefaulttimeout(20)
+try:
+    urllib.request.urlretrieve(*sys.argv[1:])
+except (OSError, ValueError, http.client.HTTPException) as error:
+    sys.exit(f"telha-queue: cannot download {sys.argv[1]}: {error}")
+PYTHON
+}
+
+verify() {
+    local actual
+    actual=$(sha256sum <"$work/$archive" | cut -c1-64)
+    case "$actual" in "$upstream_sha256" | "$debian_sha256") return 0 ;; esac
+    echo "telha-queue: the archive has SHA-256 $actual, expected $upstream_sha256 or $debian_sha256" >&2
+    return 1
+}
+
+fetch() {
+    case "${TELHA_ROCKSDB_SOURCE:-}" in
+        "")
+            download "$upstream_url" && verify && return
+            echo "telha-queue: trying Debian's source package instead"
+            rm -f "$work/$archive" # apt would resume the download
+            fetch_from_debian ;;
+        *://*) download "$TELHA_ROCKSDB_SOURCE" ;;
+        *) cp -- "$TELHA_ROCKSDB_SOURCE" "$work/$archive" ;;
+    esac && verify
+}
+
+echo "telha-queue: fetching RocksDB $version" >&2
+fetch >&2 || fail "cannot get the RocksDB source; $hint"
+mkdir "$work/source" "$work/licenses"
 tar -xzf "$work/$archive" -C "$work/source" --strip-components=1
+
+# RocksDB is used under Apache-2.0. It includes code from LevelDB and xxHash, whose license is in a header comment.
+cp "$work/source"/LICENSE.{Apache,leveldb} "$work/licenses"
+sed -n '/xxHash - Extremely Fast/,$p; /SUCH DAMAGE/q' "$work/source/util/xxhash.h" >"$work/licenses/LICENSE.xxhash"
+mv -T "$work/licenses" "$licenses" 2>/dev/null || [ -d "$licenses" ] || fail "cannot write $licenses"
+[ "$mode" != --licenses ] || { echo "$licenses"; exit 0; }
+
 log=$cache/rocksdb-$version-$cache_key.log
 echo "telha-queue: compiling RocksDB $version (about 10 minutes on 2 CPUs; log in $log)" >&2
 started=$SECONDS
+# Compiling files in batches parses the shared headers once per batch. Cached builds stay valid either way.
+options+=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24)
 {
     cmake -S "$work/source" -B "$work/build" -DCMAKE_INSTALL_PREFIX="$work/install" "${options[@]}" &&
         cmake --build "$work/build" --parallel "${TELHA_JOBS:-$(nproc)}" --target rocksdb &&
