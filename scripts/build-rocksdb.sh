@@ -9,6 +9,7 @@
 #   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; default: the upstream release, then Debian's copy
 #   TELHA_CACHE_DIR        cache directory; default: ${XDG_CACHE_HOME:-~/.cache}/telha-queue
 #   TELHA_JOBS             number of parallel compiler jobs; default: number of CPUs
+#   TELHA_ROCKSDB_UNITY=1  compile files in batches: less than half the CPU time, but more memory per job
 set -euo pipefail
 
 version=9.11.2
@@ -168,8 +169,7 @@ mv -T "$work/licenses" "$licenses" 2>/dev/null || [ -d "$licenses" ] || fail "ca
 log=$cache/rocksdb-$version-$cache_key.log
 echo "telha-queue: compiling RocksDB $version (about 10 minutes on 2 CPUs; log in $log)" >&2
 started=$SECONDS
-# Compiling files in batches parses the shared headers once per batch. Cached builds stay valid either way.
-options+=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24)
+[ "${TELHA_ROCKSDB_UNITY:-}" != 1 ] || options+=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24)
 {
     cmake -S "$work/source" -B "$work/build" -DCMAKE_INSTALL_PREFIX="$work/install" "${options[@]}" &&
         cmake --build "$work/build" --parallel "${TELHA_JOBS:-$(nproc)}" --target rocksdb &&
