@@ -168,10 +168,21 @@ rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 1
 	@PYTHON=$(PYTHON) $(SYSTEM) bundled
 	@scripts/build-rocksdb.sh >/dev/null
 
-wheel: rocksdb .venv/.installed ## Build a wheel that includes the bundled RocksDB, in dist/
-	@rm -rf build/wheel/lib* build/wheel/bdist* # otherwise setuptools packages stale files from earlier builds
-	@TELHA_ROCKSDB=bundled TELHA_BUILD=build/wheel $(PIP) wheel --no-build-isolation --no-deps --wheel-dir dist .
-	@ls -t dist/telha_queue-*.whl | head -n 1
+.venv/.wheels: pyproject.toml .venv/.made
+	@$(INSTALL) ".[wheels]"
+	@touch $@
+
+wheel: rocksdb .venv/.wheels ## Build a manylinux wheel for this Python and glibc, in dist/
+	@rm -rf build/wheel/{lib*,bdist*,raw} # otherwise setuptools packages stale files from earlier builds
+	@TELHA_ROCKSDB=bundled TELHA_BUILD=build/wheel $(PIP) wheel --no-build-isolation --no-deps -w build/wheel/raw .
+	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/repair.sh build/wheel/raw/*.whl dist
+
+# Each wheel is checked against the in-place build, which must link the system RocksDB.
+.PHONY: wheels
+wheels: export TELHA_ROCKSDB = system
+wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs micromamba): make wheels [ARGS=3.13]
+	@PYTHON=$(PYTHON) $(SYSTEM) bundled
+	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/build.sh $(ARGS)
 
 clean: ## Remove .venv and all build output; keep the RocksDB cache
 	rm -rf .venv build dist *.egg-info telha_queue/*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
