@@ -12,6 +12,7 @@ import pytest
 
 from telha_queue import Exact, JobSpec, Queue, QueueConfig, Scope
 from telha_queue.server.wakeup_queue import WakeupQueue
+from telha_queue.testing import ManualClock
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 TIMEOUT_SECS = 30
@@ -31,11 +32,16 @@ class Fleet:
 
     def wait(self, count: int, *, leases: bool = True, kinds: object = None) -> list[Future[bool]]:
         """Start `count` waiters and return once they block. With `leases=False` they ignore their wakeup."""
+        expected = self.blocked() + count
         waiters = [self._pool.submit(self._wait, leases, kinds) for _ in range(count)]
-        groups = self.wakeups._groups.values()
-        wait_until(lambda: sum(group.users for group in groups) >= count and all(group.has_leader for group in groups))
+        wait_until(lambda: self.blocked() == expected)
         pause(0.05)  # Let the leader begin its wait.
         return waiters
+
+    def blocked(self) -> int:
+        """Count the waiters that have taken their place in a group."""
+        with self.wakeups._lock:
+            return sum(group.has_leader + len(group.followers) for group in self.wakeups._groups.values())
 
     def _wait(self, leases: bool, kinds: object) -> bool:
         ticket = self.wakeups.ticket(ACME)
@@ -68,6 +74,13 @@ def fleet(tmp_path: Path) -> Iterator[Fleet]:
         fleet.wakeups.close()
 
 
+@pytest.fixture
+def long_rounds(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Give a woken waiter time to lease its job on a loaded machine, before more waiters are woken."""
+    monkeypatch.setattr("telha_queue.server.wakeup_queue._ROUND_SECS", TIMEOUT_SECS)
+
+
+@pytest.mark.usefixtures("long_rounds")
 def test_one_job_wakes_one_waiter(fleet: Fleet) -> None:
     fleet.wait(WAITERS)
     for done in range(1, 6):
@@ -91,6 +104,7 @@ def test_ignored_wakeup_passes_to_next_waiter(fleet: Fleet) -> None:
     wait_until(lambda: fleet.leased == ["x"])
 
 
+@pytest.mark.usefixtures("long_rounds")
 def test_due_delayed_job_wakes_one_waiter(fleet: Fleet) -> None:
     fleet.wait(WAITERS)
     fleet.queue.enqueue(ACME, "x", delay_secs=0.3)
@@ -99,11 +113,13 @@ def test_due_delayed_job_wakes_one_waiter(fleet: Fleet) -> None:
     assert fleet.wakeup_count == 1
 
 
-def test_job_due_since_ticket_is_not_missed(fleet: Fleet) -> None:
-    fleet.queue.enqueue(ACME, "x", delay_secs=0.05)
-    ticket = fleet.wakeups.ticket(ACME)
-    pause(0.1)
-    assert fleet.wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
+def test_job_due_since_ticket_is_not_missed(tmp_path: Path, clock: ManualClock) -> None:
+    with Queue.open(tmp_path / "queue", QueueConfig(durability="os"), clock) as queue:
+        wakeups = WakeupQueue(queue)
+        queue.enqueue(ACME, "x", delay_secs=0.05)
+        ticket = wakeups.ticket(ACME)
+        clock.advance(secs=0.1)
+        assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)
 
 
 def test_other_kinds_and_scopes_do_not_wake(fleet: Fleet) -> None:
@@ -148,7 +164,7 @@ def test_leader_with_newer_ticket_does_not_block_older_ticket(fleet: Fleet) -> N
     pause(0.005)  # Tickets have millisecond resolution.
     with ThreadPoolExecutor(1) as pool:
         leader = pool.submit(fleet.wakeups.wait, ACME, None, fleet.wakeups.ticket(ACME), TIMEOUT_SECS)
-        wait_until(lambda: any(group.has_leader for group in fleet.wakeups._groups.values()))
+        wait_until(fleet.blocked)
         assert fleet.wakeups.wait(ACME, None, before, TIMEOUT_SECS)
         assert not leader.done()
         fleet.wakeups.close()
@@ -182,9 +198,9 @@ def test_disconnected_waiters_are_skipped(fleet: Fleet) -> None:
         disconnected = [
             pool.submit(fleet.wakeups.wait, ACME, None, ticket, TIMEOUT_SECS, lambda: False) for _ in range(4)
         ]
-        wait_until(lambda: sum(group.users for group in fleet.wakeups._groups.values()) == len(disconnected))
+        wait_until(lambda: fleet.blocked() == len(disconnected))
         connected = pool.submit(fleet.wakeups.wait, ACME, None, ticket, TIMEOUT_SECS)
-        wait_until(lambda: sum(group.users for group in fleet.wakeups._groups.values()) == len(disconnected) + 1)
+        wait_until(lambda: fleet.blocked() == len(disconnected) + 1)
         fleet.queue.enqueue(ACME, "x")
         assert connected.result(TIMEOUT_SECS)
         assert [each.result(TIMEOUT_SECS) for each in disconnected] == [False] * len(disconnected)

@@ -13,10 +13,11 @@ ACME = Scope.named("acme")
 
 
 def test_hung_thread_is_abandoned_on_timeout(queue, clock, start_worker, wait_until):
-    proceed = threading.Event()
+    started, proceed = threading.Event(), threading.Event()
 
     @task("hang", timeout_secs=5, max_attempts=2)
     def hang(job: Job) -> None:
+        started.set()
         proceed.wait(20)
 
     @task("quick")
@@ -25,13 +26,13 @@ def test_hung_thread_is_abandoned_on_timeout(queue, clock, start_worker, wait_un
     hung = hang.enqueue(queue, ACME)
     worker = start_worker(hang, quick, concurrency=1)
     wait_until(lambda: queue.get(ACME, hung.job_id).state is JobState.LEASED and worker.load()["general"].used)
-    wait_until(lambda: worker.status()["running"])
+    assert started.wait(20)
     clock.advance(secs=5)
     wait_until(lambda: queue.get(ACME, hung.job_id).state is JobState.PENDING)
     after = queue.get(ACME, hung.job_id)
     assert (after.attempts, after.crashes, after.events[-1].transition) == (1, 0, "failed")
     assert after.events[-1].detail == "timeout: the handler ran longer than 5 s"
-    assert worker.abandoned == 1
+    wait_until(lambda: worker.abandoned == 1)
     next_job = quick.enqueue(queue, ACME)
     wait_until(lambda: queue.get(ACME, next_job.job_id).state is JobState.COMPLETED)
     assert worker.counters.total("timeout") == 1
