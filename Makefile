@@ -62,9 +62,10 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
+# Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
-	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=2 --dist=worksteal)
+	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal)
 
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the lowest declared dependencies and the newest RocksDB (needs micromamba)

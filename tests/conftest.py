@@ -31,7 +31,7 @@ TIMEOUT_SECS = 20
 FAST_CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
 """Settings for fast tests: no fsync and small memtables."""
 TMPFS = Path("/dev/shm")
-TMPFS_BYTES = 2**30
+TMPFS_BYTES = 2 * 2**30
 
 
 def _open_memory(path: Path, config: QueueConfig) -> Engine:

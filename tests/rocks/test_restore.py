@@ -216,6 +216,7 @@ def test_restore_requeues_leased_job_and_rejects_its_lease(queue, open_restored,
 
 @pytest.mark.parametrize("before", [0, 1, 3])
 @pytest.mark.parametrize("after", [1, 2, 5])
+@pytest.mark.matrix(keep=["1-0", "5-3"])
 def test_restored_queue_rejects_later_leases_of_original(queue, open_restored, tmp_path, before, after):
     queue.enqueue(ACME, "x", max_attempts=100)
     if before:

@@ -221,6 +221,7 @@ def test_snapshot_contains_acknowledged_writes_in_every_durability_mode(path, tm
 
 
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
+@pytest.mark.matrix(keep=["snapshot"])
 def test_killed_snapshot_or_restore_is_atomic(start_child, path, tmp_path, operation):
     with Queue.open(path, OS_CONFIG) as queue:
         queue.enqueue_many(ACME, [JobSpec("x", b"p" * 4000)] * 500)

@@ -38,6 +38,7 @@ ATTEMPTS_AND_CRASHES = [(0, 0), (3, 3), (4, 1), (MAX_ATTEMPTS, MAX_ATTEMPTS)]
 
 @pytest.mark.parametrize("state", JobState)
 @pytest.mark.parametrize("operation", Operation)
+@pytest.mark.matrix(keep=["*-pending"])
 def test_transition_guards_match_reference(state, operation):
     deadlines = DEADLINES if state == JobState.LEASED else [None]
     expiry_times = EXPIRY_TIMES if operation in CHECKS_EXPIRY else [None]
