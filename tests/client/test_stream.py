@@ -191,3 +191,18 @@ def test_stream_rejects_invalid_arguments(connect: Callable[..., Queue], served:
     for invalid in ({"n": 0}, {"n": 10, "ahead": 5}, {"kinds": 5}, {"worker_id": ""}):
         with pytest.raises(InvalidArgument):
             LeaseStream(connect(), ACME, **{"worker_id": "w", **invalid})
+
+
+def test_token_revoked_during_wait_receives_no_jobs(served: RestartableServer, monkeypatch) -> None:
+    tokens = Tokens(served.directory)
+    token = tokens.create("bob", [ACME], [Permission.LEASE])
+
+    def revoke_and_enqueue(*arguments):
+        tokens.revoke("bob")
+        served.queue.enqueue(ACME, "mail")
+        return True
+
+    monkeypatch.setattr("telha_queue.server.session.Session.wait_ready", revoke_and_enqueue)
+    with telha_queue.connect(served.address, token=token) as queue, pytest.raises(Unauthenticated):
+        next(iter(LeaseStream(queue, ACME, worker_id="w")))
+    assert [job.lease_generation for job in served.queue.list(ACME)] == [0]

@@ -81,6 +81,7 @@ class LeaseSupplier:
             kinds = self._lease_options.get("kinds")
             if not session.wait_ready(self._scope, kinds, self._ticket, wait_secs, lambda: self.may_send):
                 return None
+            self._reauthenticate()  # the token may have been revoked during the wait
         ticket = session.ready_ticket(self._scope)
         leased = session.lease_many(self._scope, min(self._batch_size, self._credit), **self._lease_options)
         self._ticket = None if leased else ticket
