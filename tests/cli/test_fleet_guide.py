@@ -91,6 +91,7 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Shell]:
 
 
 def test_fleet_guide_commands_match_output(shell: Shell, tmp_path: Path) -> None:
+    pytest.importorskip("grpc")
     [module] = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
     (tmp_path / "mytasks.py").write_text(module)
     examples = list(commands(PAGE))

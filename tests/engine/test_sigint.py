@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import signal
 import threading
+from queue import SimpleQueue
 
 import pytest
 
@@ -41,11 +42,12 @@ def test_sigint_is_deferred_until_operation_finishes():
 
 def test_interrupted_chain_neither_breaks_nor_forks(queue):
     queue.enqueue(ACME, "link")
-    interrupts = 0
+    interrupts, signals = 0, SimpleQueue()
     for _ in range(20):
-        interrupter = threading.Thread(target=os.kill, args=(os.getpid(), signal.SIGINT))
+        interrupter = threading.Thread(target=lambda: os.kill(os.getpid(), signals.get()))
+        interrupter.start()  # an interrupt inside start() can raise RuntimeError
         try:
-            interrupter.start()
+            signals.put(signal.SIGINT)
             while True:
                 for lease in queue.list(state=JobState.LEASED) or queue.lease_many(ACME, 2, worker_id="w"):
                     queue.complete(lease, then=[JobSpec("link")])

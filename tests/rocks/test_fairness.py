@@ -7,6 +7,7 @@ import threading
 import pytest
 
 from telha_queue import JobSpec, Queue, QueueConfig, Scope
+from tests.conftest import TIMEOUT_SECS
 
 ACME = Scope.named("acme")
 
@@ -17,18 +18,24 @@ def test_batch_call_is_not_starved_by_single_job_calls(path, run_concurrently):
         leases = queue.lease_many(ACME, 8, worker_id="w")
         stop = threading.Event()
         counts = [0] * len(leases)
+        running = [threading.Event() for _ in leases]
 
         def extend_one(i):
             while not stop.is_set():
                 queue.extend(leases[i])
                 counts[i] += 1
+                running[i].set()
 
         def extend_all():
             try:
-                for _ in range(20):
+                for batches in range(1, 21):
+                    for event in running:  # no thread still waits for the previous batch
+                        event.clear()
+                    assert all(event.wait(TIMEOUT_SECS) for event in running)
                     before = sum(counts)
-                    queue.extend_many(leases)
-                    overtakes.append(sum(counts) - before)
+                    # The records exclude calls made after the batch was written but before this thread ran again.
+                    jobs = queue.extend_many(leases)
+                    overtakes.append(sum(job.events[-1].count - batches for job in jobs) - before)
             finally:
                 stop.set()
 

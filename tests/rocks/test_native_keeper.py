@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import os
 import signal
+import sysconfig
 import threading
 from contextlib import suppress
 from pathlib import Path
@@ -73,6 +74,7 @@ def keeper_threads():
     return found
 
 
+@pytest.mark.skipif(bool(sysconfig.get_config_var("Py_GIL_DISABLED")), reason="needs the GIL")
 def test_lease_is_renewed_while_gil_is_held_for_three_ttls(run_child):
     program = """
 leased_at_us = time.time_ns() // 1000
