@@ -36,8 +36,8 @@ def main() -> None:
         options = Options(quick=False, folder=Path(folder))
         payload, _ = payload_for_records(options)
         workloads: dict[str, Callable[[int], float]] = {
-            "life cycle, `os`": lambda threads: cycle_rate(options, "os", threads, 24_000, payload),
-            "life cycle, `sync`": lambda threads: cycle_rate(options, "sync", threads, 800, payload),
+            "life cycle, `os`": lambda threads: cycle_rate(options, "os", threads, 16_000, payload),
+            "life cycle, `sync`": lambda threads: cycle_rate(options, "sync", threads, 400, payload),
             "CPU-bound handlers": lambda threads: _worker_rate(options, threads, 400),
         }
         print(f"| Workload | GIL | {' | '.join(map(str, THREADS))} |\n|---|---|{'---|' * len(THREADS)}")
