@@ -49,7 +49,8 @@ mkdir -p $TELHA_BUILD
 echo '{ global: PyInit_*; local: *; };' >$TELHA_BUILD/exports.map
 export CXXFLAGS="-DNDEBUG -fwrapv -fstack-protector-strong -include scripts/wheels/monotonic_wait.hpp"
 export LDSHARED="$CC -shared" LDCXXSHARED="$CXX -shared"
-export LDFLAGS="-L$toolchain/static -static-libstdc++ -Wl,--gc-sections,--version-script=$TELHA_BUILD/exports.map"
+export LDFLAGS="-L$toolchain/static -static-libstdc++ -Wl,--gc-sections,--strip-debug"
+LDFLAGS+=" -Wl,--version-script=$TELHA_BUILD/exports.map"
 
 for version; do
     echo "telha-queue: building the wheel for Python $version" >&2
