@@ -50,7 +50,7 @@ options=(
 fail() { echo "telha-queue: $*" >&2; exit 1; }
 hint="set TELHA_ROCKSDB_SOURCE to the path or URL of a copy of $upstream_url"
 
-cache=${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}
+cache=$(realpath -ms "${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}")
 cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
 prefix=$cache/rocksdb-$version-$cache_key
 licenses=$cache/rocksdb-$version-licenses
@@ -116,8 +116,8 @@ fetch_from_debian() {
     package=$(private_apt apt-cache showsrc --only-source rocksdb |
         awk -v want="$version-" '$1 == "Version:" && index($2, want) == 1 { print $2; exit }')
     [ -n "$package" ] || fail "Debian no longer carries RocksDB $version; $hint"
-    # Download only the upstream archive, without Debian's patches.
-    uri=$(private_apt apt-get source --print-uris --only-source "rocksdb=$package" |
+    # Download only the upstream archive, without Debian's patches. apt omits files in the current directory.
+    uri=$(cd "$work" && private_apt apt-get source --print-uris --only-source "rocksdb=$package" |
         awk -v name="$archive" '$2 == name { gsub("\047", "", $1); print $1 }')
     [ -n "$uri" ] || fail "Debian's source package does not include $archive; $hint"
     private_apt /usr/lib/apt/apt-helper download-file "$uri" "$work/$archive" || fail "cannot download $uri; $hint"
