@@ -3,13 +3,14 @@ SHELL := /bin/bash
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
 
-PYTHON ?= $$($(SYSTEM) --python)
+PYTHON ?= $$(scripts/system-packages.sh --python)
 export TELHA_ROCKSDB ?= auto
 PY := .venv/bin/python
 PIP := $(PY) -m pip --disable-pip-version-check -qq
 INSTALL := TELHA_COMPILE=0 $(PIP) install --no-build-isolation --editable
 COMPILE := $(PY) setup.py --quiet build_ext
-SYSTEM := scripts/system-packages.sh
+# Once .venv exists, its interpreter decides which packages are needed.
+SYSTEM = PYTHON=$(if $(wildcard .venv/.made),$(PY),$(PYTHON)) scripts/system-packages.sh
 STRICT := $(if $(filter 1,$(TELHA_WERROR)),,build/werror/done)
 EXT_HEADERS := $(sort $(shell find ext -name '*.hpp'))
 EXT_CYTHON := $(sort $(shell find ext -name '*.pyx' -o -name '*.pxd' -o -name '*.pxi'))
@@ -22,7 +23,7 @@ help: ## List the targets
 # Checked on every run, because the packages depend on which RocksDB is linked.
 .PHONY: system-packages
 system-packages:
-	@PYTHON=$(if $(wildcard .venv/.made),$(PY),$(PYTHON)) $(SYSTEM) $(TELHA_ROCKSDB)
+	@$(SYSTEM) $(TELHA_ROCKSDB)
 
 # The virtual environment rarely changes, so stamp files record each installation step.
 .venv/.made: | system-packages
@@ -36,7 +37,7 @@ system-packages:
 	@touch $@
 
 .venv/.installed: pyproject.toml .venv/.made
-	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
+	@$(SYSTEM) $(TELHA_ROCKSDB) ldb || true # only some tests need it, and they report its absence
 	@echo "telha-queue: installing runtime and test dependencies" >&2
 	@$(INSTALL) ".[test]"
 	@touch $@ .venv/.cli
@@ -59,7 +60,7 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 
 # Dashboard tests need a browser. They are skipped if no Chromium package is available.
 .venv/.browser: .venv/.installed
-	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
@@ -76,7 +77,7 @@ test-matrix: .venv/.browser ## Run every test with the lowest declared dependenc
 .PHONY: torture
 torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
-	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
 	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
 
 .venv/.peers: .venv/.installed
@@ -100,7 +101,7 @@ bench: rocksdb build ## Run benchmarks and write docs/reference/performance.md: 
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
-	@PYTHON=$(PYTHON) $(SYSTEM) bundled valgrind
+	@$(SYSTEM) bundled valgrind
 	@$(PY) -m bench.counts $(ARGS)
 
 bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write docs/internals/rocksdb-options.md
@@ -150,7 +151,7 @@ build/werror/done: setup.py $(EXT_CYTHON) $(EXT_HEADERS) | compile
 # The site includes Mermaid, so its diagrams work offline.
 MERMAID := 12.4.0
 build/mermaid-js-tiny-$(MERMAID).tgz:
-	@PYTHON=$(PYTHON) $(SYSTEM) $(TELHA_ROCKSDB) npm
+	@$(SYSTEM) $(TELHA_ROCKSDB) npm
 	@mkdir -p build/mermaid && cd build && npm pack --loglevel=error @mermaid-js/tiny@$(MERMAID) >/dev/null
 	@tar -xf $@ -C build/mermaid --strip-components=1
 
@@ -166,7 +167,7 @@ proto: build ## Regenerate the protobuf descriptor after editing telha_queue/wir
 	@$(PY) -m grpc_tools.protoc -I telha_queue/wire --descriptor_set_out=telha_queue/wire/jobs.binpb jobs.proto
 
 rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 10 minutes, once)
-	@PYTHON=$(PYTHON) $(SYSTEM) bundled
+	@$(SYSTEM) bundled
 	@scripts/build-rocksdb.sh >/dev/null
 
 .venv/.wheels: pyproject.toml .venv/.made
@@ -182,7 +183,7 @@ wheel: rocksdb .venv/.wheels ## Build a manylinux wheel for this Python and glib
 .PHONY: wheels
 wheels: export TELHA_ROCKSDB = system
 wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs micromamba): make wheels [ARGS=3.13]
-	@PYTHON=$(PYTHON) $(SYSTEM) bundled
+	@$(SYSTEM) bundled
 	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/build.sh $(ARGS)
 
 clean: ## Remove .venv and all build output; keep the RocksDB cache
