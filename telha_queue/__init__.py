@@ -5,7 +5,15 @@ from __future__ import annotations
 import os
 from typing import TYPE_CHECKING
 
-from telha_queue import _aliases  # noqa: F401
+try:
+    from telha_queue import _aliases  # noqa: F401
+except ModuleNotFoundError as error:  # usually a clone that shadows the installed package
+    error.add_note(
+        f"{__path__[0]} is not compiled for this Python: "
+        "run your program outside the clone to use an installed copy, or run make build and use .venv/bin/python"
+    )
+    raise
+
 from telha_queue._clock import Clock, GuardedClock
 from telha_queue._process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
