@@ -59,7 +59,7 @@ def test_install_commands_use_a_clone() -> None:
     }
     assert (ROOT / "README.md", ".[cli]") in installs
     extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
-    allowed = re.compile(rf"\.(/\S+\.tar\.gz)?(\[({extras})(,({extras}))*\])?|dist/\S+\.whl|git\+file://\S+")
+    allowed = re.compile(rf"(\.|\./\S+\.tar\.gz|dist/\S+\.whl)(\[({extras})(,({extras}))*\])?|git\+file://\S+")
     assert [(path, target) for path, target in sorted(installs) if not allowed.fullmatch(target)] == []
 
 

@@ -5,5 +5,5 @@
     invariants.py  properties taken from the documentation, which catch a bug that both engines share
     driver.py      generates, runs and shrinks step sequences
 
-`make test` runs short sequences on every engine. `make torture ARGS="--only model"` runs many more, with crashes.
+The tests here run short sequences. `make torture ARGS="--only model"` runs many more, with crashes.
 """
