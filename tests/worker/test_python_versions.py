@@ -1,7 +1,10 @@
-"""Tasks behave the same on Python versions that defer annotations or let threads inherit context variables."""
+"""Workers behave the same on different versions and builds of Python."""
 
+import os
+import subprocess
 import sys
 from contextvars import ContextVar, copy_context
+from multiprocessing.connection import wait
 from typing import TYPE_CHECKING
 
 import pytest
@@ -9,6 +12,7 @@ import pytest
 from telha_queue import Scope
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import JSON, Job, Worker, task
+from telha_queue.worker.process_pool import _open_exit_fd
 
 if TYPE_CHECKING:
     from numbers import Number
@@ -46,3 +50,12 @@ def test_handlers_do_not_inherit_the_context_that_started_the_worker():
 
     copy_context().run(run)
     assert seen == [None]
+
+
+def test_process_exit_is_detected_without_os_pidfd_open(monkeypatch):
+    monkeypatch.delattr("os.pidfd_open", raising=False)
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as child:
+        descriptor = _open_exit_fd(child)
+        assert wait([descriptor], 0) == []
+    assert wait([descriptor], 0) == [descriptor]
+    os.close(descriptor)
