@@ -1,3 +1,4 @@
+# cython: freethreading_compatible=True
 """JobRecord, and Python bindings for keys, records and transitions. Does not link RocksDB.
 
 `telha_queue.job` imports this module, so this module imports the rest of the package lazily.

@@ -1,3 +1,4 @@
+# cython: freethreading_compatible=True
 """The compiled hot path of `Queue`: QueueBase, the clock, new jobs and lease tokens. Does not link RocksDB.
 
 Argument validation here is only a fast path for common valid values. Everything else goes to telha_queue/_arguments.py,

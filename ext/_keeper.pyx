@@ -1,3 +1,4 @@
+# cython: freethreading_compatible=True
 """Python bindings for the native lease keeper, which telha_queue/keeper.py wraps. Does not link RocksDB."""
 
 cimport cython

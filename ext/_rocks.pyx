@@ -1,3 +1,4 @@
+# cython: freethreading_compatible=True
 """Python bindings for the store. Each method converts arguments, releases the GIL, runs an operation and maps errors.
 
 telha_queue/engines/interface.py documents the operations, and `Queue` has already validated the arguments. Inputs are

@@ -1,3 +1,4 @@
+# cython: freethreading_compatible=True
 """Packed binary encoding for batches of records, lease tokens and new jobs. Does not link RocksDB.
 
 The bundled client and server use it to avoid per-job Python overhead; other clients use the equivalent messages in

@@ -32,8 +32,8 @@ def test_assert_enqueued_failure_lists_existing_jobs(queue: Queue) -> None:
 
 
 def test_drain_fails_job_when_handler_raises(queue: Queue) -> None:
-    done: Outcomes = [*drain(queue, lambda job: 1 // 0, scope=ACME)]
-    assert [job.last_error for job in done] == ["ZeroDivisionError: integer division or modulo by zero"] * 3
+    done: Outcomes = [*drain(queue, lambda job: 1 / 0, scope=ACME)]
+    assert [job.last_error for job in done] == ["ZeroDivisionError: division by zero"] * 3
 
 
 def test_queue_hides_internal_methods() -> None:
