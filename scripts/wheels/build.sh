@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 fail() { echo "telha-queue: $*" >&2; exit 1; }
 create_environment() { micromamba create --quiet --yes --override-channels --channel conda-forge --prefix "$@"; }
 
-[ $# -gt 0 ] || set -- 3.11 3.12 3.13 3.14
+[ $# -gt 0 ] || set -- 3.11 3.12 3.13 3.14 3.14t
 for version; do
     [[ $version =~ ^3\.[0-9]+t?$ ]] || fail "invalid Python version $version; write it like 3.13"
 done
