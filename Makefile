@@ -4,7 +4,7 @@ SHELL := /bin/bash
 .DELETE_ON_ERROR:
 
 PYTHON ?= $$(scripts/system-packages.sh --python)
-export TELHA_ROCKSDB ?= auto
+export TELHA_ROCKSDB := $(or $(TELHA_ROCKSDB),auto)
 PY := .venv/bin/python
 PIP := $(PY) -m pip --disable-pip-version-check -qq
 INSTALL := TELHA_COMPILE=0 $(PIP) install --no-build-isolation --editable
@@ -29,6 +29,7 @@ system-packages:
 .venv/.made: | system-packages
 	@echo "telha-queue: creating .venv; first-time setup takes a few minutes" >&2
 	@test -x $(PY) || $(PYTHON) -m venv .venv
+	@$(PIP) --version >/dev/null 2>&1 || $(PY) -m ensurepip >/dev/null # an interrupted run may leave no pip
 	@$(PIP) install "setuptools>=77.0.3" "Cython>=3.2,<4"
 	@touch $@
 

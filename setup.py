@@ -142,6 +142,8 @@ class BuildExt(build_ext):
             sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be auto, system or bundled")
         if not CXX or not shutil.which(CXX[0]):
             sys.exit(f"telha-queue: C++ compiler {shlex.join(CXX)} not found\n{missing_packages(MODE)}")
+        if SANITIZE and not compiles(""):
+            sys.exit(f"telha-queue: {CXX[0]} rejects TELHA_SANITIZE={SANITIZE}; use address,undefined or thread")
         if not compiles("#include <span>\nstd::span<int> s;\n"):
             sys.exit(f"telha-queue: {CXX[0]} does not compile C++20; install g++ 11 or newer")
         if not compiles("#include <Python.h>\n"):
@@ -171,6 +173,22 @@ class BuildExt(build_ext):
             for attribute, values in options.items():
                 setattr(ext, attribute, [*getattr(ext, attribute), *values])
         super().run()
+
+    def build_extension(self, ext: Extension) -> None:
+        """Discard the output of an interrupted build, which may be truncated but has a current timestamp."""
+        marker = Path(self.build_temp, f"{ext.name}.incomplete")
+        if marker.exists():
+            Path(self.get_ext_fullpath(ext.name)).unlink(missing_ok=True)
+        marker.parent.mkdir(parents=True, exist_ok=True)
+        marker.touch()
+        super().build_extension(ext)
+        marker.unlink(missing_ok=True)
+
+    def copy_file(self, infile: str, outfile: str, *args, **kwargs) -> tuple[str, bool]:
+        """Copy a module into the source tree, replacing a truncated copy even if that is newer."""
+        if Path(outfile).exists() and Path(outfile).stat().st_size != Path(infile).stat().st_size:
+            Path(outfile).unlink()
+        return super().copy_file(infile, outfile, *args, **kwargs)
 
 
 def extension(name: str) -> Extension:

@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import gzip
 import os
+import shlex
 import shutil
 import sys
 from pathlib import Path
@@ -203,7 +204,7 @@ def print_hint(path: Path) -> None:
     """Print a command for inspecting the queue from the current directory."""
     telha = Path(sys.executable).with_name("telha")
     command = os.path.relpath(telha) if telha.exists() else "telha"
-    print(f"\nInspect the queue with: {command} jobs list --path {os.path.relpath(path)}")
+    print(f"\nInspect the queue with: {shlex.quote(command)} jobs list --path {shlex.quote(os.path.relpath(path))}")
 
 
 def main() -> None:

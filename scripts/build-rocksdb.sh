@@ -50,13 +50,14 @@ options=(
 fail() { echo "telha-queue: $*" >&2; exit 1; }
 hint="set TELHA_ROCKSDB_SOURCE to the path or URL of a copy of $upstream_url"
 
-cache=$(realpath -ms "${TELHA_CACHE_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/telha-queue}")
+user_cache=${XDG_CACHE_HOME:-~/.cache} # the tilde works without HOME
+cache=$(realpath -ms -- "${TELHA_CACHE_DIR:-$user_cache/telha-queue}")
 cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
 prefix=$cache/rocksdb-$version-$cache_key
 licenses=$cache/rocksdb-$version-licenses
 
 mode=${1:-}
-tools=(tar python3)
+tools=(flock tar python3)
 case "$mode" in
     "" | --where)
         [ ! -f "$prefix/lib/librocksdb.a" ] || { echo "$prefix"; exit 0; }
@@ -67,11 +68,19 @@ case "$mode" in
     *) fail "unknown argument $mode; use --where, --licenses or none" ;;
 esac
 
+jobs=${TELHA_JOBS:-$(nproc)}
+[[ $jobs =~ ^[1-9][0-9]*$ ]] || fail "TELHA_JOBS is '$jobs'; it must be a positive integer"
 for tool in "${tools[@]}"; do
     command -v "$tool" >/dev/null || fail "$tool not found; run scripts/system-packages.sh bundled, then try again"
 done
-mkdir -p "$cache"
-work=$(mktemp -d "$cache/.rocksdb-build.XXXXXX")
+
+cannot_write() { fail "cannot write to $cache; set TELHA_CACHE_DIR to a writable directory with free space"; }
+mkdir -p "$cache" && exec 9<"$cache" || cannot_write
+flock -n 9 || { echo "telha-queue: waiting for another RocksDB build in $cache" >&2; flock 9; }
+[ -n "$mode" ] || [ ! -f "$prefix/lib/librocksdb.a" ] || { echo "$prefix"; exit 0; }
+work=$cache/.rocksdb-build.$HOSTNAME # on NFS, a directory lock does not exclude other hosts
+rm -rf "$work" # left by a killed build
+mkdir "$work" || cannot_write
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM HUP
 
@@ -93,7 +102,8 @@ debian_mirror() {
     # shellcheck source=/dev/null
     codename=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
     # shellcheck disable=SC2016  # these are apt's own placeholders
-    apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(ORIGIN)' |
+    local targets=(apt-get indextargets --format '$(REPO_URI) $(RELEASE) $(ORIGIN)')
+    { "${targets[@]}"; "${targets[@]}" --no-release-info; } |
         awk -v codename="$codename" '
             $2 ~ /security/ { next }
             $3 == "Debian" && !known { known = $1 }
@@ -158,7 +168,7 @@ fetch() {
 echo "telha-queue: fetching RocksDB $version" >&2
 fetch >&2 || fail "cannot get the RocksDB source; $hint"
 mkdir "$work/source" "$work/licenses"
-tar -xzf "$work/$archive" -C "$work/source" --strip-components=1
+tar -xzf "$work/$archive" -C "$work/source" --strip-components=1 2>&1 | tail -n 2 >&2 || cannot_write
 
 # RocksDB is used under Apache-2.0. It includes code from LevelDB and xxHash, whose license is in a header comment.
 cp "$work/source"/LICENSE.{Apache,leveldb} "$work/licenses"
@@ -172,11 +182,11 @@ started=$SECONDS
 [ "${TELHA_ROCKSDB_UNITY:-}" != 1 ] || options+=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24)
 {
     cmake -S "$work/source" -B "$work/build" -DCMAKE_INSTALL_PREFIX="$work/install" "${options[@]}" &&
-        cmake --build "$work/build" --parallel "${TELHA_JOBS:-$(nproc)}" --target rocksdb &&
+        cmake --build "$work/build" --parallel "$jobs" --target rocksdb &&
         cmake --install "$work/build"
 } >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "the RocksDB build failed; see $log"; }
 
 # Publish with an atomic rename, so an interrupted build never leaves a partial installation.
-mv -T "$work/install" "$prefix" 2>/dev/null || [ -f "$prefix/lib/librocksdb.a" ] || fail "cannot write $prefix"
+[ -f "$prefix/lib/librocksdb.a" ] || { rm -rf "$prefix" && mv -T "$work/install" "$prefix"; } || cannot_write
 echo "telha-queue: RocksDB $version built in $((SECONDS - started)) s" >&2
 echo "$prefix"

@@ -9,6 +9,7 @@ from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
 
 import pytest
+from setuptools import Distribution
 
 SETUP = Path(__file__).resolve().parents[2] / "setup.py"
 
@@ -66,3 +67,28 @@ def test_other_platforms_are_rejected() -> None:
     program += f"; sys.platform = 'darwin'; runpy.run_path({str(SETUP)!r}, run_name='__main__')"
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False)
     assert result.stderr.startswith("telha-queue: darwin is not supported")
+
+
+def test_truncated_copy_is_replaced(build) -> None:
+    Path("built.so").write_text("complete")
+    Path("copied.so").write_text("comp")
+    build.BuildExt(Distribution()).copy_file("built.so", "copied.so")
+    assert Path("copied.so").read_text() == "complete"
+
+
+def test_output_of_an_interrupted_link_is_discarded(build, monkeypatch) -> None:
+    command, output, existed = build.BuildExt(Distribution()), Path("module.so"), []
+    command.build_temp, command.get_ext_fullpath = "temp", lambda _: output
+
+    def link(*_) -> None:
+        existed.append(output.exists())
+        output.touch()
+        if len(existed) == 1:
+            raise InterruptedError
+
+    monkeypatch.setattr(build.build_ext, "build_extension", link)
+    with pytest.raises(InterruptedError):
+        command.build_extension(build.extension("_wire"))
+    for _ in range(2):
+        command.build_extension(build.extension("_wire"))
+    assert existed == [False, False, True]
