@@ -5,6 +5,8 @@ from __future__ import annotations
 import os
 import re
 import shlex
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 import click
@@ -33,6 +35,13 @@ def open_queue(path: str | None, *, create: bool = False) -> Queue:
     """Connect to the queue's server if there is one; otherwise open the directory."""
     server = resolve_server(path)
     return open_directory(path, create=create) if server is None else _connect(server)
+
+
+@contextmanager
+def worker_queue(path: str | None, *, create: bool = False) -> Iterator[Queue]:
+    """Open the queue for a worker."""
+    with open_queue(path, create=create) as queue:
+        yield queue
 
 
 def served_queue(path: str | None) -> Queue:
