@@ -87,7 +87,7 @@ torture: build ## Run the torture tests (over 3 hours) and write their report: m
 
 .PHONY: bench-peers
 bench-peers: export TELHA_ROCKSDB = bundled
-bench-peers: rocksdb build .venv/.peers ## Compare with other queues (5 minutes): make bench-peers [ARGS=--smoke]
+bench-peers: rocksdb build .venv/.peers ## Compare with other queues (9 minutes): make bench-peers [ARGS=--smoke]
 	@bench/peers/servers.sh
 	@$(PY) -m bench.peers $(ARGS)
 

@@ -11,13 +11,15 @@ from pathlib import Path
 
 from bench.peers.adapters import PEERS, SUBJECT
 from bench.peers.measure import WARM_UP_CALLS
+from bench.peers.processes import section
 from bench.peers.protocol import Durability, Peer
-from bench.peers.report import PAGE, Run, write
+from bench.peers.report import PAGE, Run, machine, replace_part, wrap, write
 from bench.peers.rounds import Failures, run_rounds, scratch_directory
 from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
 
 IN_MEMORY = ("tmpfs", "ramfs")
+EMBEDDED_SECS, PROCESSES_SECS = 0.8, 1.5
 
 
 def main() -> int:
@@ -27,20 +29,49 @@ def main() -> int:
     if file_system in IN_MEMORY:
         print(f"--directory is on {file_system}, where fsync is a no-op; choose a directory on disk", file=sys.stderr)
         return 2
-    selection = [
-        peer for peer in PEERS if not options.peers or any(word in peer.name.lower() for word in options.peers)
-    ]
+    load, status = os.getloadavg()[0], 0
+    # The multi-process comparison forks, so it runs before any embedded queue has started threads.
+    if options.only != "embedded" and (selection := select(section.QUEUES, options.peers)):
+        status |= compare_processes(selection, options, machine(load, file_system))
+    if options.only != "processes" and (selection := select(PEERS, options.peers)):
+        status |= compare_embedded(selection, options, load, file_system)
+    return status
+
+
+def select(peers: Sequence[Peer], words: Sequence[str]) -> list[Peer]:
+    return [peer for peer in peers if not words or any(word in peer.name.lower() for word in words)]
+
+
+def compare_processes(selection: Sequence[Peer], options: argparse.Namespace, conditions: str) -> int:
+    """Measure queues with several client processes. The page is rewritten only if all queues were selected."""
+    missing, failures, versions = Failures(), Failures(), {}
+    queues = [queue for queue in selection if is_available(queue, missing, versions)]
+    repeats, secs = (1, 0) if options.smoke else (options.repeats, options.seconds or PROCESSES_SECS)
+    rates = section.measure_rates(queues, repeats, secs, options.directory, failures, log) if queues else {}
+    if not options.smoke:
+        is_complete = not options.peers and all(subject.name in rates for subject in section.SUBJECTS)
+        extras = [section.measure_owner(options.directory)] if is_complete else []
+        extras += [wrap(f"{name} was not measured: {reason}", "") for name, reason in (missing | failures).items()]
+        text = section.format_section(rates, versions, repeats, secs, [*extras, conditions])
+        print(text)
+        if is_complete:
+            replace_part(options.output, processes=text)
+    return report_failures(missing, failures)
+
+
+def compare_embedded(selection: Sequence[Peer], options: argparse.Namespace, load: float, file_system: str) -> int:
+    """Compare the peers with an embedded queue."""
     missing, versions = Failures(), {SUBJECT.name: SUBJECT.version()}
     peers = [peer for peer in selection if is_available(peer, missing, versions)]
     log(f"comparing {versions[SUBJECT.name]} with " + ", ".join(f"{peer.name} {versions[peer.name]}" for peer in peers))
     failures = check_adapters([SUBJECT, *peers], options.directory)
     if options.smoke or SUBJECT.name in failures:
         return report_failures(missing, failures)
-    load = os.getloadavg()[0]
-    timings = run_rounds(SUBJECT, peers, options.repeats, options.seconds, options.directory, failures, log)
+    secs = options.seconds or EMBEDDED_SECS
+    timings = run_rounds(SUBJECT, peers, options.repeats, secs, options.directory, failures, log)
     omissions = {name: f"skipped: {reason}" for name, reason in missing.items()}
     omissions |= {name: f"failed: {reason}" for name, reason in failures.items()}
-    conditions = (options.repeats, options.seconds, WARM_UP_CALLS, load, file_system)
+    conditions = (options.repeats, secs, WARM_UP_CALLS, load, file_system)
     run = Run(SUBJECT, peers, versions, omissions, timings, *conditions)
     print(write(run, options.output))
     return report_failures(missing, failures)
@@ -96,9 +127,14 @@ def log(line: str) -> None:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.peers", description=__doc__)
     parser.add_argument("peers", nargs="*", type=str.lower, help="substrings of the peer names to run; default all")
+    parser.add_argument("--only", choices=("embedded", "processes"), help="run one of the two comparisons")
     parser.add_argument("--smoke", action="store_true", help="check the adapters without measuring")
     parser.add_argument("--repeats", type=int, default=3, help="number of rounds; default 3")
-    parser.add_argument("--seconds", type=float, default=0.8, help="time limit for each timed phase; default 0.8")
+    parser.add_argument(
+        "--seconds",
+        type=float,
+        help=f"length of a timed phase; default {EMBEDDED_SECS}, or {PROCESSES_SECS} for processes",
+    )
     parser.add_argument(
         "--directory", type=Path, default=Path(tempfile.gettempdir()), help="data directory; must be on a disk"
     )
@@ -106,9 +142,10 @@ def parse_arguments() -> argparse.Namespace:
         "--output", type=Path, default=PAGE, help="the page to write; default docs/reference/performance-peers.md"
     )
     options = parser.parse_args()
-    unknown = [word for word in options.peers if not any(word in peer.name.lower() for peer in PEERS)]
+    known = {"embedded": PEERS, "processes": section.QUEUES, None: (*PEERS, *section.QUEUES)}[options.only]
+    unknown = [word for word in options.peers if not select(known, [word])]
     if unknown:
-        parser.error(f"no peer matches {unknown[0]!r}; choose from {', '.join(peer.name for peer in PEERS)}")
+        parser.error(f"no peer matches {unknown[0]!r}; choose from {'; '.join(sorted({peer.name for peer in known}))}")
     return options
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
@@ -80,3 +81,8 @@ def expect(condition: bool, message: str) -> None:
     """Raise PeerFailed if the condition is false."""
     if not condition:
         raise PeerFailed(message)
+
+
+def worker_name() -> str:
+    """Return a new worker name, unique across processes."""
+    return f"w-{os.urandom(4).hex()}"

@@ -76,8 +76,10 @@ def ratio(timings: Rounds, workload: Workload, peer: str, subject: str, part: st
     return median(values) if values else None
 
 
-def rotated(peers: Sequence[Peer], round_number: int) -> Iterable[Peer]:
-    start = round_number * 3 % len(peers)  # a step of 3 runs the subject early, late and in the middle
+def rotated(peers: Sequence[Peer], round_number: int, step: int = 3) -> Iterable[Peer]:
+    start = (
+        round_number * step % len(peers)
+    )  # a step of a third of the list runs the subject early, late and in the middle
     return [*peers[start:], *peers[:start]]
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect
+from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, PeerFailed, Settings
 from bench.peers.server import accepts, find_program, read_version, running
 
 FLAGS = {Durability.SYNC: ["-f0"], Durability.OS: ["-F"]}
@@ -50,7 +50,8 @@ class BeanstalkClient(Client):
         )
         for _ in payloads:
             reply = self.replies.readline()
-            expect(reply.startswith(b"INSERTED "), f"put: {reply!r}")
+            if not reply.startswith(b"INSERTED "):
+                raise PeerFailed(f"put: {reply!r}")
 
     def lease(self, n: int) -> Sequence[Lease]:
         self.socket.sendall(b"reserve-with-timeout 0\r\n" * n)
@@ -60,15 +61,16 @@ class BeanstalkClient(Client):
             if status == b"RESERVED":
                 job_id, length = fields
                 leases.append((job_id, self.replies.read(int(length) + 2)[:-2]))
-            else:
-                expect(status == b"TIMED_OUT", f"reserve: {status!r}")
+            elif status != b"TIMED_OUT":
+                raise PeerFailed(f"reserve: {status!r}")
         return leases
 
     def complete(self, leases: Sequence[Lease]) -> None:
         self.socket.sendall(b"".join(b"delete %b\r\n" % job_id for job_id, _ in leases))
         for _ in leases:
             reply = self.replies.readline()
-            expect(reply == b"DELETED\r\n", f"delete: {reply!r}")
+            if reply != b"DELETED\r\n":
+                raise PeerFailed(f"delete: {reply!r}")
 
     def remaining(self) -> int:
         self.socket.sendall(b"stats-tube default\r\n")

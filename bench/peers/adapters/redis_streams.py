@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import socket
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from importlib.metadata import version
-from itertools import count
 from pathlib import Path
+from typing import Any
 
-from bench.peers.protocol import Client, Durability, Lease, Peer, Settings, expect
+from bench.peers.protocol import Client, Durability, Lease, Peer, Settings, expect, worker_name
 from bench.peers.server import accepts, find_program, read_version, running
 
 STREAM, GROUP, FIELD = b"jobs", b"workers", b"p"
@@ -40,10 +41,10 @@ class RedisStreams(Peer):
         command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *COMMON_FLAGS]
         command += ["--save", "", "--appendfsync", APPENDFSYNC[durability]]
         with running(command, lambda: accepts(address), directory / "log"):
-            names = count()
 
             def connect() -> Client:
-                return RedisClient(redis.Redis(unix_socket_path=str(address)), b"worker-%d" % next(names))
+                connection = redis.Redis(unix_socket_path=str(address), single_connection_client=True)
+                return RedisClient(connection, worker_name().encode())
 
             with redis.Redis(unix_socket_path=str(address)) as connection:
                 connection.xgroup_create(STREAM, GROUP, id="0", mkstream=True)
@@ -81,3 +82,58 @@ class RedisClient(Client):
 
     def close(self) -> None:
         self.redis.close()
+
+
+class RedisStreamsDirect(RedisStreams):
+    """The same server without redis-py, which uses more CPU time than Redis does."""
+
+    name = "Redis streams, bare hiredis"
+
+    def version(self) -> str:
+        return f"{read_version([find_program('redis-server'), '--version'])}, hiredis {version('hiredis')}"
+
+    @contextmanager
+    def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
+        with super().open(directory, durability):
+            yield lambda: HiredisClient(directory / "socket")
+
+
+class HiredisClient(Client):
+    def __init__(self, address: Path) -> None:
+        import hiredis
+
+        self.pack = hiredis.pack_command
+        self.reader = hiredis.Reader()
+        self.name = worker_name().encode()
+        self.socket = socket.socket(socket.AF_UNIX)
+        self.socket.connect(str(address))
+
+    def call(self, *commands: tuple[bytes | int, ...]) -> Any:
+        """Pipeline the commands and return the last reply."""
+        self.socket.sendall(b"".join(map(self.pack, commands)))
+        for _ in commands:
+            while (reply := self.reader.gets()) is False:
+                data = self.socket.recv(65536)
+                expect(bool(data), "Redis closed the connection")
+                self.reader.feed(data)
+            if isinstance(reply, Exception):
+                raise reply
+        return reply
+
+    def enqueue(self, payloads: Sequence[bytes]) -> None:
+        self.call(*[(b"XADD", STREAM, b"*", FIELD, payload) for payload in payloads])
+
+    def lease(self, n: int) -> Sequence[Lease]:
+        reply = self.call((b"XREADGROUP", b"GROUP", GROUP, self.name, b"COUNT", n, b"STREAMS", STREAM, b">"))
+        return [(entry_id, fields[1]) for entry_id, fields in reply[0][1]] if reply else []
+
+    def complete(self, leases: Sequence[Lease]) -> None:
+        acknowledged = self.call((b"XACK", STREAM, GROUP, *[entry_id for entry_id, _ in leases]))
+        expect(acknowledged == len(leases), "XACK skipped a job")
+
+    def remaining(self) -> int:
+        (fields,) = self.call((b"XINFO", b"GROUPS", STREAM))
+        return sum(fields[fields.index(name) + 1] for name in (b"pending", b"lag"))
+
+    def close(self) -> None:
+        self.socket.close()

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 
-from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect
+from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, PeerFailed, Settings
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope, build_info
 
 SCOPE = Scope.named("peers")
@@ -55,7 +55,8 @@ class TelhaClient(Client):
             self.queue.complete(leases[0][0])
         else:
             for outcome in self.queue.complete_many([job for job, _ in leases]):
-                expect(not isinstance(outcome, Exception), f"complete_many: {outcome}")
+                if isinstance(outcome, Exception):
+                    raise PeerFailed(f"complete_many: {outcome}")
 
     def remaining(self) -> int:
         counts = self.queue.counts(SCOPE)

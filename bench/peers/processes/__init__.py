@@ -1,0 +1,1 @@
+"""Compare queues that several client processes use at once."""
