@@ -129,7 +129,7 @@ check-headers:
 check-types:
 	@python -m mypy
 check-stubs: compile
-	@python -m mypy.stubtest telha_queue._codec telha_queue._keeper telha_queue._rocks telha_queue._facade telha_queue._wire
+	@python -m mypy.stubtest $(patsubst ext/%.pyx,telha_queue.%,$(wildcard ext/*.pyx))
 check-nogil:
 	@python scripts/check_nogil.py
 check-layers:

@@ -31,7 +31,7 @@ ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
-MODULES = ("_rocks", "_codec", "_facade", "_keeper", "_wire") if os.environ.get("TELHA_COMPILE") != "0" else ()
+MODULES = ("_rocks", "_codec", "_facade", "_loop", "_channel", "_keeper", "_wire")
 ROCKSDB_SCRIPT = "scripts/build-rocksdb.sh"
 PACKAGES_SCRIPT = "scripts/system-packages.sh"
 
@@ -204,7 +204,7 @@ if __name__ == "__main__":
             "use a Linux container, a VM or WSL 2"
         )
     setup(
-        ext_modules=[extension(name) for name in MODULES],
+        ext_modules=[extension(name) for name in MODULES if os.environ.get("TELHA_COMPILE") != "0"],
         cmdclass={"build_ext": BuildExt},
         options={"build": {"build_base": BUILD}, "build_ext": {"parallel": os.cpu_count()}},
     )

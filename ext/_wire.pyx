@@ -13,8 +13,11 @@ from libc.stdint cimport uint32_t, uint64_t, uint8_t
 from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
-from record.keys cimport JOB_ID_BYTES, KEY_BYTES, LEASED, SCOPE_BYTES, key_state
-from record.record cimport Bytes, archived_row_of, kind_of, row_of
+from python.packed cimport (
+    Input, decode_cached, is_plain, put_bytes, put_record, put_u32, read_bytes, read_record, read_u32,
+)
+from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
+from record.record cimport Bytes, kind_of
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, LeaseToken
 
@@ -30,49 +33,11 @@ cdef extern from "Python.h":
     void reset_tuple_hash(object value) noexcept
 
 cdef enum:
-    IS_ARCHIVED = 1
-    IS_NEW = 2
     NIL = 0xC0  # MessagePack nil
     KIND = 0  # KIND through IDEMPOTENCY_KEY are field indexes in JobSpec
     PAYLOAD = 1
     PRIORITY = 2
     IDEMPOTENCY_KEY = 5
-
-
-cdef struct Input:
-    const char* pos
-    const char* end
-
-
-cdef inline void _put_bytes(string* out, const char* data, size_t size) noexcept:
-    out.append(data, size)
-
-
-cdef inline void _put_u32(string* out, uint32_t number) noexcept:
-    out.append(<const char*>&number, sizeof(number))
-
-
-cdef inline const char* _read_bytes(Input* packed, uint64_t size) except NULL:
-    """Consume `size` bytes and return a pointer to them."""
-    cdef const char* pos = packed.pos
-    if size > <uint64_t>(packed.end - pos):
-        raise ValueError("packed data is truncated")
-    packed.pos += size
-    return pos
-
-
-cdef inline uint32_t _read_u32(Input* packed) except? 0xFFFFFFFF:
-    cdef uint32_t number
-    memcpy(&number, _read_bytes(packed, sizeof(number)), sizeof(number))
-    return number
-
-
-cdef inline str _decode_cached(const char* pos, uint32_t size, Input* last, str text):
-    """Decode UTF-8, or reuse `text` if the bytes equal `last`. Most items in a batch repeat the same string."""
-    if last.pos == NULL or last.end - last.pos != <Py_ssize_t>size or memcmp(last.pos, pos, size) != 0:
-        text = PyUnicode_DecodeUTF8(pos, <Py_ssize_t>size, NULL)
-        last.pos, last.end = pos, pos + size
-    return text
 
 
 cdef inline Input _input_of(bytes data) noexcept:
@@ -88,23 +53,12 @@ def pack_jobs(list records not None, bint require_payloads=False):
     Returns None if an item is not a JobRecord, or if `require_payloads` is set and a payload is stored separately.
     """
     cdef string out
-    cdef JobRecord record
-    cdef Bytes value
-    cdef uint8_t flags
-    for item in records:
-        if type(item) is not JobRecord:
+    for record in records:
+        if type(record) is not JobRecord:
             return None
-        record = <JobRecord>item
-        if record._row.is_null():
-            record.view()  # raises the error for an uninitialized record
-        if require_payloads and _has_external_payload(record._row.value()):
+        put_record(&out, <JobRecord>record)
+        if require_payloads and _has_external_payload((<JobRecord>record)._row.value()):
             return None
-        value = record._row.value()
-        flags = <uint8_t>(record._row.is_archived() * IS_ARCHIVED + record._is_new * IS_NEW)
-        _put_bytes(&out, <const char*>&flags, 1)
-        _put_u32(&out, <uint32_t>value.size)
-        _put_bytes(&out, record._row.key(), KEY_BYTES)
-        _put_bytes(&out, value.data, value.size)
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
@@ -118,22 +72,8 @@ def unpack_jobs(bytes data not None, source, bint is_trusted=False):
     """Reverse `pack_jobs`. Raises CorruptRecord; `is_trusted` defers that check to first access for unleased jobs."""
     cdef Input packed = _input_of(data)
     cdef list records = []
-    cdef JobRecord record
-    cdef Bytes value
-    cdef uint8_t flags
-    cdef const char* key
     while packed.pos != packed.end:
-        flags = <uint8_t>_read_bytes(&packed, 1)[0]
-        value.size = _read_u32(&packed)
-        key = _read_bytes(&packed, KEY_BYTES)
-        value.data = _read_bytes(&packed, value.size)
-        record = JobRecord.__new__(JobRecord)
-        record._row = archived_row_of(key, value) if flags & IS_ARCHIVED else row_of(key, value)
-        record._is_new = (flags & IS_NEW) != 0
-        record._source = source
-        if not is_trusted or key_state(key) == LEASED:
-            record.view()  # validate now: lease operations read the row without checking it
-        records.append(record)
+        records.append(read_record(&packed, source, is_trusted))
     return records
 
 
@@ -145,11 +85,11 @@ def pack_tokens(tokens not None):
         token = <LeaseToken?>item
         if token.scope_key == NULL or token.worker.size > 255:
             raise ValueError("a packed token must have a scope and a worker_id of at most 255 bytes")
-        _put_bytes(&out, token.scope_key, SCOPE_BYTES)
-        _put_bytes(&out, token.id_bytes, JOB_ID_BYTES)
-        _put_bytes(&out, <const char*>&token.lease_generation, sizeof(uint64_t))
-        _put_u32(&out, <uint32_t>token.worker.size)
-        _put_bytes(&out, token.worker.data, token.worker.size)
+        put_bytes(&out, token.scope_key, SCOPE_BYTES)
+        put_bytes(&out, token.id_bytes, JOB_ID_BYTES)
+        put_bytes(&out, <const char*>&token.lease_generation, sizeof(uint64_t))
+        put_u32(&out, <uint32_t>token.worker.size)
+        put_bytes(&out, token.worker.data, token.worker.size)
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
@@ -166,11 +106,11 @@ def unpack_tokens(bytes data not None):
     cdef uint64_t generation
     last_worker.pos = last_worker.end = NULL
     while packed.pos != packed.end:
-        scope_key = _read_bytes(&packed, SCOPE_BYTES)
-        job_id = _read_bytes(&packed, JOB_ID_BYTES)
-        memcpy(&generation, _read_bytes(&packed, sizeof(generation)), sizeof(generation))
-        size = _read_u32(&packed)
-        worker = _decode_cached(_read_bytes(&packed, size), size, &last_worker, worker)
+        scope_key = read_bytes(&packed, SCOPE_BYTES)
+        job_id = read_bytes(&packed, JOB_ID_BYTES)
+        memcpy(&generation, read_bytes(&packed, sizeof(generation)), sizeof(generation))
+        size = read_u32(&packed)
+        worker = decode_cached(read_bytes(&packed, size), size, &last_worker, worker)
         if scope is None or memcmp(PyBytes_AS_STRING(scope), scope_key, SCOPE_BYTES) != 0:
             scope = PyBytes_FromStringAndSize(scope_key, SCOPE_BYTES)
         tokens.append(LeaseToken(scope, PyBytes_FromStringAndSize(job_id, JOB_ID_BYTES), worker, generation))
@@ -185,23 +125,16 @@ def pack_new_jobs(jobs not None):
     cdef uint8_t sizes[3]
     for item in jobs:
         job = <NewJob?>item
-        if (
-            job.not_before_us != -1
-            or job.attempt_limit != -1
-            or job.expires_at_us != -1
-            or job.headers_value is not None
-            or job.unique_key is not None
-            or job.depends_on is not None
-        ):
+        if not is_plain(job):
             return None
         kind = job.kind.encode()
         key = b"" if job.idempotency_key is None else job.idempotency_key.encode()
         sizes[0], sizes[1], sizes[2] = job.priority, <uint8_t>PyBytes_GET_SIZE(kind), <uint8_t>PyBytes_GET_SIZE(key)
-        _put_bytes(&out, <const char*>sizes, 3)
-        _put_u32(&out, <uint32_t>PyBytes_GET_SIZE(job.payload))
-        _put_bytes(&out, PyBytes_AS_STRING(kind), PyBytes_GET_SIZE(kind))
-        _put_bytes(&out, PyBytes_AS_STRING(key), PyBytes_GET_SIZE(key))
-        _put_bytes(&out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
+        put_bytes(&out, <const char*>sizes, 3)
+        put_u32(&out, <uint32_t>PyBytes_GET_SIZE(job.payload))
+        put_bytes(&out, PyBytes_AS_STRING(kind), PyBytes_GET_SIZE(kind))
+        put_bytes(&out, PyBytes_AS_STRING(key), PyBytes_GET_SIZE(key))
+        put_bytes(&out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
@@ -220,14 +153,14 @@ def unpack_new_jobs(bytes data not None, defaults not None):
     cdef uint32_t payload_size
     last_kind.pos = last_kind.end = NULL
     while packed.pos != packed.end:
-        sizes = _read_bytes(&packed, 3)
+        sizes = read_bytes(&packed, 3)
         kind_size, key_size = <uint8_t>sizes[1], <uint8_t>sizes[2]
-        payload_size = _read_u32(&packed)
-        fields[KIND] = kind = _decode_cached(_read_bytes(&packed, kind_size), kind_size, &last_kind, kind)
+        payload_size = read_u32(&packed)
+        fields[KIND] = kind = decode_cached(read_bytes(&packed, kind_size), kind_size, &last_kind, kind)
         fields[IDEMPOTENCY_KEY] = (
-            PyUnicode_DecodeUTF8(_read_bytes(&packed, key_size), key_size, NULL) if key_size else None
+            PyUnicode_DecodeUTF8(read_bytes(&packed, key_size), key_size, NULL) if key_size else None
         )
-        fields[PAYLOAD] = PyBytes_FromStringAndSize(_read_bytes(&packed, payload_size), payload_size)
+        fields[PAYLOAD] = PyBytes_FromStringAndSize(read_bytes(&packed, payload_size), payload_size)
         fields[PRIORITY] = <uint8_t>sizes[0]
         specs.append(_make_named_tuple(type(defaults), fields))
     return specs

@@ -12,7 +12,7 @@ FOLDERS = ("record", "storage", "cache", "store", "ops", "fsck", "keeper", "pyth
 SOURCES = sorted(path for path in EXT.rglob("*") if path.suffix in (".hpp", ".pxd", ".pyx"))
 # Attribute layouts of the extension types. They belong to the python/ layer.
 TYPE_DECLARATIONS = sorted((ROOT / "telha_queue").glob("*.pxd"))
-EXTERNAL_PACKAGES = ("cpython", "cython", "libc", "libcpp")
+EXTERNAL_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")
 
 
 def layer(path: Path) -> int:

@@ -28,7 +28,8 @@ TOTALS = {
 KNOWN_GAP = "known gap"
 """The prefix of counters for known, unfixed problems. They qualify a pass instead of failing the harness."""
 SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx"}
-OUTER_LAYERS = {"__init__.py", "_wire.pyx", "cli", "client", "server", "wire", "render", "worker"}
+OUTER_LAYERS = {"__init__.py", "_channel.pyx", "_loop.pyx", "_wire.pyx"}
+OUTER_LAYERS |= {"cli", "client", "server", "shared", "wire", "render", "worker"}
 """Path components of code that the embedded queue does not depend on."""
 Row = dict[str, Any]
 

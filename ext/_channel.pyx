@@ -1,0 +1,415 @@
+# cython: freethreading_compatible=True
+"""Frames and values of the shared-mode protocol, and the client end of its socket. Does not link RocksDB.
+
+docs/internals/shared-protocol.md specifies the format. Input is untrusted, so every length is checked against the
+remaining bytes. telha_queue/shared/values.py converts the types that have no tag of their own.
+"""
+
+cimport cython
+from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
+from cpython.exc cimport PyErr_CheckSignals
+from cpython.unicode cimport PyUnicode_DecodeUTF8
+from libc.errno cimport EAGAIN, EINTR, errno
+from libc.stdint cimport INT32_MAX, INT64_MAX, SIZE_MAX, UINT32_MAX, int64_t, uint32_t, uint64_t, uint8_t
+from libc.string cimport memcpy
+from libcpp.string cimport string
+
+from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
+from python.sockets cimport POLLIN, POLLOUT, poll, pollfd, receive_some, send_some
+from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
+from telha_queue._codec cimport JobRecord
+from telha_queue._facade cimport LeaseToken, NewJob
+
+from os import strerror
+
+from telha_queue.errors import PayloadTooLarge
+from telha_queue.shared.values import from_fields, to_fields
+
+cdef extern from *:
+    bint PyUnicode_IS_COMPACT_ASCII(object text) noexcept
+    void* PyUnicode_DATA(object text) noexcept
+
+cdef enum:
+    MAX_DEPTH = 16
+    MAX_REQUEST_VALUES = 250_000  # bounds the memory of a decoded request; the largest transaction has under 100,000
+    FIRST_READ_BYTES = 4096
+
+
+@cython.final
+cdef class Channel:
+    """The client end of a connection to the owner. For one thread at a time.
+
+    When the socket has made no progress for `poll_ms`, a call runs `wait(descriptor, is_writing)` and continues, or
+    raises TimeoutError if `wait` is None. Another thread can end a call by shutting down `sock`.
+    """
+
+    cdef readonly object sock
+    cdef readonly bint is_usable  # False during a call, and after one that did not read its reply
+    cdef public object greeting
+    cdef public object source  # from which the returned records load scope names, large payloads and large results
+    cdef public object wait
+    cdef public int poll_ms
+    cdef public size_t max_request_bytes
+    cdef object _fileno
+    cdef string _request
+    cdef string _reply  # its size is the capacity for reading
+    cdef object __weakref__
+
+    def __init__(self, sock, wait=None):
+        timeout_secs = sock.gettimeout()
+        self.sock = sock
+        self._fileno = sock.fileno
+        self.wait = wait
+        self.poll_ms = -1 if timeout_secs is None else int(min(1000 * timeout_secs, INT32_MAX))
+        self.max_request_bytes = MAX_REQUEST_BYTES
+        self.is_usable = True
+
+    cpdef call(self, str method, tuple args, tuple call_id=None):
+        """Run a method in the owner and return its result or raise its error. Raises ConnectionError if broken."""
+        cdef size_t limit_bytes = min(self.max_request_bytes, <size_t>MAX_REQUEST_BYTES)
+        if not self.is_usable:
+            raise ConnectionError("the connection is closed, or an earlier call did not finish")
+        try:
+            write_frame(&self._request, (method, args, call_id))
+            if self._request.size() > limit_bytes:
+                raise PayloadTooLarge("the request", size_bytes=self._request.size(), limit_bytes=limit_bytes)
+            self.is_usable = False
+            self._send()
+        finally:
+            recycle(&self._request, READ_BYTES)
+        return self.receive()
+
+    cpdef receive(self):
+        """Read one reply, such as the greeting, and return its result or raise its error."""
+        cdef size_t size
+        self.is_usable = False
+        size = self._read_frame()
+        try:
+            is_ok, result = _decode(self._reply.data() + HEADER_BYTES, size - HEADER_BYTES, self.source, True)
+        except (TypeError, ValueError) as error:
+            raise ConnectionError(f"the owner sent a malformed reply: {error}") from None
+        if self._reply.size() > READ_BYTES:
+            recycle(&self._reply, 0)
+        self.is_usable = True
+        if is_ok:
+            return result
+        raise result
+
+    def fileno(self):
+        """Return the socket's descriptor, or -1 if it is closed."""
+        return self._fileno()
+
+    def close(self):
+        """Close the socket."""
+        self.is_usable = False
+        self.sock.close()
+
+    cdef int _descriptor(self) except -1:
+        """Not cached: a signal handler or `wait` may close the socket, and its number may then be reused."""
+        cdef int descriptor = self._fileno()
+        if descriptor < 0:
+            raise ConnectionError("the connection is closed")
+        return descriptor
+
+    cdef int _send(self) except -1:
+        cdef size_t sent = 0
+        cdef Py_ssize_t count
+        while True:
+            count = send_some(self._descriptor(), self._request.data() + sent, self._request.size() - sent)
+            sent += _transferred(count)
+            if sent == self._request.size():
+                return 0
+            self._wait_for(POLLOUT)
+
+    cdef size_t _read_frame(self) except 0:
+        cdef size_t size = 0
+        cdef size_t expected = SIZE_MAX
+        cdef Py_ssize_t count
+        while size < expected:
+            if size == self._reply.size():
+                self._reply.resize(max(2 * size, <size_t>FIRST_READ_BYTES))
+            # A blocking recv would also be woken, in vain, when the owner reads the request.
+            self._wait_for(POLLIN)
+            count = receive_some(self._descriptor(), &self._reply[size], self._reply.size() - size)
+            size += _transferred(count)
+            expected = frame_bytes(self._reply.data(), size)
+        return size
+
+    cdef int _wait_for(self, short events) except -1:
+        cdef pollfd request
+        cdef int timeout_ms, ready, error
+        while True:
+            PyErr_CheckSignals()
+            request.fd, request.events, timeout_ms = self._descriptor(), events, self.poll_ms
+            with nogil:
+                ready = poll(&request, 1, timeout_ms)
+                error = errno
+            if ready > 0:
+                return 0
+            if ready < 0:
+                if error != EINTR:
+                    raise ConnectionError(error, strerror(error))
+            elif self.wait is None:
+                raise TimeoutError(f"the owner did not respond within {timeout_ms} ms")
+            else:
+                self.wait(request.fd, events == POLLOUT)
+
+
+cdef inline size_t _transferred(Py_ssize_t count) except? 0:
+    if count > 0:
+        return <size_t>count
+    if count == -EAGAIN:
+        return 0
+    raise ConnectionError(-count, strerror(-count)) if count else ConnectionError("the owner closed the connection")
+
+
+def encode(value):
+    """Encode a value, without a frame header. Raises TypeError for an unsupported type."""
+    cdef string out
+    _put(&out, value, 0)
+    return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
+
+
+def decode(bytes data not None, source=None):
+    """Reverse `encode`, with the checks that apply to a request. Raises ValueError, TypeError or CorruptRecord."""
+    return _decode(PyBytes_AS_STRING(data), <size_t>PyBytes_GET_SIZE(data), source, False)
+
+
+# Frames.
+
+
+cdef size_t frame_bytes(const char* data, size_t size) noexcept:
+    """Return the size of the frame at `data`, including its header, or SIZE_MAX if the header is incomplete."""
+    cdef uint32_t body_bytes
+    if size < HEADER_BYTES:
+        return SIZE_MAX
+    memcpy(&body_bytes, data, HEADER_BYTES)
+    return <size_t>body_bytes + HEADER_BYTES
+
+
+cdef int write_frame(string* out, value) except -1:
+    """Replace the contents of `out` with the frame for a value."""
+    out.clear()
+    return _put_sized(out, value, 0)
+
+
+cdef object read_request(const char* frame, size_t size):
+    """Decode a complete, untrusted frame."""
+    return _decode(frame + HEADER_BYTES, size - HEADER_BYTES, None, False)
+
+
+cdef void recycle(string* buffer, size_t kept_bytes) noexcept:
+    """Empty a buffer, and free its memory if that exceeds `kept_bytes`."""
+    cdef string empty
+    buffer.clear()
+    if buffer.capacity() > kept_bytes:
+        buffer.swap(empty)
+
+
+# Encoding.
+
+
+cdef int _put(string* out, value, int depth) except -1:
+    cdef double real
+    cls = type(value)
+    if depth > MAX_DEPTH:
+        raise ValueError(f"values are nested more than {MAX_DEPTH} levels deep")
+    if value is None:
+        out.push_back(c"N")
+    elif cls is bool:
+        out.push_back(c"T" if value is True else c"F")
+    elif cls is int:
+        if value > INT64_MAX:
+            out.push_back(c"u")
+            _put_u64(out, value)
+        else:
+            out.push_back(c"i")
+            _put_u64(out, <uint64_t><int64_t>value)
+    elif cls is bytes:
+        out.push_back(c"b")
+        _put_span(out, PyBytes_AS_STRING(value), PyBytes_GET_SIZE(value))
+    elif cls is str:
+        out.push_back(c"s")
+        _put_text(out, <str>value)
+    elif cls is tuple or cls is list:
+        out.push_back(c"(" if cls is tuple else c"[")
+        put_u32(out, <uint32_t>len(value))
+        for item in value:
+            _put(out, item, depth + 1)
+    elif cls is JobRecord:
+        out.push_back(c"R")
+        put_record(out, <JobRecord>value)
+    elif cls is LeaseToken:
+        _put_token(out, <LeaseToken>value)
+    elif cls is NewJob and is_plain(<NewJob>value):
+        _put_plain_job(out, <NewJob>value)
+    elif cls is float:
+        real = value
+        out.push_back(c"d")
+        out.append(<const char*>&real, sizeof(real))
+    elif cls is dict:
+        out.push_back(c"{")
+        put_u32(out, <uint32_t>len(value))
+        for key, item in (<dict>value).items():
+            _put(out, key, depth + 1)
+            _put(out, item, depth + 1)
+    else:
+        out.push_back(c"O")
+        _put_sized(out, to_fields(value), depth + 1)
+    return 0
+
+
+cdef int _put_sized(string* out, value, int depth) except -1:
+    cdef size_t start = out.size()
+    cdef uint32_t size = 0
+    put_u32(out, size)
+    _put(out, value, depth)
+    if out.size() > UINT32_MAX:
+        raise PayloadTooLarge("the message", size_bytes=out.size(), limit_bytes=UINT32_MAX)
+    size = <uint32_t>(out.size() - start - sizeof(size))
+    memcpy(&out[0][start], &size, sizeof(size))
+    return 0
+
+
+cdef inline int _put_u64(string* out, uint64_t number) except -1:
+    out.append(<const char*>&number, sizeof(number))
+    return 0
+
+
+cdef inline int _put_span(string* out, const char* data, Py_ssize_t size) except -1:
+    put_u32(out, <uint32_t>size)
+    out.append(data, <size_t>size)
+    return 0
+
+
+cdef int _put_text(string* out, str text) except -1:
+    if PyUnicode_IS_COMPACT_ASCII(text):
+        return _put_span(out, <const char*>PyUnicode_DATA(text), len(text))
+    encoded = text.encode("utf-8", "surrogatepass")  # a path may contain surrogates
+    return _put_span(out, PyBytes_AS_STRING(encoded), PyBytes_GET_SIZE(encoded))
+
+
+cdef int _put_token(string* out, LeaseToken token) except -1:
+    if token.id_bytes == NULL:
+        raise TypeError("LeaseToken is not initialized")
+    out.push_back(c"L")
+    out.push_back(<char>(token.scope_key != NULL))
+    if token.scope_key != NULL:
+        out.append(token.scope_key, <size_t>SCOPE_BYTES)
+    out.append(token.id_bytes, <size_t>JOB_ID_BYTES)
+    _put_u64(out, token.lease_generation)
+    return _put_span(out, token.worker.data, <Py_ssize_t>token.worker.size)
+
+
+cdef int _put_plain_job(string* out, NewJob job) except -1:
+    out.push_back(c"J")
+    out.push_back(<char>job.priority)
+    _put_text(out, job.kind)
+    _put_span(out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
+    return _put(out, job.idempotency_key, 0)
+
+
+# Decoding.
+
+
+cdef object _decode(const char* data, size_t size, source, bint is_trusted):
+    cdef _Reader reader = _Reader.__new__(_Reader)
+    reader.rest.pos, reader.rest.end = data, data + size
+    reader.source = source
+    reader.is_trusted = is_trusted
+    reader.values_left = size if is_trusted else <size_t>MAX_REQUEST_VALUES
+    value = reader.value(0)
+    if reader.rest.pos != reader.rest.end:
+        raise ValueError("unexpected bytes follow the value")
+    return value
+
+
+@cython.final
+@cython.internal
+@cython.no_gc
+cdef class _Reader:
+    cdef Input rest
+    cdef Input last_name_bytes
+    cdef str last_name
+    cdef object source
+    cdef bint is_trusted
+    cdef size_t values_left
+
+    cdef object value(self, int depth):
+        cdef char tag = read_bytes(&self.rest, 1)[0]
+        cdef uint32_t size
+        cdef double real
+        cdef const char* start
+        if depth > MAX_DEPTH or self.values_left == 0:
+            raise ValueError("too many values, or values that are nested too deeply")
+        self.values_left -= 1
+        if tag == c"N":
+            return None
+        if tag == c"T" or tag == c"F":
+            return tag == c"T"
+        if tag == c"i":
+            return <int64_t>self.u64()
+        if tag == c"u":
+            return self.u64()
+        if tag == c"d":
+            memcpy(&real, read_bytes(&self.rest, sizeof(real)), sizeof(real))
+            return real
+        if tag == c"R":
+            return read_record(&self.rest, self.source, self.is_trusted)
+        if tag == c"L":
+            return self.token()
+        if tag == c"J":
+            return self.plain_job(depth)
+        size = read_u32(&self.rest)
+        if tag == c"b":
+            return self.take(size)
+        if tag == c"s":
+            return PyUnicode_DecodeUTF8(read_bytes(&self.rest, size), size, "surrogatepass")
+        if tag == c"(":
+            return tuple(self.values(size, depth))
+        if tag == c"[":
+            return self.values(size, depth)
+        if tag == c"{":
+            items = self.values(2 * <size_t>size, depth)
+            return dict(zip(items[::2], items[1::2]))
+        if tag == c"O":
+            start = self.rest.pos
+            fields = self.value(depth + 1)
+            if type(fields) is not tuple or self.rest.pos - start != <Py_ssize_t>size:
+                raise ValueError("an object must be a tuple of the stated size")
+            return from_fields(*fields)
+        raise ValueError(f"unknown tag {<uint8_t>tag}")
+
+    cdef list values(self, size_t count, int depth):
+        cdef list items = []
+        while <size_t>len(items) < count:
+            items.append(self.value(depth + 1))
+        return items
+
+    cdef uint64_t u64(self) except? 0:
+        cdef uint64_t number
+        memcpy(&number, read_bytes(&self.rest, sizeof(number)), sizeof(number))
+        return number
+
+    cdef bytes take(self, uint32_t size):
+        return PyBytes_FromStringAndSize(read_bytes(&self.rest, size), size)
+
+    cdef str name(self):
+        cdef uint32_t size = read_u32(&self.rest)
+        self.last_name = decode_cached(read_bytes(&self.rest, size), size, &self.last_name_bytes, self.last_name)
+        return self.last_name
+
+    cdef object token(self):
+        scope = self.take(SCOPE_BYTES) if read_bytes(&self.rest, 1)[0] else None
+        job_id = self.take(JOB_ID_BYTES)
+        generation = self.u64()
+        return LeaseToken(scope, job_id, self.name(), generation)
+
+    cdef NewJob plain_job(self, int depth):
+        cdef NewJob job = NewJob.__new__(NewJob)
+        job.not_before_us = job.attempt_limit = job.expires_at_us = -1
+        job.priority = <uint8_t>read_bytes(&self.rest, 1)[0]
+        job.kind = self.name()
+        job.payload = self.take(read_u32(&self.rest))
+        job.idempotency_key = self.value(depth + 1)
+        return job

@@ -1,0 +1,357 @@
+# cython: freethreading_compatible=True
+"""The event loop of the shared-mode service: reads requests, validates and runs them, and sends the replies.
+
+telha_queue/shared/service.py accepts the connections and runs slow calls in other threads. Does not link RocksDB.
+"""
+
+cimport cython
+from cpython.bytes cimport PyBytes_GET_SIZE
+from libc.errno cimport EAGAIN
+from libc.stdint cimport SIZE_MAX, int64_t
+from libcpp.string cimport string
+from posix.time cimport CLOCK_MONOTONIC, clock_gettime, timespec
+
+from python.packed cimport is_plain
+from python.sockets cimport POLLIN, pollfd, ppoll, receive_some, send_some
+from telha_queue._channel cimport MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame
+from telha_queue._facade cimport LeaseToken, NewJob
+
+import select
+
+from telha_queue._facade import new_job
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
+from telha_queue.errors import InvalidArgument, InvalidType, JobError, PayloadTooLarge, UnsupportedByEngine, short_repr
+
+cdef extern from "<sys/epoll.h>" nogil:
+    enum:
+        EPOLLIN
+        EPOLLOUT
+    struct epoll_event:
+        int fd "data.fd"
+    int epoll_wait(int poller, epoll_event* events, int count, int timeout_ms)
+
+cdef enum:
+    MAX_EVENTS = 64
+    KEPT_BYTES = 32 << 10  # the most memory that an idle connection keeps
+    MAX_GATHER_NS = 1_000_000
+
+cdef enum State:
+    READING
+    RUNNING
+    WRITING
+    CLOSED
+
+
+@cython.final
+cdef class Route:
+    """How to validate and run one method.
+
+    `checks` has one function per argument, which returns the value to use; None stands for the owner's current time.
+    If `function` is None, the engine's method of the same name runs.
+    """
+
+    cdef readonly str name
+    cdef tuple checks
+    cdef object function
+    cdef bint is_inline
+
+    def __init__(self, str name not None, tuple checks not None, function, bint is_inline):
+        self.name, self.checks, self.function, self.is_inline = name, checks, function, is_inline
+
+
+@cython.final
+cdef class Connection:
+    """A client's socket. It buffers one frame at most: a partial request or an unsent reply."""
+
+    cdef object sock
+    cdef int descriptor
+    cdef State state
+    cdef string buffer
+    cdef size_t sent
+    cdef int64_t progress_ns  # when part of a frame was last transferred
+    cdef readonly Route route  # of the call that another thread is running, or None
+
+    @property
+    def is_busy(self):
+        """Whether a request has been read but not completely answered."""
+        return self.state == RUNNING or self.state == WRITING
+
+
+@cython.final
+cdef class Loop:
+    """Serves connections on one thread. Only `execute` may be called from other threads.
+
+    `offload(connection, route, args, call_id)` must arrange for `execute` and then `reply`. `on_close(connection)`
+    reports a disconnection. `on_error(method, error)` returns the JobError to send for an unexpected exception.
+    """
+
+    cdef readonly object poller
+    cdef int _poller
+    cdef object _queue, _offload, _on_close, _on_error
+    cdef dict _routes
+    cdef dict _connections
+    cdef list _other_ready
+    cdef list _held  # connections whose replies wait for the fsync
+    cdef bint _syncs
+    cdef Py_ssize_t _group_size
+    cdef int64_t _fsync_ns  # moving average
+    cdef char[READ_BYTES] _scratch
+
+    def __init__(self, queue, dict routes not None, offload, on_close, on_error):
+        self._queue, self._routes = queue, routes
+        self._offload, self._on_close, self._on_error = offload, on_close, on_error
+        self._connections, self._held = {}, []
+        self._syncs = queue.config.durability == "sync" and hasattr(queue._engine, "defer_sync")
+        self.poller = select.epoll()
+        self._poller = self.poller.fileno()
+
+    def add(self, sock):
+        """Take ownership of a socket and return its connection, which awaits a `reply`: the greeting."""
+        cdef Connection connection = Connection.__new__(Connection)
+        connection.sock, connection.descriptor, connection.state = sock, sock.fileno(), RUNNING
+        self.poller.register(sock, EPOLLIN)
+        self._connections[connection.descriptor] = connection
+        return connection
+
+    cpdef drop(self, Connection connection):
+        """Close a connection. Idempotent."""
+        if connection.state != CLOSED:
+            connection.state = CLOSED
+            recycle(&connection.buffer, 0)
+            del self._connections[connection.descriptor]
+            self.poller.unregister(connection.descriptor)  # a forked child may keep the socket open
+            connection.sock.close()
+            self._on_close(connection)
+
+    def drop_stalled(self, double secs):
+        """Close the connections that have been stuck in the middle of a frame for `secs`."""
+        cdef Connection connection
+        cdef int64_t limit_ns = _now_ns() - <int64_t>(secs * 1e9)
+        for connection in list(self._connections.values()):
+            if not connection.buffer.empty() and connection.progress_ns <= limit_ns:
+                self.drop(connection)
+
+    def run(self, int timeout_ms):
+        """Serve until the timeout, or until other descriptors in `poller` are ready. Returns those descriptors."""
+        cdef int64_t deadline_ns = _now_ns() + <int64_t>timeout_ms * 1_000_000
+        self._other_ready = []
+        while True:
+            self._serve_ready(timeout_ms)
+            if self._held:
+                self._commit()
+            timeout_ms = <int>((deadline_ns - _now_ns()) // 1_000_000)
+            if self._other_ready or timeout_ms <= 0:
+                return self._other_ready
+
+    cpdef tuple execute(self, Route route, tuple args, tuple call_id):
+        """Validate and run a call. Returns (True, result) or (False, error)."""
+        try:
+            args = self._validate(route, args)
+            engine = self._queue._engine  # the server replaces it with a wrapper that counts calls
+            function = getattr(engine, route.name) if route.function is None else route.function
+            if call_id is None or not hasattr(engine, "begin_call"):
+                return True, function(*args)
+            engine.begin_call(*call_id)
+            try:
+                return True, function(*args)
+            finally:
+                engine.end_call()
+        except JobError as error:
+            return False, error
+        except Exception as error:
+            return False, self._on_error(route.name, error)
+
+    cpdef reply(self, Connection connection, tuple outcome):
+        """Send the outcome of a call, unless the connection is closed."""
+        connection.route = None
+        self._encode(connection, outcome)
+        self._write(connection)
+
+    cdef tuple _validate(self, Route route, tuple args):
+        cdef Py_ssize_t i
+        if len(args) != len(route.checks):
+            raise InvalidArgument(f"{route.name} takes {len(route.checks)} arguments, not {len(args)}")
+        try:
+            return tuple([
+                self._queue._now_us() if route.checks[i] is None else route.checks[i](args[i]) for i in range(len(args))
+            ])
+        except JobError:
+            raise
+        except (AttributeError, LookupError, TypeError, ValueError) as error:
+            raise InvalidType(f"malformed argument of {route.name}: {short_repr(error)}") from None
+
+    cdef int _serve_ready(self, int timeout_ms) except -2:
+        """Wait for events, handle them and return their number, or -1 after a signal."""
+        cdef epoll_event[MAX_EVENTS] events
+        cdef int poller = self._poller
+        cdef int count, i, descriptor
+        cdef Connection connection
+        with nogil:
+            count = epoll_wait(poller, events, MAX_EVENTS, timeout_ms)
+        for i in range(count):
+            descriptor = events[i].fd
+            connection = self._connections.get(descriptor)
+            if connection is None:
+                self._other_ready.append(descriptor)
+            elif connection.state == READING:
+                self._read(connection)
+            elif connection.state == WRITING:
+                self._write(connection)
+            else:  # the client has disconnected, or has not waited for its reply
+                self.drop(connection)
+        return count
+
+    cdef _read(self, Connection connection):
+        cdef Py_ssize_t count = receive_some(connection.descriptor, self._scratch, READ_BYTES)
+        cdef size_t size, expected
+        cdef str method
+        cdef tuple args, call_id
+        if count <= 0:
+            return None if count == -EAGAIN else self.drop(connection)
+        try:
+            size = connection.buffer.append(self._scratch, <size_t>count).size()
+            expected = frame_bytes(connection.buffer.data(), size)
+            if size > expected or MAX_REQUEST_BYTES < expected < SIZE_MAX:
+                raise ValueError("invalid frame size")
+            if size < expected:
+                connection.progress_ns = _now_ns()
+                return
+            method, args, call_id = read_request(connection.buffer.data(), size)
+            if args is None or (call_id is not None and not _is_call_id(call_id)):
+                raise ValueError("invalid request")
+        except Exception:  # includes MemoryError
+            return self.drop(connection)
+        recycle(&connection.buffer, KEPT_BYTES)
+        connection.state = RUNNING
+        self._dispatch(connection, method, args, call_id)
+
+    cdef _dispatch(self, Connection connection, str method, tuple args, tuple call_id):
+        cdef Route route = self._routes.get(method)
+        if route is None:
+            message = f"the queue's owner has no method {short_repr(method)}; restart it with this version"
+            self.reply(connection, (False, UnsupportedByEngine(message)))
+        elif not route.is_inline:
+            connection.route = route
+            self._offload(connection, route, args, call_id)
+        elif self._syncs:
+            if not self._held:
+                self._queue._engine.defer_sync()
+            self._held.append(connection)  # even a read or an error may reveal a write that is not yet durable
+            self._encode(connection, self.execute(route, args, call_id))
+        else:
+            self.reply(connection, self.execute(route, args, call_id))
+
+    cdef _commit(self):
+        """Make the writes of this pass durable with one fsync, and then send the replies."""
+        cdef Connection connection
+        cdef int64_t start_ns
+        self._gather()
+        held, self._held = self._held, []
+        start_ns = _now_ns()
+        try:
+            self._queue._engine.sync_deferred()
+        except JobError as error:
+            for connection in held:
+                self._encode(connection, (False, error))
+        self._fsync_ns = min((7 * self._fsync_ns + _now_ns() - start_ns) // 8, <int64_t>MAX_GATHER_NS)
+        self._group_size = len(held)
+        for connection in held:
+            self._write(connection)
+
+    cdef _gather(self):
+        """Run further requests before the fsync. Waits up to one fsync's duration for as many as the last pass had."""
+        cdef int64_t deadline_ns = _now_ns() + self._fsync_ns
+        cdef int64_t limit_ns = deadline_ns + 4 * MAX_GATHER_NS
+        cdef pollfd request
+        cdef timespec timeout
+        request.fd, request.events, timeout.tv_sec = self._poller, <short>POLLIN, 0
+        while not self._other_ready and _now_ns() < limit_ns:
+            if self._serve_ready(0) <= 0:
+                timeout.tv_nsec = deadline_ns - _now_ns()
+                if len(self._held) >= self._group_size or timeout.tv_nsec <= 0:
+                    return
+                with nogil:
+                    ppoll(&request, 1, &timeout, NULL)  # epoll_wait counts whole milliseconds
+
+    cdef _encode(self, Connection connection, tuple outcome):
+        if connection.state == CLOSED:
+            return
+        connection.sent = 0
+        try:
+            write_frame(&connection.buffer, outcome)
+        except Exception as error:
+            write_frame(&connection.buffer, (False, self._on_error("encoding a reply", error)))
+
+    cdef _write(self, Connection connection):
+        cdef size_t remaining = connection.buffer.size() - connection.sent
+        cdef Py_ssize_t count
+        if connection.state == CLOSED:
+            return
+        count = send_some(connection.descriptor, connection.buffer.data() + connection.sent, remaining)
+        if count == <Py_ssize_t>remaining:
+            recycle(&connection.buffer, KEPT_BYTES)
+            if connection.state == WRITING:
+                self.poller.modify(connection.descriptor, EPOLLIN)
+            connection.state = READING
+        elif count >= 0 or count == -EAGAIN:
+            connection.sent += <size_t>max(count, 0)
+            connection.progress_ns = _now_ns()
+            if connection.state != WRITING:
+                self.poller.modify(connection.descriptor, EPOLLOUT)
+            connection.state = WRITING
+        else:
+            self.drop(connection)
+
+
+cdef inline int64_t _now_ns() noexcept:
+    cdef timespec now
+    clock_gettime(CLOCK_MONOTONIC, &now)
+    return now.tv_sec * 1_000_000_000 + now.tv_nsec
+
+
+cdef bint _is_call_id(tuple call_id) except -1:
+    slot, sequence, is_retry = call_id
+    return type(slot) is bytes and len(slot) == 16 and type(sequence) is int and <int64_t>sequence > 0 \
+        and type(is_retry) is bool
+
+
+# The checks that run for every job. telha_queue/shared/validation.py binds their leading arguments.
+
+
+def check_optional(check, value):
+    """Accept None, or apply `check`."""
+    return None if value is None else check(value)
+
+
+cpdef list check_each(check, values):
+    """Apply `check` to each item of a batch."""
+    if (type(values) is not list and type(values) is not tuple) or len(values) > MAX_BATCH_JOBS:
+        raise InvalidArgument(f"a batch must be a list of at most {MAX_BATCH_JOBS} items")
+    return [check(value) for value in values]
+
+
+def check_token(LeaseToken token not None):
+    """Accept any token. Its fields are only compared with the stored lease."""
+    return token
+
+
+def check_job(check_options, max_payload_bytes, NewJob job not None):
+    """Validate a job as `Queue.enqueue` does. A job with uncommon options is passed to `check_options` instead."""
+    if not is_plain(job):
+        return check_options(job)
+    return new_job(
+        job.kind, job.payload, job.priority, None, None, job.idempotency_key, None, None, None, None, None, None,
+        "hold", max_payload_bytes, 0
+    )
+
+
+def check_jobs(check, values):
+    """Apply `check` to each job of a batch, and limit their total size."""
+    cdef NewJob job
+    cdef Py_ssize_t size_bytes = 0
+    jobs = check_each(check, values)
+    for job in jobs:
+        size_bytes += PyBytes_GET_SIZE(job.payload)
+    if size_bytes > MAX_BATCH_BYTES:
+        raise PayloadTooLarge("the batch", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
+    return jobs

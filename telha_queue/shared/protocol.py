@@ -1,0 +1,108 @@
+"""What both ends of the shared-mode socket agree on: its name, the greeting and the methods.
+
+docs/internals/shared-protocol.md describes the protocol.
+"""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Callable
+from types import FunctionType
+from typing import Any, NamedTuple
+
+from telha_queue._channel import Channel as Channel
+from telha_queue._channel import decode as decode
+from telha_queue._channel import encode as encode
+from telha_queue.engines.interface import Engine
+from telha_queue.errors import ConfigError
+
+SOCKET_NAME = "shared.sock"
+PROTOCOL = 1
+"""Increment when the encoding, or the arguments or result of an existing method, change."""
+
+
+class Greeting(NamedTuple):
+    """The owner's first message. Every protocol starts with the same three fields; unknown last fields are ignored."""
+
+    protocol: int
+    version: str
+    pid: int
+    role: str
+    settings: dict[str, Any]
+    """The fields of the owner's `QueueConfig`."""
+    now_us: int
+    instance: bytes
+    """Random, and different for each `Service`."""
+
+
+class Method(NamedTuple):
+    """An engine method that clients can call. All arguments are positional and required."""
+
+    parameters: tuple[str, ...]
+    writes: bool
+    """Running it twice could have a different effect or result, so the call needs a call id."""
+    is_inline: bool
+    """It is quick enough to run on the owner's event loop."""
+
+
+_INLINE_WRITES = {
+    *("enqueue", "enqueue_many", "lease_next", "lease_many", "extend", "extend_many", "checkpoint", "progress"),
+    *("stats", "complete", "complete_many", "complete_and_lease", "fail", "fail_many", "release", "transact"),
+}
+_INLINE_READS = {
+    *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
+    *("wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows"),
+}
+_REPEATABLE = {
+    *_INLINE_READS,
+    *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
+    *("wait_ready", "wait_finished", "next_due_us", "archived_estimate"),
+    *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
+}
+PROPERTIES = ("failure", "recovered", "corrupt_rows")
+"""Attributes of the engine, which are read by a call without arguments."""
+_PARAMETERS: dict[str, tuple[str, ...]] = {
+    **{
+        name: function.__code__.co_varnames[1 : function.__code__.co_argcount]
+        for name, function in vars(Engine).items()
+        if isinstance(function, FunctionType) and not name.startswith("_") and name not in ("renewer", "close")
+    },
+    **dict.fromkeys(("load_payload", "load_result"), ("job_id",)),
+    **dict.fromkeys((*PROPERTIES, "now_us"), ()),
+}
+METHODS = {
+    name: Method(parameters, name not in _REPEATABLE, name in _INLINE_WRITES or name in _INLINE_READS)
+    for name, parameters in _PARAMETERS.items()
+}
+
+
+def greet(sock: socket.socket, wait: Callable[[int, bool], object] | None = None) -> Channel:
+    """Read the owner's greeting from a new connection and return the channel. Closes the socket on failure.
+
+    Raises:
+        ConnectionError: The owner closed the connection.
+        ConfigError: The owner uses another version of the protocol.
+        PermissionDenied: The owner runs as another user.
+        TooBusy: The owner cannot accept more connections.
+
+    """
+    try:
+        channel = Channel(sock, wait)
+        channel.greeting = _parse_greeting(channel.receive())
+    except BaseException:
+        sock.close()
+        raise
+    return channel
+
+
+def _parse_greeting(fields: tuple[Any, ...]) -> Greeting:
+    try:
+        protocol, version, pid = fields[:3]
+        if protocol == PROTOCOL:
+            return Greeting(*fields[: len(Greeting._fields)])
+    except (KeyError, TypeError, ValueError):
+        raise ConnectionError("the owner sent a malformed greeting") from None
+    raise ConfigError(
+        f"the queue's owner (process {pid}, telha-queue {version}) uses protocol {protocol}, but this process uses "
+        f"protocol {PROTOCOL}; stop the processes that use the queue and restart them with one version"
+    )

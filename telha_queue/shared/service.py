@@ -1,0 +1,241 @@
+"""Serves an open queue's engine to other processes of the same user, on a unix socket in the queue directory.
+
+One thread runs the compiled event loop of ext/_loop.pyx, which executes quick calls itself. A slow or blocking call
+runs in a thread that belongs to its connection, so it delays no other client.
+"""
+
+from __future__ import annotations
+
+import errno
+import logging
+import os
+import select
+import socket
+import struct
+import threading
+import time
+from collections import deque
+from collections.abc import Callable
+from contextlib import ExitStack, suppress
+from functools import partial
+from queue import SimpleQueue
+from typing import Any
+
+from telha_queue import __version__
+from telha_queue._loop import Connection, Loop, Route
+from telha_queue._process import reserve_standard_descriptors
+from telha_queue._unix_socket import SocketFile
+from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.queue import Queue
+from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
+from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
+
+STALL_SECS = 60.0
+"""A client that stops in the middle of a frame for this long is disconnected, which frees the frame's memory."""
+_TICK_MS = 5000
+_RETRY_MS = 10
+_ACCEPTS_PER_PASS = 16
+_CREDENTIALS = struct.Struct("iII")  # struct ucred: pid, uid, gid
+
+log = logging.getLogger("telha_queue.shared")
+
+
+class Service:
+    """The listener of a shared queue. It neither closes the queue nor runs its reaper."""
+
+    def __init__(
+        self,
+        queue: Queue,
+        directory: str | os.PathLike[str],
+        *,
+        role: str = "background",
+        max_connections: int | None = None,
+    ) -> None:
+        self._queue = queue
+        self._file = SocketFile(os.path.join(directory, SOCKET_NAME))
+        self._role = role
+        self._max_connections = max_connections
+        self._instance = os.urandom(16)
+        self._pids: dict[Connection, int] = {}
+        self._inboxes: dict[Connection, SimpleQueue[tuple[Any, ...] | None]] = {}
+        self._finished: deque[tuple[Connection, tuple[bool, object]]] = deque()
+        self._thread: threading.Thread | None = None
+        self._deadline: float | None = None
+        self._wakeup: int | None = None
+        self._wakeup_lock = threading.RLock()  # keeps a late call from writing to a closed, reused descriptor
+
+    def open(self) -> None:
+        """Start listening, replacing the socket of a previous owner. Raises OSError."""
+        reserve_standard_descriptors()
+        with ExitStack() as resources:
+            self._loop = Loop(self._queue, self._routes(), self._offload, self._forget, _internal_error)
+            resources.enter_context(self._loop.poller)
+            self._file.remove()  # the caller holds the directory's lock
+            self._listener = resources.enter_context(self._file.listen())
+            self._listener.listen(socket.SOMAXCONN)
+            self._listener.setblocking(False)
+            self._wakeup = os.eventfd(0, os.EFD_CLOEXEC | os.EFD_NONBLOCK)
+            resources.callback(self._close_wakeup)
+            self._loop.poller.register(self._listener, select.EPOLLIN)
+            self._loop.poller.register(self._wakeup, select.EPOLLIN)
+            thread = threading.Thread(target=self._run, name="telha-shared", daemon=True)
+            thread.start()
+            self._thread, self._resources = thread, resources.pop_all()
+
+    def close(self, grace_secs: float = 0) -> None:
+        """Stop accepting, answer the calls in flight for up to `grace_secs`, and disconnect. Idempotent."""
+        thread, self._thread = self._thread, None
+        if thread is not None:
+            with self._resources:
+                with suppress(OSError):
+                    self._file.remove()
+                self._deadline = time.monotonic() + grace_secs
+                self._wake()
+                thread.join()
+
+    def clients(self) -> list[int]:
+        """Return the sorted ids of the connected processes. Those in another PID namespace appear as 0."""
+        return sorted(set(self._pids.copy().values()))
+
+    # The methods below run on the loop's thread.
+
+    def _run(self) -> None:
+        try:
+            self._serve()
+            self._drain()
+        finally:
+            self._listener.close()
+            for connection in self._pids.copy():
+                self._loop.drop(connection)
+
+    def _serve(self) -> None:
+        sweep_at = 0.0
+        while self._deadline is None:
+            if self._listener.fileno() in self._step(_TICK_MS) and not self._accept():
+                self._loop.poller.modify(self._listener, 0)  # it stays readable, so polling it would spin
+                self._step(_RETRY_MS)
+                self._loop.poller.modify(self._listener, select.EPOLLIN)
+            if time.monotonic() >= sweep_at:
+                self._loop.drop_stalled(STALL_SECS)
+                sweep_at = time.monotonic() + STALL_SECS / 4
+
+    def _drain(self) -> None:
+        self._loop.poller.unregister(self._listener)
+        self._listener.close()
+        self._step(0)
+        while True:
+            for connection in self._pids.copy():
+                if not connection.is_busy:
+                    self._loop.drop(connection)
+            if not self._pids or time.monotonic() >= (self._deadline or 0):
+                return
+            self._queue.wake()
+            self._step(_RETRY_MS)
+
+    def _step(self, timeout_ms: int) -> list[int]:
+        ready = self._loop.run(timeout_ms)
+        if self._wakeup is not None and self._wakeup in ready:
+            os.eventfd_read(self._wakeup)
+            while self._finished:
+                self._loop.reply(*self._finished.popleft())
+        return ready
+
+    def _accept(self) -> bool:
+        """Greet waiting clients. Returns False if descriptors or memory ran out; the clients then keep waiting."""
+        for _ in range(_ACCEPTS_PER_PASS):
+            try:
+                sock, _address = self._listener.accept()
+            except OSError as error:
+                return error.errno == errno.EAGAIN
+            try:
+                self._greet(sock)
+            except (JobError, OSError) as error:
+                refusal = error if isinstance(error, JobError) else TooBusy(f"the queue's owner is overloaded: {error}")
+                body = encode((False, refusal))
+                with sock, suppress(OSError):
+                    sock.send(len(body).to_bytes(4, "little") + body, socket.MSG_DONTWAIT | socket.MSG_NOSIGNAL)
+        return True
+
+    def _greet(self, sock: socket.socket) -> None:
+        pid, uid, _gid = _CREDENTIALS.unpack(sock.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size))
+        if uid != os.geteuid():
+            raise PermissionDenied(f"the queue is shared by uid {os.geteuid()}, not uid {uid}; run as that user")
+        if self._max_connections is not None and len(self._pids) >= self._max_connections:
+            raise TooBusy(f"the queue's owner has reached its limit of {self._max_connections} connections")
+        # The last quarter of the descriptors is left to the store, whose writes fail if it cannot open a file.
+        limit = os.sysconf("SC_OPEN_MAX")
+        if sock.fileno() >= limit * 3 // 4:
+            raise TooBusy(f"the queue's owner is near its limit of {limit} open files; raise `ulimit -n`")
+        config = self._queue.config
+        settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
+        now_us = self._queue.now_us()
+        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self._instance)
+        connection = self._loop.add(sock)
+        self._pids[connection] = pid
+        self._loop.reply(connection, (True, tuple(greeting)))
+
+    def _forget(self, connection: Connection) -> None:
+        del self._pids[connection]
+        if (inbox := self._inboxes.pop(connection, None)) is not None:
+            inbox.put(None)
+        if connection.route is not None and "timeout_us" in METHODS[connection.route.name].parameters:
+            self._queue.wake()  # ends the abandoned wait
+
+    def _offload(self, connection: Connection, *call: Any) -> None:
+        inbox = self._inboxes.get(connection)
+        if inbox is None:
+            inbox = SimpleQueue()
+            try:
+                threading.Thread(target=self._work, args=(connection, inbox), name="telha-call", daemon=True).start()
+            except RuntimeError:
+                error = TooBusy("the queue's owner cannot start another thread; raise `ulimit -u`")
+                self._loop.reply(connection, (False, error))
+                return
+            self._inboxes[connection] = inbox
+        inbox.put(call)
+
+    # The methods below run on other threads.
+
+    def _work(self, connection: Connection, inbox: SimpleQueue[tuple[Any, ...] | None]) -> None:
+        while (call := inbox.get()) is not None:
+            self._finished.append((connection, self._loop.execute(*call)))
+            del call  # the arguments may be large
+            self._wake()
+
+    def _wake(self) -> None:
+        with self._wakeup_lock:
+            if self._wakeup is not None:
+                os.eventfd_write(self._wakeup, 1)
+
+    def _close_wakeup(self) -> None:
+        with self._wakeup_lock:
+            if self._wakeup is not None:
+                os.close(self._wakeup)
+            self._wakeup = None
+
+    def _routes(self) -> dict[str, Route]:
+        functions: dict[str, Callable[..., object]] = {
+            **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
+            **{name: partial(_call_if_valid, self._queue, name, rule) for name, rule in CALL_CHECKS.items()},
+            "now_us": self._queue.now_us,
+        }
+        routes = [
+            Route(name, checks, functions.get(name), METHODS[name].is_inline)
+            for name, checks in checks_by_method(self._queue).items()
+        ]
+        routes.append(Route("clients", (), self.clients, True))
+        return {route.name: route for route in routes}
+
+
+def _read_property(queue: Queue, name: str) -> object:
+    return getattr(queue._engine, name)
+
+
+def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:
+    check(*args)
+    return getattr(queue._engine, name)(*args)
+
+
+def _internal_error(activity: str, error: Exception) -> JobError:
+    log.error("%s failed", activity, exc_info=error)
+    return StorageError(f"{activity} failed in the queue's owner: {short_repr(error)}", outcome="unknown")

@@ -1,0 +1,252 @@
+"""Validation of the engine calls that arrive on the shared-mode socket.
+
+A client's `Queue` has validated them already, but engines trust their arguments, so the owner applies the rules of
+_arguments.py again. A check returns the value to use. The loop reports its TypeError or the like as InvalidType.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import lru_cache, partial
+from typing import Any
+from uuid import UUID
+
+from telha_queue import _arguments as check
+from telha_queue._clock import MAX_TIME_US
+from telha_queue._facade import worker
+from telha_queue._loop import check_each, check_job, check_jobs, check_optional, check_token
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, MAX_KIND_BYTES, MAX_SECS, MAX_UNIQUE_KEY_BYTES
+from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, Kinds, NewJob
+from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
+from telha_queue.job import CONFLICTS, ID_BYTES, MAX_DEPENDENCIES, POLICIES, Cause, Exact, JobRecord, unpack_ids
+from telha_queue.model.record import PROGRESS_SCALE
+from telha_queue.model.transitions import MAX_GENERATION, Command, Operation
+from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LEASE_BYTES, MAX_LIST, MIN_KEPT_CHANGES, Queue
+from telha_queue.reports import MAX_ACTOR_BYTES
+from telha_queue.scope import Scope
+from telha_queue.shared.protocol import METHODS
+
+Check = Callable[[Any], Any]
+
+_MAX_US = MAX_SECS * 1_000_000
+_MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
+_UNFENCED = (Operation.RETRY, Operation.CANCEL)
+_FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, Operation.CHECKPOINT)
+_POLICY_NAMES = {number: name for name, number in POLICIES.items()}
+_NEED_A_SCOPE = ("set_scope_name", "enqueue", "enqueue_many", "get", "dependents", "scope_of")
+
+
+def checks_by_method(queue: Queue) -> dict[str, tuple[Check | None, ...]]:
+    """Return one check for each parameter of each method. None stands for the owner's current time."""
+    checks = _checks(queue)
+    return {
+        name: tuple(checks.get(f"{name}.{parameter}") or checks[parameter] for parameter in method.parameters)
+        for name, method in METHODS.items()
+    }
+
+
+def _checks(queue: Queue) -> dict[str, Check | None]:
+    """Return the checks by parameter name. An entry for "method.parameter" takes precedence."""
+    limit_bytes = queue.config.max_payload_bytes
+    job = partial(check_job, partial(_job_with_options, limit_bytes), limit_bytes)
+    jobs = partial(check_jobs, job)
+    key_prefix = partial(check.blob, "key", limit_bytes=1 + MAX_FAMILY_BYTES + MAX_KEY_BYTES)
+
+    def advance_clock(at_us: int) -> int:
+        return queue._now_us.advance_to(check.timestamp_us("now_us", at_us, queue.now_us()))
+
+    return {
+        # An injected clock may stand still in the owner, so it follows the clients.
+        "now_us": None if queue._clock is None else lambda at_us: queue._now_us.advance_to(_time(at_us)),
+        "reap_expired.now_us": advance_clock,
+        "next_due_us.now_us": _time,
+        "scope": _optional(_scope),
+        **{f"{name}.scope": _scope for name in (*_NEED_A_SCOPE, "retry", "cancel", "reschedule")},
+        **{name: _cached(partial(check.flag, name)) for name in ("accept_late", "archived", "atomic", "durable")},
+        "repair": partial(check.flag, "repair"),
+        "name": lambda name: Scope.named(name).name,
+        "job_id": _job_id,
+        "job": job,
+        "jobs": _each(lambda item: item if type(item) is JobRecord else _job_id(item)),
+        "enqueue_many.jobs": jobs,
+        "operate_many.jobs": _distinct_records,
+        "operation": partial(_operation, _UNFENCED),
+        "token": check_token,
+        "tokens": _each(check_token),
+        "failure": _failure,
+        "failures": _each(_failure),
+        "kind": _optional(partial(check.name, "kind", limit_bytes=MAX_KIND_BYTES)),
+        "kinds": _optional(_cached(_kinds)),
+        "state": check.state,
+        "worker_id": worker,
+        "actor": lambda actor: actor if actor == "" else check.name("actor", actor, MAX_ACTOR_BYTES),
+        **dict.fromkeys(("detail", "reason", "text"), _optional(check.detail)),
+        **dict.fromkeys(("stats.detail", "reschedule.detail"), check.detail),
+        "result": _optional(partial(check.blob, "result", limit_bytes=limit_bytes)),
+        "continuation": partial(check.continuation, max_payload_bytes=limit_bytes),
+        **dict.fromkeys(("ttl_us", "delay_us"), _duration),
+        **{f"{name}.ttl_us": _lease_ttl for name in ("lease_next", "lease_many", "complete_and_lease")},
+        "timeout_us": lambda timeout_us: min(_time(timeout_us), _MAX_WAIT_US),
+        "not_before": _optional(_time),
+        "priority": _optional(_integer("priority", 0, 255)),
+        "millionths": _integer("millionths", 0, PROGRESS_SCALE),
+        "ticket": _integer("ticket", 0, 2**64 - 1),
+        "n": _integer("n", 1, MAX_BATCH_JOBS),
+        "limit": _integer("limit", 1, MAX_LIST),
+        "max_bytes": _integer("max_bytes", 0, MAX_LEASE_BYTES),
+        "kept": lambda kept: check.integer("kept", kept, MIN_KEPT_CHANGES if kept else 0, MAX_KEPT_CHANGES),
+        "list.after": check.page_key,
+        "dependents.after": _optional(_job_id),
+        "changes.after": _integer("after", 0, MAX_CHANGE_NUMBER),
+        "key": _data_key,
+        "prefix": key_prefix,
+        "data_scan.after": key_prefix,
+        "data_scan.max_bytes": _integer("max_bytes", 0, MAX_BATCH_BYTES),
+        "changes": _each(partial(_update, limit_bytes)),
+        "groups": partial(_groups, jobs),
+        "puts": _each(partial(_data_write, limit_bytes)),
+        "directory": _absolute_path,
+    }
+
+
+def _cached(function: Check) -> Check:
+    """Remember valid values, so that checking them again runs no Python code."""
+    return lru_cache(maxsize=1024, typed=True)(function)
+
+
+def _optional(function: Check) -> Check:
+    return partial(check_optional, function)
+
+
+def _each(function: Check) -> Check:
+    return partial(check_each, function)
+
+
+def _integer(label: str, low: int, high: int) -> Check:
+    return _cached(partial(check.integer, label, low=low, high=high))
+
+
+_time = partial(check.integer, "a time in microseconds", low=0, high=MAX_TIME_US)
+_duration = _integer("a duration in microseconds", 0, _MAX_US)
+_lease_ttl = _integer("ttl_us", 1, _MAX_US)
+_scope = _cached(lambda key: Scope(key).key)
+
+
+def _job_id(job_id: bytes) -> bytes:
+    if type(job_id) is not bytes or len(job_id) != ID_BYTES:
+        raise InvalidType(f"a job id must be {ID_BYTES} bytes, not {short_repr(job_id)}")
+    return job_id
+
+
+def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
+    return check.kind_filter(
+        Exact(check.name("kind", text, MAX_KIND_BYTES)) if check.flag("is_exact", is_exact) else text
+        for text, is_exact in kinds
+    )
+
+
+def _absolute_path(path: str) -> str:
+    if not path.startswith("/"):
+        raise InvalidArgument(f"the directory must be an absolute path, not {short_repr(path)}")
+    return path
+
+
+def _operation(allowed: tuple[Operation, ...], number: int) -> Operation:
+    if number not in allowed:
+        raise InvalidArgument(f"operation must be one of {', '.join(each.name for each in allowed)}")
+    return Operation(number)
+
+
+def _distinct_records(values: list[JobRecord]) -> list[JobRecord]:
+    records = check.bounded_list("jobs", values)
+    if any(type(record) is not JobRecord for record in records):
+        raise InvalidType("each job must be a JobRecord")
+    return [*{record.key: record for record in records}.values()]
+
+
+def _failure(failure: FailureInfo) -> FailureInfo:
+    detail, retryable, delay_us, cause = failure
+    delay_us = None if delay_us is None else _duration(delay_us)
+    return FailureInfo(check.detail(detail), check.flag("retryable", retryable), delay_us, Cause(cause))
+
+
+def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
+    """Times are not compared with the clock: a job may expire on its way here, or before its call is retried."""
+    headers = None if job.headers is None else dict(zip(job.headers[::2], job.headers[1::2], strict=True))
+    packed_ids = check.blob("depends_on", job.depends_on or b"", MAX_DEPENDENCIES * ID_BYTES)
+    depends_on = [UUID(bytes=job_id) for job_id in unpack_ids(packed_ids)] or None
+    valid = check.new_job(
+        job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, headers, None, None,
+        None, depends_on, _POLICY_NAMES[job.dependency_policy], limit_bytes, 0,
+    )  # fmt: skip
+    if job.unique is not None:
+        key, until, on_conflict = job.unique
+        check.name("a unique key", key, MAX_UNIQUE_KEY_BYTES)
+        check.integer("until", until, 1, MAX_TIME_US)
+        check.integer("on_conflict", on_conflict, 0, max(CONFLICTS.values()))
+    return NewJob(
+        valid.kind, valid.payload, valid.priority, check_optional(_time, job.not_before), valid.idempotency_key,
+        valid.max_attempts, valid.headers, check_optional(_time, job.expires_at), job.unique, valid.depends_on,
+        valid.dependency_policy,
+    )  # fmt: skip
+
+
+def _update(limit_bytes: int, update: JobUpdate) -> JobUpdate:
+    """Keep only the fields of the command that a transaction can set."""
+    scope, job_id, given, result = update
+    operation = _operation(_FENCED + _UNFENCED, given.operation)
+    if operation in _UNFENCED:
+        command = Command(operation, detail=check_optional(check.detail, given.detail))
+        return JobUpdate(_scope(scope), _job_id(job_id), command)
+    command = Command(
+        operation,
+        worker(given.worker_id),
+        check.integer("lease_generation", given.lease_generation, 0, MAX_GENERATION),
+        ttl_us=_duration(given.ttl_us),
+        detail=check.detail(given.detail or "") if operation is Operation.FAIL else None,
+        continuation=check.continuation(given.continuation, limit_bytes),
+        retryable=check.flag("retryable", given.retryable),
+        accept_late=check.flag("accept_late", given.accept_late) and operation is Operation.COMPLETE,
+        delay_us=check_optional(_duration, given.delay_us),
+        cause=Cause(given.cause),
+        durable=check.flag("durable", given.durable),
+    )
+    if result is not None:
+        _operation((Operation.COMPLETE,), operation)
+        check.blob("result", result, limit_bytes)
+    return JobUpdate(check_optional(_scope, scope), _job_id(job_id), command, result)
+
+
+def _groups(check_batch: Check, values: list[JobGroup]) -> list[JobGroup]:
+    groups = [JobGroup(_scope(scope), check_batch(jobs)) for scope, jobs in values]
+    if len({group.scope for group in groups}) != len(groups):
+        raise InvalidArgument("a transaction must have one group of jobs per scope")
+    return groups
+
+
+def _data_key(key: bytes) -> bytes:
+    return row_key(*split_key(key))
+
+
+def _data_write(limit_bytes: int, write: DataWrite) -> DataWrite:
+    key, value = write
+    return DataWrite(_data_key(key), None if value is None else check.blob("value", value, limit_bytes))
+
+
+def _transaction_size(changes: list[JobUpdate], groups: list[JobGroup], puts: list[DataWrite], _now_us: int) -> None:
+    jobs = [job for group in groups for job in group.jobs]
+    check.integer("the number of job operations", len(changes) + len(jobs), 0, MAX_BATCH_JOBS)
+    size_bytes = sum(len(change.command.continuation) + len(change.result or b"") for change in changes)
+    size_bytes += sum(len(job.payload) for job in jobs) + sum(len(key) + len(value or b"") for key, value in puts)
+    if size_bytes > MAX_BATCH_BYTES:
+        raise PayloadTooLarge("the transaction", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
+
+
+CALL_CHECKS: dict[str, Callable[..., object]] = {
+    "set_scope_name": Scope,
+    "transact": _transaction_size,
+    "pause": lambda scope, kind, *_: check.pause_target(check_optional(Scope, scope), kind),
+    "fail_many": lambda tokens, failures, *_: check.integer("len(failures)", len(failures), len(tokens), len(tokens)),
+}
+"""Rules that involve several arguments. They run after the checks of the individual arguments."""

@@ -1,0 +1,62 @@
+"""The closed set of types that the shared-mode protocol sends as a type name followed by fields."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from operator import attrgetter
+from pathlib import PosixPath
+from typing import Any
+from uuid import UUID
+
+from telha_queue import errors
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, NewJob
+from telha_queue.job import Cause, DeadJob, JobState, ReapReport, Recovered
+from telha_queue.model.transitions import Command, Operation
+from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
+from telha_queue.scope import Scope
+
+_NAMED_TUPLES = (
+    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate),
+    *(Changes, DeadJob, Finding, FsckReport, JobChange, Pause, ReapReport, Recovered, SnapshotReport),
+)
+_FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
+    **dict.fromkeys(_NAMED_TUPLES, tuple),
+    **dict.fromkeys((Cause, FindingKind, JobState, Operation), lambda member: (member.value,)),
+    **dict.fromkeys((PosixPath, UUID), lambda value: (str(value),)),
+    Scope: attrgetter("key", "name"),
+    NewJob: attrgetter(
+        *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),
+        *("unique", "depends_on", "dependency_policy"),
+    ),
+}
+"""For each type, a function that returns the arguments of its constructor."""
+_TYPES = {cls.__name__: cls for cls in _FIELDS}
+_ERRORS = {
+    name: cls for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)
+}
+
+
+def to_fields(value: object) -> tuple[object, ...]:
+    """Return the name of a value's type, followed by its fields. Raises TypeError for an unsupported type."""
+    cls = type(value)
+    if cls in _FIELDS:
+        return (cls.__name__, *_FIELDS[cls](value))
+    if isinstance(value, errors.JobError):
+        return next(base.__name__ for base in cls.__mro__ if base.__name__ in _ERRORS), value.args, vars(value)
+    raise TypeError(f"a {cls.__name__} cannot be sent to another process")
+
+
+def from_fields(name: str, *fields: Any) -> object:
+    """Reverse `to_fields`. Raises ValueError or TypeError if the name or the fields are invalid."""
+    try:
+        if name in _TYPES:
+            return _TYPES[name](*fields)
+        cls = _ERRORS[name]
+    except (AttributeError, KeyError, OverflowError):
+        raise ValueError(f"{errors.short_repr(name)} is not a known type, or its fields are invalid") from None
+    args, attributes = fields
+    if type(args) is not tuple:
+        raise TypeError("the arguments of an error must be a tuple")
+    error = cls.__new__(cls, *args)  # the constructor would format the message again
+    vars(error).update(**attributes)
+    return error
