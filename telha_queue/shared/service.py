@@ -55,7 +55,7 @@ class Service:
         self._file = SocketFile(os.path.join(directory, SOCKET_NAME))
         self._role = role
         self._max_connections = max_connections
-        self._instance = os.urandom(16)
+        self.instance = os.urandom(16)
         self._pids: dict[Connection, int] = {}
         self._inboxes: dict[Connection, SimpleQueue[tuple[Any, ...] | None]] = {}
         self._finished: deque[tuple[Connection, tuple[bool, object]]] = deque()
@@ -169,7 +169,7 @@ class Service:
         config = self._queue.config
         settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
         now_us = self._queue.now_us()
-        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self._instance)
+        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance)
         connection = self._loop.add(sock)
         self._pids[connection] = pid
         self._loop.reply(connection, (True, tuple(greeting)))
