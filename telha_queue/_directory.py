@@ -25,3 +25,7 @@ class DirectoryHandle:
     def join(self, name: str) -> str:
         """Return a path to a file in the directory. The path is valid only in this process."""
         return os.path.join(self._stable_path, name)
+
+    def current_path(self) -> str:
+        """Return the directory's present path, which is valid in other processes too."""
+        return os.path.realpath(self._stable_path)

@@ -25,7 +25,7 @@ class JobError(Exception):
 
 
 class ConfigError(JobError, ValueError):
-    """A setting is missing, malformed or out of range. Raised only when the configuration is constructed."""
+    """A setting is missing, malformed or out of range, or conflicts with the settings of a shared queue."""
 
 
 class InvalidArgument(JobError, ValueError):
@@ -219,7 +219,7 @@ class StoreLocked(StorageError):
 
     def __init__(self, path: str, pid: int | None) -> None:
         owner = f"process {pid}" if pid else "another process, possibly in another container"
-        rule = "only one process can open a queue directory at a time; others must connect through a server"
+        rule = "to use a queue from several processes, open it with shared=True in each, or connect through a server"
         if pid == os.getpid():
             rule = "that is this process, so share the open Queue or close it first"
         super().__init__(f"{path} is in use by {owner}; {rule}")

@@ -1,0 +1,253 @@
+"""`telha.shared`: the locks that decide which process owns a shared queue, and the settings for its next owner.
+
+The locks are open file description locks on single bytes. The kernel releases them when a process dies, they can be
+tested without being taken, and they work between versions whose socket protocols differ.
+"""
+
+from __future__ import annotations
+
+import enum
+import fcntl
+import json
+import os
+import selectors
+import socket
+import struct
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from typing import NamedTuple, Self
+from weakref import WeakSet
+
+from telha_queue._directory import DirectoryHandle
+from telha_queue._process import reserve_standard_descriptors
+from telha_queue.engines.rocks.paths import LOCK_NAME, prepare_directory, sync, validate_path
+from telha_queue.errors import InvalidPath, PermissionDenied, ServerUnreachable, path_error
+from telha_queue.shared.settings import Settings
+
+FILE_NAME = "telha.shared"
+LOG_NAME = "telha.messages"  # not *.log, the suffix of WAL files
+PATIENCE_SECS = 60.0
+FILE_MODE = 0o600
+_FLOCK = struct.Struct("hhqqi0q")  # struct flock: type, whence, start, length, pid
+_MIN_POLL_SECS = 0.002
+_MAX_POLL_SECS = 0.1
+
+
+class Lock(enum.IntEnum):
+    """The offset of each lock."""
+
+    MUTEX = 0
+    """Required to use the record and to take any other lock but BUSY."""
+    CLIENTS = 1
+    """Shared by all open clients that are not passive, connected or not."""
+    OWNER = 2
+    """Held from before an owner is started until it has closed the store."""
+    SERVER = 3
+    """The owner is a server, which never yields."""
+    STOP = 4
+    """Asks the background owner to exit."""
+    BUSY = 5
+    """The owner is opening or closing the store, which has no time limit."""
+    PASSIVE = 6
+    """Shared by clients that only keep the owner from exiting, such as monitoring commands."""
+    SETTINGS = 7
+    """Shared by clients that do not let a later client change any setting."""
+
+
+_SHARED_LOCKS = (Lock.CLIENTS, Lock.PASSIVE, Lock.SETTINGS)
+
+
+class Record(NamedTuple):
+    """The contents of the file. They apply only while CLIENTS or OWNER is held."""
+
+    settings: Settings
+    stated: Settings
+    """The settings that clients have required since the queue last had no client."""
+    uid: int
+    build: str
+    """Identifies the installation that started the background owner."""
+    had_owner: bool
+    """Whether the clients may hold leases from an earlier owner."""
+
+
+class ElectionFile:
+    """One open description of the file, and thus one set of locks. A forked child drops its copy. Raises OSError."""
+
+    def __init__(self, descriptor: int) -> None:
+        self._descriptors = [descriptor]  # pop() lets exactly one thread close it
+        _open_files.add(self)
+
+    @classmethod
+    def open(cls, directory: DirectoryHandle, *, create: bool = True) -> Self:
+        """Open the file of a queue. Raises InvalidPath if the queue has been deleted."""
+        reserve_standard_descriptors()
+        try:
+            queue = os.stat(directory.join(LOCK_NAME))
+        except FileNotFoundError:
+            raise InvalidPath(f"{directory.path}: the queue was deleted while it was open; open it again") from None
+        flags = os.O_RDWR | os.O_NOFOLLOW
+        if create:
+            with suppress(FileExistsError):
+                file = cls(os.open(directory.join(FILE_NAME), flags | os.O_CREAT | os.O_EXCL, FILE_MODE))
+                if queue.st_uid != os.geteuid():
+                    with suppress(OSError):  # only root can
+                        os.fchown(file.fileno(), queue.st_uid, queue.st_gid)
+                return file
+        return cls(os.open(directory.join(FILE_NAME), flags))
+
+    def fileno(self) -> int:
+        """Return the descriptor, or -1 after `close`."""
+        return next(iter(self._descriptors), -1)
+
+    def is_current(self) -> bool:
+        """Return False if the file has been closed or deleted."""
+        try:
+            return os.fstat(self.fileno()).st_nlink > 0
+        except OSError:
+            return False
+
+    def try_lock(self, lock: Lock) -> bool:
+        try:
+            self._fcntl(fcntl.F_OFD_SETLK, fcntl.F_RDLCK if lock in _SHARED_LOCKS else fcntl.F_WRLCK, lock)
+        except (BlockingIOError, PermissionError):
+            return False
+        return True
+
+    def lock(self, lock: Lock, poller: Poller) -> None:
+        while not self.try_lock(lock):
+            poller.pause()
+
+    def unlock(self, lock: Lock) -> None:
+        self._fcntl(fcntl.F_OFD_SETLK, fcntl.F_UNLCK, lock)
+
+    def is_locked(self, lock: Lock) -> bool:
+        """Return whether another description holds the lock."""
+        return self._fcntl(fcntl.F_OFD_GETLK, fcntl.F_WRLCK, lock) != fcntl.F_UNLCK
+
+    def is_in_use(self) -> bool:
+        """Return whether the queue has a client or a server."""
+        return self.is_locked(Lock.CLIENTS) or self.is_locked(Lock.SERVER)
+
+    def read(self) -> Record | None:
+        """Return the record, or None if it is missing or damaged."""
+        line = os.pread(self.fileno(), os.fstat(self.fileno()).st_size, 0).partition(b"\n")[0]
+        try:
+            fields = json.loads(line)
+            return Record._make(fields[name] for name in Record._fields)
+        except (ValueError, TypeError, KeyError):
+            return None
+
+    def write(self, record: Record) -> None:
+        """Replace the record. It needs no fsync, because no lock survives a power failure."""
+        line, offset = json.dumps(record._asdict()).encode() + b"\n", 0
+        while offset < len(line):
+            offset += os.pwrite(self.fileno(), line[offset:], offset)
+        os.ftruncate(self.fileno(), offset)
+
+    def close(self, *, unlocks: bool = True) -> None:
+        """Close the file. Without `unlocks`, the locks stay with other processes that have the descriptor."""
+        with suppress(IndexError, OSError):
+            descriptor = self._descriptors.pop()
+            try:
+                if unlocks:  # a child that was just forked may still have a copy
+                    fcntl.fcntl(descriptor, fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
+            finally:
+                os.close(descriptor)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def __del__(self) -> None:
+        self.close(unlocks=False)
+
+    def _fcntl(self, command: int, kind: int, lock: Lock) -> int:
+        return int(_FLOCK.unpack(fcntl.fcntl(self.fileno(), command, _FLOCK.pack(kind, os.SEEK_SET, lock, 1, 0)))[0])
+
+
+class Poller:
+    """Paces a wait for another process. Polling keeps signal handlers and green threads running."""
+
+    def __init__(self, directory: DirectoryHandle, check: Callable[[], None] = lambda: None) -> None:
+        """`check` runs before each pause, and ends the wait by raising."""
+        self._check = check
+        self._directory = directory
+        self._start_time = time.monotonic()
+        self._deadline = self._start_time + PATIENCE_SECS
+
+    def pause(self, sock: socket.socket | None = None) -> bool:
+        """Sleep briefly, or until `sock` is readable, and return whether it is.
+
+        Raises ServerUnreachable after `PATIENCE_SECS` in which the owner was not `Lock.BUSY`.
+        """
+        self._check()
+        now = time.monotonic()
+        with ElectionFile.open(self._directory) as file:
+            if file.is_locked(Lock.BUSY):
+                self._deadline = now + PATIENCE_SECS
+        if now > self._deadline:
+            raise ServerUnreachable(
+                f"the owner of {self._directory.path} has not responded for {PATIENCE_SECS:g} s; "
+                f"check whether the process named in {LOCK_NAME} is stopped, and read {LOG_NAME}"
+            )
+        pause_secs = min(_MIN_POLL_SECS + (now - self._start_time) / 8, _MAX_POLL_SECS)
+        if sock is None:
+            time.sleep(pause_secs)
+            return False
+        with selectors.DefaultSelector() as selector:
+            selector.register(sock, selectors.EVENT_READ)
+            return bool(selector.select(pause_secs))
+
+
+def stop_background_owner(file: ElectionFile, poller: Poller) -> None:
+    """Make the background owner, if any, close the store, and wait for that. Requires `Lock.MUTEX`."""
+    file.try_lock(Lock.STOP)
+    while file.is_locked(Lock.OWNER):
+        poller.pause()
+    file.unlock(Lock.STOP)
+
+
+def open_directory(path: str | os.PathLike[str], create: bool) -> DirectoryHandle:
+    """Validate and create a queue directory as an exclusive open does, but leave the store closed."""
+    name = validate_path(path)
+    reserve_standard_descriptors()
+    prepare_directory(name, create)
+    with path_errors(name):
+        directory = DirectoryHandle(name)
+        with suppress(FileExistsError):  # a directory with other files but not this one would be rejected
+            os.close(os.open(directory.join(LOCK_NAME), os.O_WRONLY | os.O_CREAT | os.O_EXCL, FILE_MODE))
+        if not os.path.lexists(directory.join(FILE_NAME)):
+            sync(directory.join(""))
+    return directory
+
+
+def require_user(path: str, uid: int) -> None:
+    """Raise PermissionDenied unless this process runs as `uid`."""
+    if uid != os.geteuid():
+        raise PermissionDenied(
+            f"{path} belongs to uid {uid}, and only one user can share a queue; "
+            f"run as that user instead of uid {os.geteuid()}, or connect through telha serve"
+        )
+
+
+@contextmanager
+def path_errors(path: str) -> Iterator[None]:
+    """Convert an OSError to InvalidPath or StorageError."""
+    try:
+        yield
+    except OSError as error:
+        if error.errno is None:  # for example, TimeoutError from the application's signal handler
+            raise
+        raise path_error(path, error.errno) from None
+
+
+def _drop_inherited_files() -> None:
+    for file in list(_open_files):
+        file.close(unlocks=False)
+
+
+_open_files: WeakSet[ElectionFile] = WeakSet()
+os.register_at_fork(after_in_child=_drop_inherited_files)

@@ -1,0 +1,317 @@
+"""Connects to the owner of a shared queue, starting a background owner if there is none."""
+
+from __future__ import annotations
+
+import os
+import socket
+import time
+from collections.abc import Callable, Collection, Iterator
+from contextlib import ExitStack, closing, contextmanager, suppress
+from typing import NamedTuple
+
+from telha_queue._directory import DirectoryHandle
+from telha_queue.config import QueueConfig
+from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
+from telha_queue.errors import (
+    ConfigError,
+    InvalidPath,
+    JobError,
+    ServerUnreachable,
+    StorageError,
+    StoreClosed,
+    StoreLocked,
+)
+from telha_queue.shared import election, spawn
+from telha_queue.shared.election import ElectionFile, Lock, Poller, Record, path_errors
+from telha_queue.shared.protocol import SOCKET_NAME, Channel, decode, encode, greet
+from telha_queue.shared.settings import Settings, conflicts, stated_settings, to_config, to_settings
+
+REPORT_MARK = b"\0report\0"
+"""Separates a starting owner's report from anything that the interpreter printed before it."""
+_GREETING_SECS = 5.0
+_LOCKED_RETRY_SECS = 0.5
+_MAX_CRASHES = 5
+_MAX_OUTPUT_BYTES = 1000
+
+NewSocket = Callable[[], socket.socket]
+Wait = Callable[[int, bool], object]
+
+
+class OwnerInfo(NamedTuple):
+    """The process that serves a shared queue."""
+
+    pid: int
+    role: str
+    """Either "background" or "server"."""
+    version: str
+    clients: tuple[int, ...]
+    """The ids of the other connected processes."""
+    config: QueueConfig
+
+
+class _OwnerCrashed(Exception):
+    """A starting owner exited without a report. The argument is its output."""
+
+
+class Launcher:
+    """Makes the connections of one shared queue. Thread-safe, and usable after a fork.
+
+    From the first `connect` until `close`, a background owner stays, and any successor gets the same settings.
+    """
+
+    def __init__(
+        self,
+        path: str | os.PathLike[str],
+        config: QueueConfig | None,
+        *,
+        create: bool = True,
+        recovers: bool = False,
+        stated: Collection[str] | None = None,
+        passive: bool = False,
+    ) -> None:
+        """Without `config`, settings that the environment leaves unset are adopted from the owner.
+
+        With `stated`, only the named settings are required, and a later client may change the others. A `passive`
+        client requires none, does not activate the reaper, and does not prevent an exclusive open.
+        """
+        settings = stated_settings(config)
+        self.config = to_config(settings)
+        """The owner's settings as of the latest `connect`."""
+        names = () if passive else settings if stated is None else stated
+        self._stated = {name: value for name, value in settings.items() if name in names}
+        self._locks = [Lock.PASSIVE if passive else Lock.CLIENTS]
+        if stated is None and not passive:
+            self._locks.append(Lock.SETTINGS)
+        _reject_root_on_foreign_queue(validate_path(path))
+        self.directory = election.open_directory(path, create)
+        self._creates = create
+        self._recovers = recovers
+        self._registration: ElectionFile | None = None  # holds `_locks`
+        self._has_connected = False
+        self._is_closed = False
+
+    def connect(self, new_socket: NewSocket | None = None, wait: Wait | None = None) -> Channel:
+        """Return a greeted channel, waiting while an owner starts, stops or hands over.
+
+        Raises ConfigError for conflicting settings, PermissionDenied for another user's queue, ServerUnreachable,
+        StoreClosed after `close`, and the errors of an exclusive open.
+        """
+        poller, crashes, start_time = Poller(self.directory, self._require_open), 0, time.monotonic()
+        with path_errors(self.directory.path):
+            while True:
+                try:
+                    self._register(poller)
+                    if channel := _dial(self.directory, poller, new_socket, wait):
+                        return self._accept(channel, poller)
+                    if self._start_owner(poller):
+                        continue
+                except StoreLocked:  # an established client waits for an exclusive opener that came between two owners
+                    if not self._has_connected or time.monotonic() - start_time > election.PATIENCE_SECS:
+                        raise
+                    time.sleep(_LOCKED_RETRY_SECS)
+                except _OwnerCrashed as crash:
+                    if (crashes := crashes + 1) == _MAX_CRASHES:
+                        reason = str(crash) or f"see {election.LOG_NAME} in that directory"
+                        raise StorageError(f"the owner of {self.directory.path} failed to start: {reason}") from None
+                poller.pause()
+
+    def close(self) -> None:
+        """Stop counting as a client, and make `connect` raise StoreClosed. Idempotent."""
+        self._is_closed = True
+        if self._registration is not None:
+            self._registration.close()
+
+    def _require_open(self) -> None:
+        if self._is_closed:
+            self.close()  # again, in case this thread has registered since
+            raise StoreClosed
+
+    def _register(self, poller: Poller) -> None:
+        """Become a client, unless this process already is one."""
+        self._require_open()
+        if self._registration is not None and self._registration.is_current():
+            return
+        with ExitStack() as stack:
+            file = stack.enter_context(ElectionFile.open(self.directory))
+            file.lock(Lock.MUTEX, poller)
+            old = file.read()
+            if (new := self._negotiate(file, old, poller)) != old:
+                file.write(new)
+            for lock in self._locks:
+                file.try_lock(lock)
+            file.unlock(Lock.MUTEX)
+            stack.pop_all()
+            self._registration = file
+        self._require_open()
+
+    def _negotiate(self, file: ElectionFile, old: Record | None, poller: Poller) -> Record:
+        """Return the record that includes this client, and stop a background owner that does not match it."""
+        is_passive = Lock.PASSIVE in self._locks
+        if old is not None and (file.is_in_use() or (is_passive and file.is_locked(Lock.OWNER))):
+            election.require_user(self.directory.path, old.uid)
+            required = old.stated if file.is_locked(Lock.CLIENTS) else {}
+            self._check(old.settings if file.is_locked(Lock.SETTINGS) or file.is_locked(Lock.SERVER) else required)
+            new = old._replace(stated=required | self._stated)
+            if conflicts(self._stated, old.settings):
+                new = new._replace(settings=to_settings(to_config(old.settings | self._stated)))
+                election.stop_background_owner(file, poller)
+            return new
+        # An idle owner passes on no settings, or the result would depend on whether it had exited yet.
+        new = Record(to_settings(self.config), self._stated, os.geteuid(), _build(), self._has_connected)
+        is_same = old is not None and (old.settings, old.uid, old.build) == (new.settings, new.uid, new.build)
+        if (self._recovers or not is_same) and not file.is_in_use():
+            election.stop_background_owner(file, poller)
+        return new._replace(had_owner=True) if file.is_locked(Lock.OWNER) else new
+
+    def _check(self, settings: Settings) -> None:
+        if text := conflicts(self._stated, settings):
+            raise ConfigError(
+                f"{self.directory.path} is already open with {text}; processes that share a queue need the same "
+                "settings: use those, state none to adopt them, or close the queue in every process first"
+            )
+
+    def _accept(self, channel: Channel, poller: Poller) -> Channel:
+        try:
+            self._check(channel.greeting.settings)
+            self.config = to_config(channel.greeting.settings)
+            if channel.greeting.role == "server" and not self._has_connected:
+                self._record_server_settings(poller)
+        except BaseException:
+            channel.close()
+            raise
+        self._has_connected = True
+        self._creates = self._recovers = False  # a restart must never hide lost data
+        return channel
+
+    def _record_server_settings(self, poller: Poller) -> None:
+        """Record the settings of a server that is embedded in an application, and so took no part in the election."""
+        with ElectionFile.open(self.directory) as file:
+            file.lock(Lock.MUTEX, poller)
+            if not file.is_locked(Lock.OWNER) and (record := file.read()):
+                file.write(record._replace(settings=to_settings(self.config), had_owner=True))
+
+    def _start_owner(self, poller: Poller) -> bool:
+        """Start an owner and wait until it listens. Returns False if another process has won the election."""
+        with ExitStack() as stack:
+            file = stack.enter_context(ElectionFile.open(self.directory))
+            if file.is_locked(Lock.OWNER) or not file.try_lock(Lock.MUTEX) or not file.try_lock(Lock.OWNER):
+                return False
+            record = file.read() or Record(to_settings(self.config), self._stated, os.geteuid(), "", True)
+            file.write(record._replace(build=_build(), had_owner=True))
+            file.unlock(Lock.MUTEX)
+            request = encode((record.settings, self._creates, self._recovers, record.had_owner))
+            ours, theirs = map(stack.enter_context, socket.socketpair())
+            theirs.setblocking(True)
+            path = self.directory.current_path()
+            try:
+                parent = spawn.start_detached("telha_queue.shared.owner", path, theirs, file.fileno())
+            finally:
+                file.close(unlocks=False)  # the owner keeps the lock, even if this process dies
+            stack.callback(parent.wait)
+            theirs.close()
+            with suppress(ConnectionError):
+                ours.settimeout(election.PATIENCE_SECS)
+                ours.sendall(request, socket.MSG_NOSIGNAL)
+                ours.shutdown(socket.SHUT_WR)
+            output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
+        if not report:
+            raise _OwnerCrashed(output[-_MAX_OUTPUT_BYTES:].decode(errors="replace").strip())
+        pid, error = decode(report)
+        spawn.reap_later(pid)
+        if isinstance(error, StoreLocked):
+            raise StoreLocked(self.directory.path, error.pid)  # the message depends on which process reports it
+        if error is not None:
+            raise error
+        return True
+
+
+def describe(path: str | os.PathLike[str]) -> OwnerInfo | None:
+    """Describe the live owner of a shared queue, or return None. Starts no owner and creates no file."""
+    try:
+        directory = DirectoryHandle(validate_path(path))
+    except InvalidPath:
+        return None
+    with path_errors(directory.path):
+        try:
+            if (channel := _dial(directory, None, None, None)) is None:
+                return None
+            with closing(channel):
+                channel.sock.settimeout(_GREETING_SECS)
+                clients = tuple(pid for pid in channel.call("clients", ()) if pid != os.getpid())
+        except ConnectionError:
+            return None
+        except TimeoutError:
+            raise ServerUnreachable(f"the owner of {directory.path} does not respond") from None
+    greeting = channel.greeting
+    return OwnerInfo(greeting.pid, greeting.role, greeting.version, clients, to_config(greeting.settings))
+
+
+@contextmanager
+def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = False) -> Iterator[None]:
+    """Stop a background owner that has no clients, and let none start during the block. Otherwise do nothing.
+
+    Passive clients count only with `spares_passive`.
+    """
+    with ExitStack() as stack:
+        with suppress(OSError, JobError):  # the caller's open reports what is wrong
+            directory = DirectoryHandle(path)
+            file, poller = stack.enter_context(ElectionFile.open(directory, create=False)), Poller(directory)
+            file.lock(Lock.MUTEX, poller)
+            if not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
+                election.stop_background_owner(file, poller)
+                file.try_lock(Lock.BUSY)
+        yield
+
+
+def main(path: str) -> None:
+    """Make sure that a queue has an owner. Native code runs this in a new process, since it cannot take the GIL."""
+    with closing(Launcher(path, None, create=False, stated=())) as launcher:
+        launcher.connect().close()
+
+
+def _dial(
+    directory: DirectoryHandle, poller: Poller | None, new_socket: NewSocket | None, wait: Wait | None
+) -> Channel | None:
+    """Return a greeted channel, or None if no owner is accepting connections."""
+    with ExitStack() as stack:
+        sock = stack.enter_context(new_socket() if new_socket else socket.socket(socket.AF_UNIX))
+        timeout_secs = sock.gettimeout() if new_socket else None
+        try:
+            sock.settimeout(_GREETING_SECS)
+            sock.connect(directory.join(SOCKET_NAME))
+            while poller is not None and not poller.pause(sock):
+                pass
+            channel = greet(sock, wait)
+        except (FileNotFoundError, ConnectionError, BlockingIOError):  # the last means that the backlog is full
+            return None
+        sock.settimeout(timeout_secs)
+        stack.pop_all()
+        return channel
+
+
+def _read_to_end(sock: socket.socket, poller: Poller) -> bytes:
+    data = b""
+    with suppress(ConnectionError):
+        while True:
+            if poller.pause(sock):
+                if not (chunk := sock.recv(65536)):
+                    break
+                data += chunk
+    return data
+
+
+def _build() -> str:
+    """Identify this installation. The result changes when the package is reinstalled."""
+    try:
+        return f"{spawn.BOOTSTRAP} {os.stat(spawn.BOOTSTRAP).st_ctime_ns}"
+    except OSError:
+        return ""
+
+
+def _reject_root_on_foreign_queue(path: str) -> None:
+    """An owner started by root would create files that the queue's user cannot open."""
+    if os.geteuid() == 0:
+        for candidate in (os.path.join(path, LOCK_NAME), path):
+            with suppress(OSError):
+                election.require_user(path, os.stat(candidate).st_uid)
+                return

@@ -1,0 +1,285 @@
+"""The owners of a shared queue: the background process, a server that takes over from it, and short commands."""
+
+from __future__ import annotations
+
+import faulthandler
+import logging
+import os
+import resource
+import signal
+import socket
+import sys
+import threading
+import time
+from contextlib import ExitStack, suppress
+
+from telha_queue._directory import DirectoryHandle
+from telha_queue._process import close_queues_before_stores
+from telha_queue.config import QueueConfig
+from telha_queue.engines.rocks import RocksEngine
+from telha_queue.errors import ConfigError, JobError, StoreClosed, StoreLocked
+from telha_queue.job import ReapReport
+from telha_queue.queue import Queue
+from telha_queue.reaper import Reaper
+from telha_queue.shared import election
+from telha_queue.shared.election import LOG_NAME, ElectionFile, Lock, Poller, Record, path_errors
+from telha_queue.shared.launch import REPORT_MARK
+from telha_queue.shared.protocol import SOCKET_NAME, decode, encode
+from telha_queue.shared.service import Service
+from telha_queue.shared.settings import conflicts, stated_settings, to_config, to_settings
+
+log = logging.getLogger("telha_queue.owner")
+
+LINGER_SECS = 1.0
+"""How long the background owner outlives its last client, so that consecutive commands can reuse it."""
+RENEWAL_SECS = 2.0
+"""How long a new owner delays its first reaper pass. Lease holders could not renew while there was no owner."""
+MAX_LOG_BYTES = 1024 * 1024
+_POLL_SECS = 0.05
+_LOCKED_RETRIES = 3
+_DRAIN_SECS = 30.0
+_STOP_SIGNALS = {signal.SIGTERM, signal.SIGINT}
+# A service manager may send these to every process of the application, to reload it or rotate its logs.
+_IGNORED_SIGNALS = {signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2}
+
+
+class _OwnedQueue(Queue):
+    """An exclusive queue whose owner takes part in the election."""
+
+    def __init__(
+        self,
+        path: str | os.PathLike[str],
+        config: QueueConfig,
+        file: ElectionFile,
+        create: bool,
+        recovers: bool = False,
+    ) -> None:
+        self.after_close = ExitStack()
+        self._reap_time = 0.0
+        self._closing = threading.Event()
+        close_queues_before_stores()
+        file.try_lock(Lock.BUSY)
+        super().__init__(_open_engine(path, config, create, recovers), config)
+        file.unlock(Lock.BUSY)
+
+    def delay_reaping(self) -> None:
+        """Give lease holders `RENEWAL_SECS` to reconnect and renew."""
+        self._reap_time = time.monotonic() + RENEWAL_SECS
+
+    def reap_delay_secs(self) -> float:
+        return max(self._reap_time - time.monotonic(), 0)
+
+    def reap_expired(self, now_us: int | None = None) -> ReapReport:
+        if (delay_secs := self.reap_delay_secs()) and self._closing.wait(delay_secs):
+            raise StoreClosed
+        return super().reap_expired(now_us)
+
+    def _close(self) -> None:
+        self._closing.set()
+        with self.after_close:
+            super()._close()
+
+
+def _open_engine(path: str | os.PathLike[str], config: QueueConfig, create: bool, recovers: bool) -> RocksEngine:
+    for _ in range(_LOCKED_RETRIES):  # a killed owner may lose its election locks just before its lock on the store
+        with suppress(StoreLocked):
+            return RocksEngine.open(path, config, create=create, recovers=recovers)
+        time.sleep(_POLL_SECS)
+    return RocksEngine.open(path, config, create=create, recovers=recovers)
+
+
+def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *, create: bool = True) -> Queue:
+    """Open a queue exclusively for a server, after its background owner has finished its calls and exited.
+
+    Until the queue is closed, clients wait for the caller's `Service`. Settings that they stated stay in force, and a
+    conflict with one raises ConfigError. Raises PermissionDenied if they run as another user, and the errors of
+    `Queue.open`.
+    """
+    stated = stated_settings(config)
+    directory = election.open_directory(path, create)
+    with path_errors(directory.path), ExitStack() as stack:
+        file, poller = stack.enter_context(ElectionFile.open(directory)), Poller(directory)
+        file.lock(Lock.MUTEX, poller)
+        while not file.try_lock(Lock.SERVER):
+            # Raises StoreLocked with the other server's pid, unless that server is just exiting.
+            RocksEngine.open(path, to_config(stated), create=False).close()
+            poller.pause()
+        old = file.read() if file.is_locked(Lock.CLIENTS) else None
+        required = {} if old is None else old.stated
+        if old is not None:
+            election.require_user(directory.path, old.uid)
+        if text := conflicts(stated, required):
+            raise ConfigError(
+                f"{directory.path} is open in processes that require {text}; use those settings, or stop them first"
+            )
+        config = to_config(required | stated)
+        election.stop_background_owner(file, poller)
+        file.try_lock(Lock.OWNER)
+        queue = stack.enter_context(_OwnedQueue(path, config, file, create))
+        if old is not None:
+            queue.delay_reaping()
+        file.write(Record(to_settings(config), required, os.geteuid(), "", True))
+        file.unlock(Lock.MUTEX)
+        queue.after_close.push(file)
+        stack.pop_all()
+    return queue
+
+
+def borrow(path: str | os.PathLike[str], *, create: bool = False) -> Queue | None:
+    """Open a queue exclusively for a short command, or return None if it is being shared.
+
+    Until the queue is closed, other openers wait, for up to `election.PATIENCE_SECS`, instead of raising StoreLocked.
+    """
+    config = QueueConfig.from_env()
+    directory = election.open_directory(path, create)
+    with path_errors(directory.path), ExitStack() as stack:
+        file = stack.enter_context(ElectionFile.open(directory))
+        file.lock(Lock.MUTEX, Poller(directory))
+        if file.is_in_use() or file.is_locked(Lock.OWNER):
+            return None
+        queue = _OwnedQueue(path, config, file, create)
+        queue.after_close.push(stack.pop_all())
+    return queue
+
+
+class BackgroundOwner:
+    """Serves a queue until it is idle, deleted or wanted by another owner. `file` holds `Lock.OWNER`."""
+
+    def __init__(self, queue: _OwnedQueue, directory: DirectoryHandle, file: ElectionFile) -> None:
+        self._queue = queue
+        self._directory = directory
+        self._file = file
+        self._service = Service(queue, directory.path)
+        self._reaper: Reaper | None = None
+        self._linger_secs = LINGER_SECS
+        self._used_time = time.monotonic()
+
+    def open(self) -> None:
+        """Start serving. A reaper pass that is due runs first, so that the first client finds the reclaimed jobs."""
+        self._update_reaper()
+        if self._reaper is not None:
+            self._reaper.wait_pass(0, RENEWAL_SECS)
+        self._service.open()
+
+    def run(self) -> None:
+        """Serve, then finish the calls in flight and close the store."""
+        while not (reason := self._exit_reason()):
+            self._update_reaper()
+            _rotate_log(self._directory)
+            if signal.sigtimedwait(_STOP_SIGNALS, _POLL_SECS) is not None:
+                # A service manager signals all processes at once, and draining workers still need the queue.
+                log.info("received a stop signal; exiting after the last client")
+                self._linger_secs = 0
+        log.info("exiting: %s", reason)
+        if self._is_deleted():  # closing would create files in a directory that is being removed
+            return
+        self._file.try_lock(Lock.BUSY)
+        with self._queue:
+            self._service.close(_DRAIN_SECS)
+
+    def _exit_reason(self) -> str | None:
+        if self._is_deleted():
+            return "its files were deleted"
+        if self._file.is_locked(Lock.STOP):
+            return "another process is taking over"
+        if self._has_clients():
+            self._used_time = time.monotonic()
+        elif time.monotonic() - self._used_time >= self._linger_secs and self._file.try_lock(Lock.MUTEX):
+            if not self._has_clients():
+                return "no clients"  # the mutex stays locked, so a new client waits and then starts the next owner
+            self._file.unlock(Lock.MUTEX)
+        return None
+
+    def _has_clients(self) -> bool:
+        return self._file.is_locked(Lock.CLIENTS) or self._file.is_locked(Lock.PASSIVE) or bool(self._service.clients())
+
+    def _is_deleted(self) -> bool:
+        return not (self._file.is_current() and os.path.lexists(self._directory.join(SOCKET_NAME)))
+
+    def _update_reaper(self) -> None:
+        """Reap only for active clients. A passive one may have started this owner with other retry limits."""
+        is_wanted = self._file.is_locked(Lock.CLIENTS) and not self._queue.reap_delay_secs()
+        if is_wanted and self._reaper is None:
+            self._reaper = Reaper(self._queue, self._queue.config.reaper_interval_secs)
+            self._reaper.start()
+        elif not is_wanted and self._reaper is not None:
+            self._reaper.stop()
+            self._reaper = None
+
+
+def main(path: str, descriptor: str) -> None:
+    """Run the background owner. The standard streams are a socket to the client that started it."""
+    _reset_process()
+    file = ElectionFile(int(descriptor))
+    with socket.socket(fileno=os.dup(0)) as starter:
+        starter.setblocking(True)
+        with starter.makefile("rb") as stream:
+            settings, create, recovers, had_owner = decode(stream.read())
+        try:
+            with path_errors(path):
+                directory = DirectoryHandle(path)
+                _start_logging(directory)
+                queue = _OwnedQueue(path, to_config(settings), file, create, recovers)
+                if had_owner:
+                    queue.delay_reaping()
+                owner = BackgroundOwner(queue, directory, file)
+                owner.open()
+        except JobError as error:
+            log.error("cannot open the queue: %s", error)
+            _report(starter, error)
+            os._exit(1)
+        log.info("serving %s", path)
+        _report(starter, None)
+    try:
+        owner.run()
+    except Exception:
+        log.exception("exiting after an error")
+        os._exit(1)
+    os._exit(0)  # releases the locks; the next owner need not wait for the interpreter to shut down
+
+
+def _report(starter: socket.socket, error: JobError | None) -> None:
+    with suppress(OSError):  # the starter may have exited
+        starter.sendall(REPORT_MARK + encode((os.getpid(), error)))
+        starter.shutdown(socket.SHUT_WR)
+
+
+def _reset_process() -> None:
+    """Replace the state that survives exec. Call before starting any thread."""
+    for number in _IGNORED_SIGNALS:
+        signal.signal(number, signal.SIG_IGN)
+    signal.pthread_sigmask(signal.SIG_SETMASK, _STOP_SIGNALS)
+    for number in _STOP_SIGNALS:
+        signal.signal(number, signal.SIG_DFL)
+    os.umask(0o077)
+    with suppress(OSError, ValueError):  # each client thread and each SST file needs a descriptor
+        _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))
+
+
+def _start_logging(directory: DirectoryHandle) -> None:
+    """Send everything that the process prints, including crash reports, to the log."""
+    _redirect(os.devnull, os.O_RDWR, (0, 1, 2))
+    _open_log(directory)
+    _rotate_log(directory)
+    logging.basicConfig(level=logging.INFO, format="%(asctime)s [%(process)d] %(levelname)s %(message)s")
+    faulthandler.enable()
+
+
+def _open_log(directory: DirectoryHandle) -> None:
+    _redirect(directory.join(LOG_NAME), os.O_WRONLY | os.O_APPEND | os.O_CREAT | os.O_NOFOLLOW, (1, 2))
+
+
+def _rotate_log(directory: DirectoryHandle) -> None:
+    if os.fstat(sys.stderr.fileno()).st_size > MAX_LOG_BYTES:
+        with suppress(OSError):
+            os.replace(directory.join(LOG_NAME), directory.join(f"{LOG_NAME}.1"))
+        _open_log(directory)
+
+
+def _redirect(path: str, flags: int, streams: tuple[int, ...]) -> None:
+    with suppress(OSError):  # the queue works without a log
+        descriptor = os.open(path, flags, election.FILE_MODE)
+        for stream in streams:
+            os.dup2(descriptor, stream)
+        os.close(descriptor)

@@ -1,0 +1,39 @@
+"""Queue settings as the processes that share a queue exchange and compare them."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from typing import Any
+
+from telha_queue.config import ENV_PREFIX, QueueConfig
+from telha_queue.errors import short_repr
+
+Settings = dict[str, Any]
+
+
+def to_settings(config: QueueConfig) -> Settings:
+    """Return every setting as plain data."""
+    return {name: dict(value) if isinstance(value, Mapping) else value for name, value in config._asdict().items()}
+
+
+def to_config(settings: Settings) -> QueueConfig:
+    """Build a configuration, ignoring settings that only another version knows. Raises ConfigError."""
+    return QueueConfig(**{name: value for name, value in settings.items() if name in QueueConfig._fields})
+
+
+def stated_settings(config: QueueConfig | None) -> Settings:
+    """Return the settings that an opener requires: all of `config` or, without one, those set in the environment."""
+    if config is not None:
+        return to_settings(config)
+    names = {name.removeprefix(ENV_PREFIX).lower() for name in os.environ if name.startswith(ENV_PREFIX)}
+    return {name: value for name, value in to_settings(QueueConfig.from_env()).items() if name in names}
+
+
+def conflicts(stated: Settings, current: Settings) -> str:
+    """Describe each stated setting that has another value in `current`. Returns "" if there are none."""
+    return ", ".join(
+        f"{name}={short_repr(current[name])} (not {short_repr(value)})"
+        for name, value in stated.items()
+        if current.get(name, value) != value
+    )

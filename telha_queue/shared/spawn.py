@@ -1,0 +1,93 @@
+"""Starts Python processes that run this copy of the package, isolated from the application."""
+
+from __future__ import annotations
+
+import os
+import socket
+import sys
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from telha_queue.errors import ConfigError, StorageError
+
+if TYPE_CHECKING:
+    from subprocess import Popen
+
+# Resolved now, because a deployment may later point a symbolic link at another release.
+BOOTSTRAP = os.path.join(os.path.realpath(os.path.dirname(__file__)), "_bootstrap.py")
+_KEPT_PYTHON_VARIABLES = ("PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX", "PYTHONMALLOC")
+
+_adopted: list[int] = []  # pidfds
+
+
+def python_command(module: str, *arguments: str, detaches: bool = False) -> tuple[list[str], dict[str, str]]:
+    """Return the command line and environment that run `module.main(*arguments)`. Raises ConfigError.
+
+    The process can import only the standard library and this package.
+    """
+    options = ["-PSB" if sys.dont_write_bytecode else "-PS", f"-Xutf8={sys.flags.utf8_mode}"]
+    environment = {
+        name: value
+        for name, value in os.environ.copy().items()
+        if name in _KEPT_PYTHON_VARIABLES or not name.startswith(("PYTHON", "TELHA_JOBS_"))
+    }
+    return [_interpreter(), *options, BOOTSTRAP, *(["--detach"] if detaches else []), module, *arguments], environment
+
+
+def start_detached(module: str, argument: str, stream: socket.socket, descriptor: int) -> Popen[bytes]:
+    """Run `module.main(argument, str(descriptor))` in a new session, with `stream` as its standard streams.
+
+    Returns an intermediate process that exits at once; wait for it. Raises ConfigError or StorageError.
+    """
+    import subprocess  # slow to import, and most clients never need it
+
+    _reap_adopted()
+    command, environment = python_command(module, argument, str(descriptor), detaches=True)
+    try:
+        return subprocess.Popen(
+            command,
+            env=environment,
+            cwd="/",
+            stdin=stream.fileno(),
+            stdout=stream.fileno(),
+            stderr=stream.fileno(),
+            pass_fds=[descriptor],
+            start_new_session=True,
+        )
+    except OSError as error:
+        raise StorageError(f"cannot start {command[0]} for {argument}: {error.strerror}") from None
+
+
+def reap_later(pid: int) -> None:
+    """Have a later `start_detached` reap a detached process, if this process adopted it as a container's PID 1 does."""
+    with suppress(OSError, AttributeError):  # not a child, or no pidfd support
+        if os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
+            _adopted.append(os.pidfd_open(pid))
+
+
+def _reap_adopted() -> None:
+    for _ in range(len(_adopted)):
+        try:
+            pidfd = _adopted.pop(0)
+        except IndexError:  # another thread took it
+            return
+        with suppress(OSError):  # the application has reaped it
+            if os.waitid(os.P_PIDFD, pidfd, os.WEXITED | os.WNOHANG) is None:
+                _adopted.append(pidfd)
+                continue
+        os.close(pidfd)
+
+
+def _interpreter() -> str:
+    """Find this version of Python. Under uWSGI or mod_wsgi, `sys.executable` is the web server or another Python."""
+    name = f"python{sys.version_info.major}.{sys.version_info.minor}{sys.abiflags}"
+    candidates = [os.path.join(prefix, "bin", name) for prefix in (sys.exec_prefix, sys.base_exec_prefix)]
+    if os.path.basename(sys.executable or "").startswith("python"):
+        candidates.append(sys.executable)
+    found = next((path for path in candidates if os.access(path, os.X_OK)), None)
+    if found is None or not os.path.isfile(BOOTSTRAP):
+        raise ConfigError(
+            f"shared=True starts a Python process, but {BOOTSTRAP if found else candidates[0]} is missing; "
+            "install it, or start telha serve first"
+        )
+    return found
