@@ -57,6 +57,7 @@ from store.lookup cimport read_external, read_job
 from store.meta cimport load_metadata
 from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, wake_all
 from store.pauses cimport pause, resume
+from store.receipts cimport SLOT_BYTES, begin_call, end_call, expire_receipts, load_receipt, thread_call
 from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, LeaseToken
@@ -188,6 +189,58 @@ cdef class Store:
 
     def last_seen_us(self):
         return self._c.last_seen_us()
+
+    # Serving other processes.
+
+    def begin_call(self, bytes slot not None, int64_t sequence, bint is_retry):
+        """Make this thread's next operation take effect once. Unless this raises, `end_call` must follow.
+
+        `sequence` is the time of the first attempt in microseconds, and must increase within the 16-byte `slot`. With
+        `is_retry`, the operation returns the result of an earlier attempt that took effect. Raises StorageError with
+        outcome "unknown" if that result is unavailable.
+        """
+        cdef const char* c_slot = bytes_or_null(slot, SLOT_BYTES)
+        cdef Status status
+        if is_forked_child():
+            raise forked_error()
+        if sequence < 1:
+            raise ValueError(f"sequence must be positive, got {sequence}")
+        if thread_call().calls != NULL:
+            raise RuntimeError("this thread is already in a call; use end_call first")
+        if not begin_call(self._c, c_slot, sequence, False):
+            with nogil:
+                begin_call(self._c, c_slot, sequence, True)
+        if is_retry:
+            with nogil:
+                status = load_receipt(self._c)
+            if not status.ok():
+                self.end_call()
+            raise_for(&status)
+
+    def end_call(self):
+        """End this thread's call, if any."""
+        if not is_forked_child() and end_call(self._c):
+            with nogil:
+                expire_receipts(self._c)
+
+    def defer_sync(self):
+        """With durability `sync`, let this thread's writes share the fsync in `sync_deferred`.
+
+        The caller must withhold every result until then, including those of reads.
+        """
+        self._c.defer_sync()
+
+    def sync_deferred(self):
+        """Make the writes since `defer_sync` durable, and stop deferring. On error, their outcome is unknown."""
+        cdef Status status
+        if is_forked_child():
+            raise forked_error()
+        if self._c.needs_deferred_sync():
+            with nogil:
+                status = self._c.sync_deferred()
+        else:
+            status = self._c.sync_deferred()
+        raise_for(&status)
 
     # Enqueueing and leasing.
 
@@ -703,8 +756,7 @@ cdef class Store:
             raise ChangesNotKept()
         if after < bounds.next and after + 1 < bounds.end:
             with nogil:
-                if self._c.settings.durability != SYNC:
-                    status = self._c.flush()
+                status = self._c.confirm_reads() if self._c.settings.durability == SYNC else self._c.flush()
                 if status.ok():
                     status = read_changes(self._c, c_scope, bounds.end, limit, &position, &bounds.oldest, &rows)
             raise_for(&status)
@@ -778,6 +830,7 @@ cdef class Store:
             if status.ok():
                 status = apply_retention(self._c, self._retention, now_us, &retention)
                 markers_status = resume_pending_releases(self._c, now_us)
+                expire_receipts(self._c)
         raise_for(&status)
         raise_for(&markers_status)
         return reap_report_of(&counts, &retention, [record_of(dead.at(i)[0], self) for i in range(dead.size())])

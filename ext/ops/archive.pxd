@@ -30,6 +30,7 @@ from store.lease_order cimport cached_scopes, decode_at
 from store.lookup cimport find_locked, find_row, get_value, is_unchanged
 from store.meta cimport put_clock
 from store.notify cimport commit_and_unlock
+from store.receipts cimport ARCHIVE_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport (
     CallGuard, Cursor, Store, bytes_of, decode_row, put_release_marker, reset_thread_batch, slice_of, slice_of_bytes,
     thread_count_deltas,
@@ -339,6 +340,8 @@ cdef inline Status archive_or_purge(
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        return replay(ARCHIVE_RECEIPT, n, out)
     store.advance_time(request.now_us)
     idempotency_rows.resize(n)
     out.resize(n)
@@ -360,6 +363,10 @@ cdef inline Status archive_or_purge(
             status = _archive_or_purge_one(store, scope, &jobs[i], request, idempotency_rows.at(i), batch, out.at(i))
     if request.is_purge and batch.Count() > 0:
         put_clock(store, batch)
+    if status.ok() and batch.Count() > 0:
+        put_receipt(store, batch, ARCHIVE_RECEIPT, out, NULL)
+    elif status.ok():
+        status = store.confirm_reads()
     status = commit_and_unlock(store, batch, &ids, &no_outcomes, status)
     retention.archived.notify_due(0)
     return status

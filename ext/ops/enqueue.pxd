@@ -20,6 +20,7 @@ from storage.storage cimport (
 from store.apply cimport MAX_INLINE_BYTES, put_new_job
 from store.lookup cimport find_locked, find_row, get_value
 from store.notify cimport notify_enqueued
+from store.receipts cimport ENQUEUE_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport CallGuard, Store, bytes_of, decode_row, reset_thread_batch, slice_of
 
 
@@ -43,6 +44,8 @@ cdef inline Status enqueue(
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        return replay(ENQUEUE_RECEIPT, n, out)
     store.advance_time(now_us)
     out.reserve(n)
     collect_idempotency_rows(scope, jobs, n, &row_keys)
@@ -56,7 +59,10 @@ cdef inline Status enqueue(
         store, scope, jobs, n, atomic, now_us, &row_keys, distinct < row_keys.size(), NULL, batch, out
     )
     if status.ok() and batch.Count() > 0:
+        put_receipt(store, batch, ENQUEUE_RECEIPT, out, NULL)
         status = store.commit(batch)
+    elif status.ok():
+        status = store.confirm_reads()
     lock = MutexLock(store.mutex)
     for i in range(lock_ids.size()):
         store.locks.release(lock_ids.at(i)[0])

@@ -18,8 +18,9 @@ from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
 from store.apply cimport apply_command, apply_decoded
 from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_store_mutex
-from store.lookup cimport find_locked, get_job
+from store.lookup cimport find_locked, get_job, read_job
 from store.notify cimport notify_updated
+from store.receipts cimport LEASE_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, thread_finished_jobs
 
 cdef extern from "ops/lease.hpp" namespace "telha" nogil:
@@ -54,6 +55,11 @@ cdef inline Status lease(
     """
     cdef LeaseBatch leases
     cdef Status status
+    if is_replay(store):
+        status = replay(LEASE_RECEIPT, n, out)
+        if not status.ok() or out.size() > 0:
+            return status
+        # Every lease of the first attempt has ended. An empty reply would wrongly say that no job is ready.
     leases.remaining_bytes = max_bytes
     status = _lease_guarded(store, scope, request, n, command, &leases, out)
     if leases.has_released_turn:
@@ -79,6 +85,7 @@ cdef inline Status _lease_guarded(
     request.now_us = store.advance_time(request.now_us)
     status = _stage_leases(store, scope, request, n, True, command, batch, leases, out)
     if status.ok() and batch.Count() > 0:
+        put_receipt(store, batch, LEASE_RECEIPT, out, NULL)
         status = store.commit(batch)
     if leases.stale.size() > 0:
         _relocate_stale(store, leases, out)
@@ -99,12 +106,17 @@ cdef inline Status complete_and_lease(
     reported as "no job ready". The next call will hit the same error.
     """
     cdef Row leased_row
-    cdef bint would_block = False
-    cdef Status status = _complete_and_lease_in_one_write(
-        store, update, request, command, &leased_row, &would_block, completed, out
-    )
+    cdef bint needs_lease = False
+    cdef Status status
+    if is_replay(store):  # the receipt of either write proves the completion
+        status = replay(LEASE_RECEIPT, 1, out)
+        needs_lease = out.size() == 0 and read_job(store, NULL, update.job_id, &leased_row).ok()
+    else:
+        status = _complete_and_lease_in_one_write(
+            store, update, request, command, &leased_row, &needs_lease, completed, out
+        )
     release_dependents(store, request.now_us)
-    if would_block and status.ok() and not lease(store, leased_row.key(), request, 1, INT64_MAX, command, out).ok():
+    if needs_lease and status.ok() and not lease(store, leased_row.key(), request, 1, INT64_MAX, command, out).ok():
         out.clear()
     return status
 
@@ -144,6 +156,7 @@ cdef inline Status _complete_and_lease_in_one_write(
         if not leases.would_block:
             status = _stage_leases(store, leased_row.key(), request, 1, False, command, batch, &leases, out)
         if status.ok():
+            put_receipt(store, batch, LEASE_RECEIPT, out, NULL)
             status = store.commit(batch)
     if leases.stale.size() > 0:
         _relocate_stale(store, &leases, out)

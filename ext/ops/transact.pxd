@@ -22,6 +22,7 @@ from storage.rocksdb cimport PinnableSlice, WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, CODE_STORAGE, DATA, IDEMPOTENCY, UNIQUE, ColumnFamily, Status
 from store.lookup cimport find_row, get_job, get_value
 from store.notify cimport notify_enqueued, notify_updated
+from store.receipts cimport TRANSACT_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row, reset_thread_batch, slice_of, slice_of_bytes
 
 
@@ -74,6 +75,8 @@ cdef inline Status transact(
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        return _replay_transaction(txn, updated, enqueued)
     store.advance_time(now_us)
     for i in range(txn.groups_count):
         collect_idempotency_rows(
@@ -114,7 +117,10 @@ cdef inline Status transact(
     if status.ok() and is_accepted and batch.Count() > 0:
         if pending.side_effects.size() > 0:
             _lock_side_effects(store, &pending, &ids)
+        put_receipt(store, batch, TRANSACT_RECEIPT, updated, enqueued)
         status = store.commit(batch)
+    elif status.ok() and is_accepted:
+        status = store.confirm_reads()
     is_accepted = is_accepted and status.ok()
     lock.lock()
     if is_accepted:
@@ -124,6 +130,27 @@ cdef inline Status transact(
     for i in range(key_locks.size()):
         store.locks.release(key_locks.at(i)[0])
     lock.unlock()
+    return status
+
+
+cdef inline Status _replay_transaction(
+    const Transaction* txn, List[Outcome]* updated, List[List[Outcome]]* enqueued
+) noexcept nogil:
+    """Split the outcomes of a receipt, which lists the updates and then the new jobs."""
+    cdef size_t count = txn.updates_count
+    cdef size_t i
+    cdef size_t j
+    cdef Status status
+    for i in range(txn.groups_count):
+        count += txn.groups[i].count
+    status = replay(TRANSACT_RECEIPT, count, updated)
+    if not status.ok():
+        return status
+    enqueued.resize(txn.groups_count)
+    for i in range(txn.groups_count):
+        for j in range(txn.groups[i].count):
+            enqueued.at(i).add()[0] = updated.at(txn.updates_count + txn.groups[i].first + j)[0]
+    updated.resize(txn.updates_count)
     return status
 
 

@@ -16,6 +16,7 @@ from storage.storage cimport CODE_NOT_FOUND, Status, status_of
 from store.apply cimport apply_command, put_result
 from store.lookup cimport find_locked, is_unchanged
 from store.notify cimport notify_updated
+from store.receipts cimport UPDATE_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport CallGuard, Store, reset_thread_batch
 
 
@@ -46,6 +47,8 @@ cdef inline Status update_jobs(
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        return replay(UPDATE_RECEIPT, n, out)
     store.advance_time(now_us)
     ids.resize(n)
     for i in range(n):
@@ -58,6 +61,7 @@ cdef inline Status update_jobs(
     lock.unlock()
     is_aborted = not stage_updates(store, updates, n, distinct < n, atomic, now_us, batch, NULL, out) and atomic
     if batch.Count() > 0 and not is_aborted:
+        put_receipt(store, batch, UPDATE_RECEIPT, out, NULL)
         status = store.commit(batch)
     lock.lock()
     for i in range(n):

@@ -6,7 +6,8 @@ from libc.stdint cimport uint64_t
 from record.command cimport RETRY
 from storage.storage cimport (
     CODE_AWAITED, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT, CODE_INVALID_TRANSITION,
-    CODE_LEASE_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status,
+    CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, CODE_UNSUPPORTED_VERSION,
+    CODE_WRITE_FAILED, Status,
 )
 
 
@@ -45,6 +46,12 @@ cdef inline object error_of(
         return errors.StoreClosed()
     if status.code == CODE_FORKED:
         return forked_error()
+    if status.code == CODE_NO_RECEIPT:
+        return errors.StorageError(
+            f"the reply to this call was lost and cannot be recovered: {status.reason.decode()}; "
+            "check its jobs before repeating it",
+            outcome="unknown",
+        )
     cdef bytes raw = status.rocks_status().ToString()
     text = (resolve_fd_paths(raw) if fd_path is None else raw.replace(fd_path, display_path)).decode(errors="replace")
     if status.code == CODE_UNSUPPORTED_VERSION:

@@ -43,12 +43,11 @@ inline constexpr size_t kArchiveBlockBytes = 32 << 10;  // large blocks compress
 inline constexpr size_t kBandBytes = 34;
 
 // Memtables are sized by write volume. `jobs` gets three writes for each write to `ids`, `idempotency` or `payloads`.
-// Few jobs have rows in the other column families, and metadata is rarely written.
+// Metadata gets a small receipt per call from another process. Few jobs have rows in the other column families.
 inline uint64_t memtable_bytes(ColumnFamily family, const Settings& settings) noexcept {
   constexpr uint64_t kMinBytes = 64 << 10;
   switch (family) {
     case ColumnFamily::kJobs: return settings.memtable_bytes;
-    case ColumnFamily::kMeta: return kMinBytes;
     case ColumnFamily::kResults:
     case ColumnFamily::kExpiries:
     case ColumnFamily::kData:

@@ -4,12 +4,16 @@
 // about half of them, because the writers released by one fsync return while the next is running. Writers therefore
 // queue here first. The leader waits for as many writers as were active in the last round, for at most the average
 // fsync time, and then writes for all of them. A lone writer does not wait.
+//
+// An event loop cannot block in that queue for each of its clients. It *defers* instead: its writes go to the WAL at
+// once, and it calls sync() before replying to any of them.
 #pragma once
 
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
@@ -21,10 +25,17 @@ namespace telha {
 
 class GroupCommit {
  public:
+  // The state of a thread that defers its fsync. Deferred writes are numbered from 1.
+  struct Deferral {
+    const GroupCommit* owner = nullptr;
+    uint64_t first_write = 0;
+  };
+
   // Writes the batch, possibly merged with others, and blocks until it is durable. All writers in a group get the same
-  // status. After an error, every write returns that error until reset().
-  rocksdb::Status write(Database& database, rocksdb::WriteBatch* batch) noexcept {
+  // status. After an error, every write returns that error until reset(). With a `deferral`, skips the fsync.
+  rocksdb::Status write(Database& database, rocksdb::WriteBatch* batch, Deferral* deferral) noexcept {
     Writer self{batch};
+    if (deferral != nullptr) return write_deferred(database, &self, deferral);
     std::unique_lock lock(mutex_);
     (tail_ == nullptr ? head_ : tail_->next) = &self;
     tail_ = &self;
@@ -39,10 +50,25 @@ class GroupCommit {
     return self.status;
   }
 
+  // Whether a deferred write may be visible although it is not durable.
+  bool has_unsynced() const noexcept { return has_unsynced_.load(); }
+  uint64_t last_write() const noexcept { return last_write_.load(); }
+
+  // Fsyncs the deferred writes. Returns an error if one from `first_write` (0: none) onward may have been lost.
+  rocksdb::Status sync(Database& database, uint64_t first_write, WriteFailure* failure) noexcept {
+    std::lock_guard io_lock(io_mutex_);
+    if (has_unsynced() && first_error_.ok()) {
+      record(database, database.sync(), true);
+      if (!first_error_.ok()) failure->set_if_first(first_error_);
+    }
+    return first_write != 0 && first_write <= lost_through_ ? loss_ : rocksdb::Status::OK();
+  }
+
   // Clears the sticky error. Call after reopening the database.
   void reset() noexcept {
-    std::lock_guard lock(mutex_);
+    std::lock_guard io_lock(io_mutex_);
     first_error_ = rocksdb::Status();
+    has_unsynced_.store(false);
   }
 
  private:
@@ -86,12 +112,9 @@ class GroupCommit {
     expected_ = SIZE_MAX;  // the leader has stopped waiting, so new writers need not notify it
     lock.unlock();
     const auto started = Clock::now();
-    const rocksdb::Status status = first_error_.ok() ? write_group(database, group) : first_error_;
-    // Mark the group before acknowledging it. The writes are durable even if this fails, and SyncThread retries it.
-    if (status.ok()) (void)database.mark(database.newest_sequence(), MarkTarget::kPageCache);
+    const rocksdb::Status status = write_synced(database, group);
     const auto elapsed = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - started);
     lock.lock();
-    if (first_error_.ok()) first_error_ = status;
     fsync_time_ = std::min((7 * fsync_time_ + elapsed) / 8, kMaxWait);
     expected_ = size + waiting_;
     for (Writer* writer = group; writer != nullptr;) {
@@ -123,15 +146,47 @@ class GroupCommit {
     return size;
   }
 
-  rocksdb::Status write_group(const Database& database, Writer* group) noexcept {
-    if (group->next == nullptr) return database.write(true, group->batch);
+  rocksdb::Status write_synced(Database& database, Writer* group) noexcept {
+    std::lock_guard io_lock(io_mutex_);
+    if (first_error_.ok()) record(database, write_group(database, group, true, has_unsynced()), true);
+    return first_error_;
+  }
+
+  rocksdb::Status write_deferred(Database& database, Writer* writer, Deferral* deferral) noexcept {
+    std::lock_guard io_lock(io_mutex_);
+    if (!first_error_.ok()) return first_error_;
+    const uint64_t number = ++last_write_;
+    if (deferral->first_write == 0) deferral->first_write = number;
+    const bool follows_unsynced = has_unsynced_.exchange(true);  // before the rows become visible
+    record(database, write_group(database, writer, false, follows_unsynced), false);
+    return first_error_;
+  }
+
+  // Records the result of a write or an fsync. Requires `io_mutex_`.
+  void record(Database& database, const rocksdb::Status& status, bool is_sync) noexcept {
+    first_error_ = status;
+    if (status.ok() && is_sync) {
+      // Mark the writes before acknowledging them. They are durable even if this fails, and SyncThread retries it.
+      (void)database.mark(database.newest_sequence(), MarkTarget::kPageCache);
+      has_unsynced_.store(false);
+    } else if (!status.ok() && has_unsynced()) {
+      lost_through_ = last_write();
+      loss_ = status;
+    }
+  }
+
+  // Requires `io_mutex_`. A batch that follows an unsynced one is flagged for WalCheck.
+  rocksdb::Status write_group(const Database& database, Writer* group, bool sync, bool follows_unsynced) noexcept {
+    if (group->next == nullptr && !follows_unsynced) return database.write(sync, group->batch);
+    if (merged_batch_.GetDataSize() > 2 * kMaxGroupBytes) merged_batch_ = rocksdb::WriteBatch();
     merged_batch_.Clear();
+    if (follows_unsynced) (void)merged_batch_.PutLogData({});
     Appender appender(database, &merged_batch_);
     for (Writer* writer = group; writer != nullptr; writer = writer->next) {
       const rocksdb::Status status = writer->batch->Iterate(&appender);
       if (!status.ok()) return status;
     }
-    return database.write(true, &merged_batch_);
+    return database.write(sync, &merged_batch_);
   }
 
   static constexpr std::chrono::nanoseconds kMaxWait{1'000'000};
@@ -144,9 +199,15 @@ class GroupCommit {
   size_t expected_ = 0;  // number of writers that the leader waits for
   bool has_leader_ = false;
   std::condition_variable group_ready_;
-  rocksdb::Status first_error_;             // sticky: a WAL must not be appended to after a failed write
   std::chrono::nanoseconds fsync_time_{0};  // moving average, capped at kMaxWait
-  rocksdb::WriteBatch merged_batch_;        // used only by the leader
+
+  std::mutex io_mutex_;          // serializes writes and fsyncs, and guards changes to the members below
+  rocksdb::Status first_error_;  // sticky: a WAL must not be appended to after a failed write
+  rocksdb::WriteBatch merged_batch_;
+  std::atomic<bool> has_unsynced_{false};
+  std::atomic<uint64_t> last_write_{0};
+  uint64_t lost_through_ = 0;  // the last deferred write that an error left unsynced; survives reset()
+  rocksdb::Status loss_;       // that error
 };
 
 }  // namespace telha

@@ -10,6 +10,7 @@
 
 namespace telha {
 
+// Receipts store these values, so new codes go at the end.
 enum class StatusCode : int {
   kOk = 0,
   kNotFound,             // no such job in the scope
@@ -24,6 +25,7 @@ enum class StatusCode : int {
   kForked,
   kWriteFailed,  // rejected because an earlier write failed; `cause` is that error
   kStorage,      // `cause` is the RocksDB error
+  kNoReceipt,    // the result of a retried call is unavailable; `reason` says why
 };
 
 struct Status {

@@ -20,6 +20,7 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
         CODE_FORKED "telha::StatusCode::kForked"
         CODE_WRITE_FAILED "telha::StatusCode::kWriteFailed"
         CODE_STORAGE "telha::StatusCode::kStorage"
+        CODE_NO_RECEIPT "telha::StatusCode::kNoReceipt"
 
     cdef cppclass Status:
         Status() noexcept

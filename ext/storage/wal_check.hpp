@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <cstring>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "record/bytes.hpp"
@@ -33,7 +34,8 @@ struct WalCheck {
   uint64_t last_sequence = 0;  // highest sequence number in that prefix, or 0
 
   // The first `synced_bytes` must be intact. Later damage is normally tolerated as a torn write. In a kSyncedWal only
-  // the last batch can be torn, so damage followed by the valid start of another batch is corruption at any offset.
+  // the batches of the last fsync can be torn, and all but the first of them are flagged. Damage followed by the valid
+  // start of an unflagged batch is therefore corruption at any offset.
   static WalCheck of(const std::string& path, uint64_t synced_bytes, FileKind kind) noexcept {
     WalCheck check;
     const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
@@ -68,6 +70,7 @@ struct WalCheck {
       for (size_t offset = 0; offset < length && start + offset < end;) {
         size_t next = kBlockBytes, declared_end = 0;
         const ParseResult result = parse(block.data(), length, offset, &next, &declared_end);
+        if (result == ParseResult::kDamage) is_in_batch_head_ = false;
         if (result == ParseResult::kDamage && !has_unsynced_damage_) {
           valid_bytes = start + offset;
           // A record beyond the synced prefix may be torn. In a kWal, so may one that straddles the end of the prefix,
@@ -103,7 +106,7 @@ struct WalCheck {
   }
 
   // Parses the record at `offset` in a block. Sets `next` to where the next record may start, and `declared_end` to
-  // where this one ends according to its header (0 if the header is invalid). kBatch means that it starts a batch.
+  // where this one ends according to its header (0 if the header is invalid). kBatch means an unflagged batch.
   ParseResult parse(const char* block, size_t length, size_t offset, size_t* next, size_t* declared_end) noexcept {
     if (kBlockBytes - offset < kHeaderBytes) return ParseResult::kEnd;  // no room for a header: the rest is padding
     *declared_end = offset + kHeaderBytes;
@@ -119,15 +122,30 @@ struct WalCheck {
     if (*next > length) return ParseResult::kDamage;
     const uint32_t crc = crc32c(header + 6, *next - offset - 6);
     if (((crc >> 15) | (crc << 17)) + 0xA282EAD8u != load_little_endian<uint32_t>(header)) return ParseResult::kDamage;
-    if (type != 1 && type != 2 && type != 5 && type != 6) return ParseResult::kRecord;
-    if (!has_unsynced_damage_ && bytes >= 12) {
+    const bool is_first = type == 1 || type == 2 || type == 5 || type == 6;
+    const bool is_last = type == 1 || type == 4 || type == 5 || type == 8;
+    if (is_first && !has_unsynced_damage_ && bytes >= 12) {
       const uint64_t first = load_little_endian<uint64_t>(block + body_offset);
       const uint64_t rows = load_little_endian<uint32_t>(block + body_offset + 8);
       if (rows > 0) last_sequence = first + rows - 1;
     }
-    return ParseResult::kBatch;
+    return read_batch_head({block + body_offset, bytes}, is_first, is_last);
   }
 
+  // Looks for the flag, an empty LogData entry after the 12-byte batch header. A block boundary may split them.
+  ParseResult read_batch_head(const Bytes& body, bool is_first, bool is_last) noexcept {
+    constexpr std::string_view kFlag{"\3\0", 2};
+    constexpr size_t kHeadBytes = 12 + kFlag.size();
+    if (!is_first && !is_in_batch_head_) return ParseResult::kRecord;
+    if (is_first) batch_head_.clear();
+    batch_head_.append(body.data, std::min(body.size, kHeadBytes - batch_head_.size()));
+    is_in_batch_head_ = batch_head_.size() < kHeadBytes && !is_last;
+    const bool is_flagged = batch_head_.size() == kHeadBytes && batch_head_.ends_with(kFlag);
+    return is_in_batch_head_ || is_flagged ? ParseResult::kRecord : ParseResult::kBatch;
+  }
+
+  std::string batch_head_;
+  bool is_in_batch_head_ = false;
   bool has_unsynced_damage_ = false;  // damage was found beyond the synced prefix
 };
 

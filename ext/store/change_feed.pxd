@@ -9,6 +9,7 @@ from record.keys cimport DEAD, SCOPE_BYTES, get_be64, put_be64
 from record.record cimport Bytes, is_utf8
 from storage.rocksdb cimport Slice, WriteBatch
 from storage.storage cimport CHANGES, Status, status_corrupt
+from store.receipts cimport SETTING_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport (
     CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT, CallGuard, Cursor, FeedBounds, Store,
 )
@@ -32,11 +33,15 @@ cdef inline Status set_feed_capacity(Store* store, uint64_t capacity, uint64_t* 
     status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        after[0] = store.observers.feed.bounds().oldest - 1
+        return replay(SETTING_RECEIPT, 0, NULL)
     lock = MutexLock(store.observers.feed.config_mutex)
     store.observers.barrier.block()
     store.observers.feed.set_capacity(capacity, store.database, &batch)
     after[0] = store.observers.feed.bounds().oldest - 1
     store.observers.barrier.unblock()
+    put_receipt(store, &batch, SETTING_RECEIPT, NULL, NULL)
     status = store.commit(&batch)
     lock.unlock()
     return status

@@ -13,6 +13,7 @@ from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, META, Status
 from store.apply cimport TIME_BYTES
 from store.lookup cimport get_value
+from store.receipts cimport SETTING_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport CallGuard, Cursor, Store, bytes_of, slice_of
 
 cdef enum:
@@ -81,6 +82,9 @@ cdef inline Status _write_pause(
     status = guard.enter(store)
     if not status.ok():
         return status
+    if is_replay(store):
+        was_paused[0] = value == NULL
+        return replay(SETTING_RECEIPT, 0, NULL)
     store.advance_time(now_us)
     _lock_pauses(store, &lock, &lock_ids)
     status = load_pauses(store)
@@ -92,7 +96,10 @@ cdef inline Status _write_pause(
             batch.Delete(store.database.family(META), row_key)
         else:
             batch.Put(store.database.family(META), row_key, slice_of(value[0]))
+        put_receipt(store, &batch, SETTING_RECEIPT, NULL, NULL)
         status = store.commit(&batch)
+    elif status.ok():
+        status = store.confirm_reads()
     lock.lock()
     store.locks.release(lock_ids.at(0)[0])
     if status.ok() and batch.Count() > 0:

@@ -112,6 +112,7 @@ class Store : public StoreClock {
   Settings settings;
   Database database;
   WriteObservers observers;
+  ClientCalls client_calls;
   std::mutex reaper_mutex;  // serializes passes: a second would miss leases popped but not yet reaped
   std::mutex fsck_mutex;    // serializes repairs: a second would act on rows that the first is changing
   std::mutex mutex;         // the "store mutex": guards the in-memory state below
@@ -227,8 +228,9 @@ class Store : public StoreClock {
   Status commit(rocksdb::WriteBatch* batch) noexcept {
     if (failure.is_set()) return failure.status();
     const WriteObservers::Entry entry = observers.begin(database, batch, last_seen_us());
-    rocksdb::Status rocks_status =
-        settings.durability == Durability::kSync ? group_commit_.write(database, batch) : database.write(false, batch);
+    rocksdb::Status rocks_status = settings.durability == Durability::kSync
+                                       ? group_commit_.write(database, batch, deferral())
+                                       : database.write(false, batch);
     observers.end(entry, rocks_status.ok());
     if (!rocks_status.ok()) {
       failure.set_if_first(rocks_status);
@@ -236,6 +238,33 @@ class Store : public StoreClock {
     }
     if (settings.durability == Durability::kGroup) sync_thread_.set_dirty();
     return Status{};
+  }
+
+  // With durability `sync`, makes this thread's writes return before their fsync. The caller must withhold the results
+  // of all its calls, including reads, until sync_deferred() has succeeded.
+  void defer_sync() noexcept {
+    if (settings.durability != Durability::kSync || deferral() != nullptr) return;
+    ThreadBatch::of_thread().deferral = {&group_commit_};
+  }
+
+  // Whether sync_deferred() may block.
+  bool needs_deferred_sync() noexcept {
+    return deferral() != nullptr && (deferral()->first_write != 0 || group_commit_.has_unsynced());
+  }
+
+  // Ends defer_sync(). Needs no CallGuard, because drain_calls() leaves no write waiting for its fsync.
+  Status sync_deferred() noexcept {
+    const bool needs_sync = needs_deferred_sync();
+    if (deferral() == nullptr) return Status{};
+    const uint64_t first_write = std::exchange(*deferral(), {}).first_write;
+    return needs_sync ? Status::from_write(group_commit_.sync(database, first_write, &failure)) : Status{};
+  }
+
+  // Call before acknowledging an operation on the strength of stored rows alone, such as a duplicate enqueue. Those
+  // rows may come from a deferred write, whose fsync can still fail.
+  Status confirm_reads() noexcept {
+    if (!group_commit_.has_unsynced()) return Status{};
+    return Status::from_write(group_commit_.sync(database, group_commit_.last_write(), &failure));
   }
 
   // Returns 64 pseudorandom bits (splitmix64). Suitable for making ids distinct, not for secrets.
@@ -259,6 +288,17 @@ class Store : public StoreClock {
   friend class CallGuard;
   using Stores = StoreRegistry<Store>;
   enum class Phase { kNew, kOpen, kReopening, kDown, kClosing, kClosed };  // kDown: reads fail too
+
+  // Returns null unless this thread has called defer_sync().
+  GroupCommit::Deferral* deferral() noexcept {
+    GroupCommit::Deferral* deferral = &ThreadBatch::of_thread().deferral;
+    return deferral->owner == &group_commit_ ? deferral : nullptr;
+  }
+
+  // Keeps a call from returning what another thread has written but not yet synced.
+  [[gnu::cold, gnu::noinline]] void sync_for_reader() noexcept {
+    if (deferral() == nullptr) (void)confirm_reads();
+  }
 
   Status open_database(bool allow_data_loss) noexcept {
     Status status = Status::from_version_check(database.check_version(settings));
@@ -289,6 +329,7 @@ class Store : public StoreClock {
     waiters.wake_all();
     phase_changed_.wait(lock, [this] { return active_calls_.load() == 0; });
     lock.unlock();
+    (void)confirm_reads();  // syncs deferred writes
     sync_thread_.stop();
   }
 
@@ -339,7 +380,16 @@ class CallGuard {
   CallGuard() noexcept = default;
   CallGuard(const CallGuard&) = delete;
   CallGuard& operator=(const CallGuard&) = delete;
-  ~CallGuard() { leave(); }
+  ~CallGuard() {
+    if (store_ != nullptr && reads_rows_ && store_->group_commit_.has_unsynced()) store_->sync_for_reader();
+    leave();
+  }
+
+  // For calls that return no stored data, and so need not wait for the fsync of deferred writes.
+  Status enter_to_wait(Store* store) noexcept {
+    reads_rows_ = false;
+    return enter(store);
+  }
 
   Status enter(Store* store) noexcept {
     if (fork::is_forked_child()) return Status::of(StatusCode::kForked);
@@ -365,6 +415,7 @@ class CallGuard {
   }
 
   Store* store_ = nullptr;
+  bool reads_rows_ = true;
 };
 
 inline Status Store::flush() noexcept {
@@ -372,7 +423,8 @@ inline Status Store::flush() noexcept {
   Status status = guard.enter(this);
   uint64_t synced_sequence = 0;
   if (status.ok() && failure.is_set()) return failure.status();
-  if (!status.ok() || settings.durability == Durability::kSync) return status;
+  if (!status.ok()) return status;
+  if (settings.durability == Durability::kSync) return confirm_reads();
   const rocksdb::Status rocks_status = sync_thread_.sync(&synced_sequence);
   if (rocks_status.ok()) (void)database.mark(synced_sequence);
   return Status::from_write(rocks_status);

@@ -73,6 +73,10 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         void reacquire_turn() noexcept
         bint is_open() noexcept
         Status commit(WriteBatch* batch) noexcept
+        void defer_sync() noexcept
+        bint needs_deferred_sync() noexcept
+        Status sync_deferred() noexcept
+        Status confirm_reads() noexcept
         Status flush() noexcept
         Status reopen() noexcept
         void reopen_if_failed() noexcept
@@ -87,6 +91,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
     cdef cppclass CallGuard:
         CallGuard() noexcept
         Status enter(Store* store) noexcept
+        Status enter_to_wait(Store* store) noexcept
 
 cdef extern from "store/cursor.hpp" namespace "telha" nogil:
     cdef cppclass Cursor:

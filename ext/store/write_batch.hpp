@@ -7,6 +7,8 @@
 
 #include "cache/job_counts.hpp"
 #include "record/job_id.hpp"
+#include "storage/durability_sync.hpp"
+#include "store/client_calls.hpp"
 
 namespace telha {
 
@@ -15,6 +17,8 @@ struct ThreadBatch {
   rocksdb::WriteBatch batch;
   CountDeltas deltas;
   IdSet finished;  // jobs with dependents to release; accumulates across an operation's batches
+  ClientCall call;
+  GroupCommit::Deferral deferral;
 
   ThreadBatch() noexcept = default;
   ThreadBatch(const ThreadBatch&) = delete;

@@ -20,6 +20,9 @@ from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
 from tests.rocks.kill_worker import SCOPES, Caller, emit
 
+DEFERRING_THREADS = ("t2", "t3")
+"""These defer their fsyncs, as the owner of a shared queue does."""
+
 
 class Worker(Caller):
     """One workload thread. It reports storage errors and continues."""
@@ -32,7 +35,7 @@ class Worker(Caller):
     def run_and_report(self, operation: str, detail: str, function: Callable[[], Any]) -> Any:
         emit(self.name, "try", operation, detail)
         try:
-            result = function()
+            result = self.run_deferred(function) if self.name in DEFERRING_THREADS else function()
         except (LeaseConflict, InvalidTransition):
             emit(self.name, "no", operation)
             return None
@@ -44,6 +47,14 @@ class Worker(Caller):
         emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         self.acknowledged.update((job.job_id.bytes, len(job.events)) for job in jobs)
         return result
+
+    def run_deferred(self, function: Callable[[], Any]) -> Any:
+        engine: Any = self.queue._engine
+        engine.defer_sync()
+        try:
+            return function()
+        finally:
+            engine.sync_deferred()
 
     def steps(self, count: int) -> None:
         """Run `count` random steps of one or a few calls each."""
