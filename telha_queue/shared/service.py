@@ -22,10 +22,12 @@ from queue import SimpleQueue
 from typing import Any
 
 from telha_queue import __version__
+from telha_queue._arguments import blob
 from telha_queue._loop import Connection, Loop, Route
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue._unix_socket import SocketFile
-from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.config import MAX_BATCH_BYTES
+from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.queue import Queue
 from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
@@ -224,6 +226,8 @@ class Service:
             for name, checks in checks_by_method(self._queue).items()
         ]
         routes.append(Route("clients", (), self.clients, True))
+        check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
+        routes.append(Route("renew", (check_request,), partial(_renew, self._queue), True))
         return {route.name: route for route in routes}
 
 
@@ -234,6 +238,14 @@ def _read_property(queue: Queue, name: str) -> object:
 def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:
     check(*args)
     return getattr(queue._engine, name)(*args)
+
+
+def _renew(queue: Queue, request: bytes) -> object:
+    renewer: Any = queue._engine.renewer()
+    try:
+        return renewer.renew_packed(request, queue.now_us())
+    except ValueError as error:
+        raise InvalidArgument(str(error)) from None
 
 
 def _internal_error(activity: str, error: Exception) -> JobError:
