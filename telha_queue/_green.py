@@ -8,6 +8,8 @@ from __future__ import annotations
 import sys
 import time
 from collections.abc import Callable
+from contextlib import suppress
+from importlib import import_module
 from typing import TypeVar
 
 from telha_queue.errors import ConfigError
@@ -51,3 +53,33 @@ def poll(library: str, check: Callable[[], T], wait_us: int) -> T:
         sys.modules[library].sleep(min(pause_secs, remaining_secs))
         pause_secs = min(2 * pause_secs, _MAX_POLL_SECS)
     return result
+
+
+def yielding_library() -> str | None:
+    """Like `green_library`, but return None in its event loop, which runs signal handlers and cannot yield."""
+    library = green_library()
+    if library is None:
+        return None
+    hub = sys.modules["gevent"].get_hub() if library == "gevent" else sys.modules["eventlet.hubs"].get_hub().greenlet
+    return None if sys.modules["greenlet"].getcurrent() is hub else library
+
+
+def wait_for_socket(descriptor: int, is_writing: bool, timeout_ms: int) -> None:
+    """Wait until a socket is ready or the timeout passes, letting green threads run. May return early."""
+    library, timeout_secs = yielding_library(), timeout_ms / 1000
+    with suppress(_WaitExpired):
+        if library == "gevent":
+            sockets = import_module("gevent.socket")
+            (sockets.wait_write if is_writing else sockets.wait_read)(descriptor, timeout_secs, _WaitExpired())
+        elif library == "eventlet":
+            sys.modules["eventlet.hubs"].trampoline(descriptor, not is_writing, is_writing, timeout_secs, _WaitExpired)
+        elif not green_library():
+            import select  # deferred: an embedded queue does not need it
+
+            poller = select.poll()
+            poller.register(descriptor, select.POLLOUT if is_writing else select.POLLIN)
+            poller.poll(timeout_ms)
+
+
+class _WaitExpired(Exception):
+    """Distinguishes the end of `wait_for_socket` from the application's own timeouts."""

@@ -14,7 +14,7 @@ import os
 import threading
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack
-from typing import Self
+from typing import TYPE_CHECKING, Self
 from uuid import UUID
 
 from telha_queue import _arguments as check
@@ -32,10 +32,10 @@ from telha_queue._waiting import (
     wait_until_finished,
 )
 from telha_queue.bulk import Bulk, BulkReport, JobFilter, action_of
-from telha_queue.config import MAX_BATCH_JOBS, QueueConfig
+from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS, QueueConfig
 from telha_queue.data import Data
 from telha_queue.engines.interface import Engine, LeaseToken, NewJob, TransactionResult
-from telha_queue.errors import InvalidArgument, InvalidType, StorageError, StoreClosed
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, StorageError, StoreClosed, StoreLocked
 from telha_queue.job import (
     ID_BYTES,
     JobRecord,
@@ -54,6 +54,9 @@ from telha_queue.reports import MAX_ACTOR_BYTES, MAX_PAUSES, Changes, FsckReport
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.transaction import Transaction, WriteSet
 
+if TYPE_CHECKING:
+    from telha_queue.shared.launch import Launcher
+
 MAX_LIST = 1000
 MAX_CHANGE_NUMBER = 2**63 - 1
 MIN_KEPT_CHANGES = 1000
@@ -65,7 +68,7 @@ Leases = Iterable[JobRecord | Lease]
 
 
 class Queue(QueueBase):
-    """A durable job queue stored in one directory. Thread-safe; only one process can open a directory at a time.
+    """A durable job queue stored in one directory. Thread-safe; to use it from several processes, see `open`.
 
     Timestamps are microseconds since the Unix epoch, and durations are seconds. A method that changes a job returns
     the updated record once the write is as durable as `QueueConfig.durability` requires.
@@ -81,16 +84,17 @@ class Queue(QueueBase):
     fails, the StorageError's `outcome` is "unknown": the change may be applied but not on disk.
     """
 
+    _is_shared = False
+
     # Opening and closing
 
     def __init__(self, engine: Engine, config: QueueConfig | None = None, clock: Clock | None = None) -> None:
         """Wrap an open engine. Most programs use `Queue.open` instead."""
         check.queue_components(engine, config, clock)
         self._engine = engine
-        self._config = config if config is not None else QueueConfig()
+        self._past_ttls_us: dict[int, int] = {}
+        self._configure(config if config is not None else QueueConfig())
         self._now_us = GuardedClock(clock, start_us=engine.last_seen_us())
-        self._max_payload_bytes = self._config.max_payload_bytes
-        self._lease_ttl_us = round(self._config.lease_ttl_secs * 1_000_000)
         self._named_scopes = set()
         self._reaper: Reaper | None = None
         self._reaper_lock = threading.RLock()  # a signal handler may call close() while this thread holds it
@@ -113,21 +117,59 @@ class Queue(QueueBase):
         *,
         create: bool = True,
         recover: str | None = None,
+        shared: bool = False,
     ) -> Self:
         """Open the queue in a directory, creating the directory and queue if they are missing and `create` is true.
 
         Without `config`, the defaults and TELHA_JOBS_* variables apply. Raises StoreLocked if the directory is already
         open, InvalidPath if it cannot hold a queue, ConfigError, and CorruptionError if data that was on disk is
         missing. `recover="point_in_time"` opens such a queue with the remaining data; `recovered` describes the loss.
-        """
-        from telha_queue.engines.rocks import RocksEngine  # deferred: loads RocksDB
 
+        With `shared=True`, any number of this user's processes, including forked children, can use the directory. A
+        background process owns it, and is started and replaced as needed. Without `config`, settings that the
+        environment leaves unset are the owner's. Conflicting settings or a `clock` raise ConfigError, and `recover`
+        applies only if this call starts the owner. See docs/guides/processes.md.
+        """
         check.queue_components(None, config, clock)  # fail before creating or locking the directory
         recovers = check.recover(recover)
+        reserve_standard_descriptors()
+        if check.flag("shared", shared):
+            from telha_queue.shared.launch import Launcher
+
+            if clock is not None:
+                raise ConfigError("a shared queue runs on the system clock; omit either clock or shared=True")
+            return cls._from_launcher(Launcher(path, config, create=create, recovers=recovers))
+
+        from telha_queue.engines.rocks import RocksEngine  # deferred: loads RocksDB
+
         settings = QueueConfig.from_env() if config is None else config
         close_queues_before_stores()
-        reserve_standard_descriptors()
-        return cls(RocksEngine.open(path, settings, create=create, recovers=recovers), settings, clock)
+        with ExitStack() as stack:
+            try:
+                engine = RocksEngine.open(path, settings, create=create, recovers=recovers)
+            except StoreLocked:  # a background owner stays for a moment after its last client
+                from telha_queue.shared.launch import idle_owner_stopped
+
+                stack.enter_context(idle_owner_stopped(path))
+                engine = None
+            engine = engine or RocksEngine.open(path, settings, create=create, recovers=recovers)
+        return cls(engine, settings, clock)
+
+    @classmethod
+    def _from_launcher(cls, launcher: Launcher) -> Self:
+        """Open a shared queue. The launcher is closed with it, or if opening fails."""
+        from telha_queue.shared.engine import SharedEngine
+
+        engine = SharedEngine(launcher)
+        try:
+            queue = cls(engine, launcher.config)
+        except BaseException:
+            engine.close()
+            raise
+        queue._is_shared = queue.is_reaped = True  # type: ignore[attr-defined]  # workers leave reaping to the owner
+        queue._now_us = engine.clock
+        engine.follow_config(queue._configure)
+        return queue
 
     def close(self) -> None:
         """Stop the reaper and keepers, wake waiters, wait for running calls and unlock the directory. Idempotent."""
@@ -160,7 +202,7 @@ class Queue(QueueBase):
 
     @property
     def config(self) -> QueueConfig:
-        """The settings this queue was opened with."""
+        """The settings this queue was opened with. Those of a shared queue are its owner's."""
         return self._config
 
     # Enqueueing (`enqueue` is compiled)
@@ -668,9 +710,11 @@ class Queue(QueueBase):
     def start_reaper(self) -> Reaper:
         """Start a thread that runs `reap_expired` every `reaper_interval_secs` until the queue is closed.
 
-        Later calls return the same reaper.
+        Later calls return the same reaper. The owner of a shared queue already reaps on that schedule, so there the
+        thread runs only its first pass and those that `run_now` requests.
         """
-        reaper = Reaper(self, self._config.reaper_interval_secs)
+        # After an owner's death, a client's timer could reclaim leases before their holders have reconnected.
+        reaper = Reaper(self, MAX_SECS if self._is_shared else self._config.reaper_interval_secs)
         with self._reaper_lock:
             if self._reaper is not None:
                 return self._reaper
@@ -819,12 +863,20 @@ class Queue(QueueBase):
             self._fsync()
         return result
 
+    def _configure(self, config: QueueConfig) -> None:
+        """Apply settings. Those of a shared queue can change when a server takes over."""
+        self._config = config
+        self._max_payload_bytes = config.max_payload_bytes
+        ttl_us = round(config.lease_ttl_secs * 1_000_000)
+        self._lease_ttl_us = self._past_ttls_us.setdefault(ttl_us, ttl_us)  # QueueBase needs old values kept alive
+
     def _ttl_us(self, lease_ttl_secs: float | None) -> int:
         return self._lease_ttl_us if lease_ttl_secs is None else check.ttl_us(lease_ttl_secs)
 
     def _abandon(self) -> None:
-        """Disable the queue in a forked child, without acquiring a lock that a parent thread may have held."""
-        self._now_us = ForkedClock()
+        """In a forked child, drop the parent's threads and disable an exclusive queue. Acquires no inherited lock."""
+        if not self._is_shared:
+            self._now_us = ForkedClock()
         self._reaper_lock = type(self._reaper_lock)()
         self._reaper = None
         self._before_close.clear()

@@ -22,6 +22,7 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import selection
+from tests.owners import shared_path as shared_path  # noqa: PLC0414
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
@@ -44,6 +45,12 @@ def _open_rocks(path: Path, config: QueueConfig) -> Engine:
     from telha_queue.engines.rocks import RocksEngine
 
     return RocksEngine.open(path, config)
+
+
+def _open_shared(path: Path, config: QueueConfig) -> Engine:
+    from tests.shared_engine import open_shared
+
+    return open_shared(path, config)
 
 
 def _open_served(path: Path, config: QueueConfig) -> Engine:
@@ -74,19 +81,20 @@ os.environ.setdefault("PYTHONHASHSEED", str(SEED))
 ENGINES: dict[str, Callable[[Path, QueueConfig], Engine]] = {
     "memory": _open_memory,
     "rocks": _open_rocks,
+    "shared": _open_shared,
     "served": _open_served,
     "tls": _open_tls,
     "async": _open_looped,
 }
 """Register a new engine here. Every engine must pass tests/engine/."""
-SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,served").split(",")
+SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served").split(",")
 SMOKE_TEST_FILES = {
     "tls": ("test_batches.py", "test_blocking_lease.py", "test_fencing.py"),
     "async": ("test_blocking_lease.py", "test_chains.py", "test_complete_and_lease.py", "test_data.py"),
 }
 """Engines that differ from "served" only in transport run just these files, unless TELHA_ENGINES is set."""
 
-SLOWDOWN = {"served": 12, "tls": 12, "async": 24}
+SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24}
 """Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""
 
 

@@ -8,7 +8,15 @@ from fnmatch import fnmatchcase
 import pytest
 
 MARKER = "matrix(keep=[]): omit the test with --quick, except for the cases whose id matches a glob in `keep`"
-REMOTE_ENGINES = ("served", "tls", "async")
+REMOTE_ENGINES = ("shared", "served", "tls", "async")
+SHARED_FILES = {
+    f"test_{subject}.py"
+    for subject in (
+        *("batches", "blocking_lease", "chains", "changes", "clock", "enqueue", "fencing", "headers", "keeper"),
+        *("pause", "reap", "results", "transactions", "wait", "worker"),
+    )
+}
+"""The shared engine forwards every method in the same way, so a sample of the suite is enough."""
 
 
 def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
@@ -16,6 +24,8 @@ def quick_tests(items: Iterable[pytest.Item]) -> Iterator[pytest.Item]:
     seen: set[tuple[str, str]] = set()
     for item in items:
         case = getattr(item, "callspec", None)
+        if case and case.params.get("engines") == "shared" and item.path.name not in SHARED_FILES:
+            continue
         if marker := item.get_closest_marker("matrix"):
             if case and any(fnmatchcase(case.id, pattern) for pattern in marker.kwargs.get("keep", ())):
                 yield item

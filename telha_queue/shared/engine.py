@@ -1,0 +1,135 @@
+"""The engine of `Queue.open(path, shared=True)`, which forwards each call to the process that owns the directory."""
+
+from __future__ import annotations
+
+import os
+import weakref
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, Never
+
+from telha_queue._clock import GuardedClock
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
+from telha_queue.engines.rocks.paths import validate_path
+from telha_queue.errors import JobError, UnsupportedByEngine, path_error
+from telha_queue.job import JobState
+from telha_queue.reports import SnapshotReport
+from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
+from telha_queue.shared.launch import Launcher
+from telha_queue.shared.pool import ConnectionPool
+from telha_queue.shared.protocol import METHODS, PROPERTIES
+
+_MAX_CACHED_SCOPES = 1024
+_NAME_UUID_VERSION = 5
+
+
+class SharedEngine:
+    """An engine whose store is open in another process. Methods that are not defined here come from `METHODS`."""
+
+    capabilities = Capabilities(durable=True, single_owner=False)
+
+    def __init__(self, launcher: Launcher) -> None:
+        """Connect through `launcher`, which is closed with the engine or if connecting fails."""
+        self.launcher = launcher
+        self._pool = ConnectionPool(launcher)
+        self._scopes: dict[bytes, Scope] = {}
+        weakref.finalize(self, self._pool.close).atexit = False  # at exit, workers must release their jobs first
+        try:
+            self._pool.call("now_us")
+        except BaseException:
+            self._pool.close()
+            raise
+
+    if TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any: ...
+
+    @property
+    def clock(self) -> GuardedClock:
+        """A local clock that follows the owner's."""
+        return self._pool.clock
+
+    def follow_config(self, method: Callable[[QueueConfig], None]) -> None:
+        """Pass the owner's settings to a bound method after each new connection, without keeping its object alive."""
+        reference, launcher = weakref.WeakMethod(method), self.launcher
+        self._pool.on_connect = lambda: (apply := reference()) and apply(launcher.config)
+
+    def set_scope_name(self, scope: bytes, name: str) -> None:
+        named = scope_as_stored(scope, name)
+        if named.name is not None:
+            warn_if_lookalike(name, self.scope_of)  # the owner's warning does not reach this program's log
+            self._pool.call("set_scope_name", (scope, name))
+            self._cache(named)
+
+    def scope_of(self, scope: bytes) -> Scope:
+        known = self._scopes.get(scope)
+        if known is None:
+            try:
+                known = self._pool.call("scope_of", (scope,))
+            except JobError:  # the key alone still identifies the scope
+                return Scope(scope)
+            self._cache(known)
+        return known
+
+    def list(
+        self,
+        scope: bytes | None,
+        state: JobState | None,
+        kinds: Kinds,
+        limit: int,
+        after: bytes | None,
+        archived: bool = False,
+    ) -> JobRecords:
+        jobs: JobRecords = self._pool.call("list", (scope, state, kinds, limit, after, archived), source=self)
+        return jobs
+
+    def ready_ticket(self, scope: bytes | None) -> int:
+        return self._pool.ticket("ready_ticket", scope)
+
+    def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
+        self._pool.wait("wait_ready", (scope, kinds), ticket, timeout_us)
+
+    def finished_ticket(self, job_id: bytes) -> int:
+        return self._pool.ticket("finished_ticket", job_id)
+
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+        self._pool.wait("wait_finished", (job_id,), ticket, timeout_us)
+
+    def wake(self) -> None:
+        with suppress(JobError):  # closing, or losing the owner, has already ended every wait
+            self._pool.call("wake")
+
+    def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
+        path = validate_path(directory)
+        try:
+            path = os.path.abspath(path)  # the owner has another working directory
+        except OSError as error:
+            raise path_error(path, error.errno) from None
+        report: SnapshotReport = self._pool.call("snapshot", (path,))
+        return report
+
+    def renewer(self) -> Never:
+        raise UnsupportedByEngine("the native lease keeper requires an exclusively opened queue")
+
+    def close(self) -> None:
+        self._pool.close()
+
+    def _cache(self, scope: Scope) -> None:
+        if scope.name is None and scope.key[6] >> 4 == _NAME_UUID_VERSION:
+            return  # another process may yet store the name that this key was derived from
+        if len(self._scopes) >= _MAX_CACHED_SCOPES:
+            self._scopes.clear()
+        self._scopes[scope.key] = scope
+
+
+def _forwarder(name: str, writes: bool) -> Callable[..., Any]:
+    def forward(self: SharedEngine, *args: Any) -> Any:
+        return self._pool.call(name, args, writes, self)
+
+    return forward
+
+
+for _name in METHODS.keys() - vars(SharedEngine).keys():
+    _forward = _forwarder(_name, METHODS[_name].writes)
+    setattr(SharedEngine, _name, property(_forward) if _name in PROPERTIES else _forward)

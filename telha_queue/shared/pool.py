@@ -1,0 +1,287 @@
+"""A process's connections to the owner of a shared queue, and the resending of calls that lost their owner.
+
+Each call has a connection to itself. No lock is held, so a signal handler may use the queue while its thread is in a
+call, and a fork can happen at any point.
+"""
+
+from __future__ import annotations
+
+import errno
+import os
+import socket
+import threading
+import time
+import weakref
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
+from typing import Any
+
+from telha_queue._clock import GuardedClock
+from telha_queue._green import green_library, wait_for_socket, yielding_library
+from telha_queue._process import reserve_standard_descriptors
+from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked
+from telha_queue.shared.launch import Launcher
+from telha_queue.shared.protocol import Channel
+
+MAX_SENDS = 20
+"""A call fails after losing this many owners, because it may be what crashes them."""
+PROBE_SECS = 10.0
+"""How long a reply may be overdue before the owner must show that it is alive. Slow calls have no time limit."""
+CLOSE_SECS = 5.0
+"""How long `close` waits for the calls of other threads."""
+MAX_GREEN_CALLS = 32
+"""Concurrent calls by green threads, not counting waits. Without a limit they could use up all descriptors."""
+_SIGNAL_POLL_MS = 50  # a signal that is delivered to another thread does not interrupt the main thread's poll()
+_IDLE_POLL_MS = 1000
+_PAUSE_SECS = 0.002
+_CLOCK_SYNC_US = 1_000_000
+_MAX_WAIT_US = 30_000_000
+_TICKET_MASK = 2**63 - 1
+
+_sockets: set[weakref.ref[socket.socket]] = set()
+
+
+class _Connection:
+    """A channel, and the slot under which the store keeps the receipt of its latest write."""
+
+    __slots__ = ("channel", "is_waiting", "pid", "probe_time", "sequence", "slot", "thread")
+
+    def __init__(self) -> None:
+        self.channel: Channel | None = None
+        self.slot = os.urandom(16)
+        self.sequence = 0
+        self.pid = os.getpid()
+        self.thread: int | None = None  # None while idle
+        self.is_waiting = False
+        self.probe_time = 0.0  # 0 until the current call stalls
+
+    def interrupt(self) -> None:
+        """End the call in progress. Safe from any thread."""
+        channel = self.channel
+        if channel is not None and self.pid == os.getpid():  # in a child, this would also disconnect the parent
+            with suppress(OSError):
+                channel.sock.shutdown(socket.SHUT_RDWR)
+
+    def disconnect(self) -> None:
+        self.interrupt()  # closing is not enough if a child still has a copy of the socket
+        channel, self.channel = self.channel, None
+        if channel is not None:
+            channel.close()
+
+
+class ConnectionPool:
+    """Runs calls in the current owner. Thread-safe, and usable in a forked child."""
+
+    def __init__(self, launcher: Launcher) -> None:
+        self.clock = GuardedClock()
+        """The system clock, advanced to the owner's time at most once a second while calls are made."""
+        self.on_connect: Callable[[], object] = lambda: None
+        self._launcher = launcher
+        self._connections: set[_Connection] = set()
+        self._idle: list[_Connection] = []
+        self._green_limits: dict[int, threading.Semaphore] = {}  # by OS thread, which also excludes a forked child
+        self._clock_sync_us = 0
+        self._ticket_base = 0
+        self._is_closed = False
+
+    def call(self, method: str, args: tuple[Any, ...] = (), writes: bool = False, source: object = None) -> Any:
+        """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
+        if self._green_limits and yielding_library():
+            with self._green_limit():
+                return self._call(method, args, writes, source)
+        return self._call(method, args, writes, source)
+
+    def ticket(self, method: str, key: bytes | None) -> int:
+        """Return a wait ticket. Every owner counts from zero, so a random base makes it stale for all the others."""
+        base = self._ticket_base  # read first: if the owner changes during the call, the ticket is merely stale
+        counter: int = self.call(method, (key,))
+        return base + counter
+
+    def wait(self, method: str, args: tuple[Any, ...], ticket: int, timeout_us: int) -> None:
+        """Run a blocking method. Returns early if the owner changes or the pool is closed."""
+        timeout_us = min(timeout_us, _MAX_WAIT_US)
+        connection = self._acquire()
+        try:
+            connection.is_waiting = True
+            channel = connection.channel or self._connect(connection)
+            if not self._is_closed:
+                connection.probe_time = time.monotonic() + timeout_us / 1_000_000 + PROBE_SECS
+                base = self._ticket_base = _ticket_base(channel)
+                channel.call(method, (*args, (ticket - base) & _TICKET_MASK, timeout_us))
+        except (ConnectionError, StoreClosed) as error:
+            if _is_from_signal_handler(error):
+                raise
+            connection.disconnect()
+        finally:
+            connection.is_waiting = False
+            self._release(connection)
+
+    def close(self) -> None:
+        """End waits, give the calls of other threads `CLOSE_SECS` to finish, and disconnect. Idempotent."""
+        self._is_closed = True
+        try:
+            for connection in self._connections.copy():
+                if connection.is_waiting:
+                    connection.interrupt()
+            deadline = time.monotonic() + CLOSE_SECS
+            while self._has_other_calls() and time.monotonic() < deadline:
+                time.sleep(_PAUSE_SECS)
+        finally:
+            self._launcher.close()
+            for connection in self._connections.copy():
+                if connection.thread != threading.get_ident():  # a call under a signal handler still gets its reply
+                    connection.interrupt()
+            self._discard_idle()
+
+    def _call(self, method: str, args: tuple[Any, ...], writes: bool, source: object) -> Any:
+        connection = self._acquire()
+        try:
+            if self._is_closed:
+                raise StoreClosed
+            wall_us = time.time_ns() // 1000
+            sequence = connection.sequence = wall_us if wall_us > connection.sequence else connection.sequence + 1
+            sends, may_have_run = 0, False
+            while True:
+                channel = connection.channel or self._connect(connection, may_have_run and writes)
+                is_sent = False
+                try:
+                    if not 0 <= wall_us - self._clock_sync_us < _CLOCK_SYNC_US:
+                        self._clock_sync_us = wall_us
+                        self.clock.advance_to(channel.call("now_us", ()))
+                    channel.source, is_sent = source, True
+                    return channel.call(method, args, (connection.slot, sequence, may_have_run) if writes else None)
+                except (ConnectionError, StoreClosed) as error:  # StoreClosed: the owner is stopping
+                    if _is_from_signal_handler(error):
+                        raise
+                    may_have_run |= is_sent and getattr(error, "errno", None) != errno.EPIPE
+                except InvalidPath as error:  # a snapshot has no receipt, so its resend finds its own directory
+                    if may_have_run:
+                        raise StorageError(f"the owner exited during {method}: {error}", outcome="unknown") from None
+                    raise
+                finally:
+                    channel.source = None  # lets an unreferenced queue be finalized
+                sends += 1
+                self._prepare_resend(connection, method, sends, may_have_run and writes)
+        finally:
+            self._release(connection)
+
+    def _prepare_resend(self, connection: _Connection, method: str, sends: int, may_have_written: bool) -> None:
+        connection.disconnect()
+        if connection.pid != os.getpid():
+            raise StoreForked("this call began before the fork, so only the parent process gets its result")
+        if sends == MAX_SENDS:
+            raise ServerUnreachable(
+                f"lost the owner of {self._launcher.directory.path} {sends} times during one {method} call; "
+                "check its log in that directory, and whether it is being killed for lack of memory",
+                outcome="unknown" if may_have_written else "none",
+            )
+        if sends > 1:
+            time.sleep(_PAUSE_SECS * sends)
+
+    def _acquire(self) -> _Connection:
+        while True:
+            try:
+                connection = self._idle.pop()
+            except IndexError:
+                connection = _Connection()
+                self._connections.add(connection)
+            if connection.pid == os.getpid():  # also covers forks from C that skip Python's fork handlers
+                connection.thread, connection.probe_time = threading.get_ident(), 0.0
+                return connection
+            self._discard(connection)
+
+    def _release(self, connection: _Connection) -> None:
+        connection.thread = None
+        if connection.channel is not None and connection.channel.is_usable:
+            self._idle.append(connection)
+            if self._is_closed:
+                self._discard_idle()
+        else:  # an interrupted call may still be running, so its slot cannot be reused either
+            self._discard(connection)
+
+    def _discard(self, connection: _Connection) -> None:
+        connection.disconnect()
+        self._connections.discard(connection)
+
+    def _discard_idle(self) -> None:
+        with suppress(IndexError):
+            while True:
+                self._discard(self._idle.pop())
+
+    def _has_other_calls(self) -> bool:
+        if green_library() and not yielding_library():  # they cannot run until this thread returns to the event loop
+            return False
+        return any(
+            each.thread not in (None, threading.get_ident()) and each.pid == os.getpid() and not each.is_waiting
+            for each in self._connections.copy()
+        )
+
+    def _green_limit(self) -> threading.Semaphore:
+        key = threading.get_native_id()
+        return self._green_limits.get(key) or self._green_limits.setdefault(key, threading.Semaphore(MAX_GREEN_CALLS))
+
+    def _connect(self, connection: _Connection, may_have_written: bool = False) -> Channel:
+        if library := green_library():
+            self._green_limit()
+        channel = connection.channel = self._dial(may_have_written)
+        channel.wait = partial(self._on_stall, connection)
+        channel.poll_ms = 0 if library else _SIGNAL_POLL_MS
+        self._ticket_base = _ticket_base(channel)
+        self.clock.advance_to(channel.greeting.now_us)
+        self.on_connect()
+        return channel
+
+    def _dial(self, may_have_written: bool) -> Channel:
+        try:
+            return self._launcher.connect(_new_socket)
+        except JobError as error:
+            if not may_have_written:
+                raise
+            if not isinstance(error, StorageError):
+                raise ServerUnreachable(f"lost the owner during a write: {error}", outcome="unknown") from error
+            error.outcome = "unknown"
+            raise
+
+    def _on_stall(self, connection: _Connection, descriptor: int, is_writing: bool) -> None:
+        """Run while a reply is outstanding. Raises ServerUnreachable if the owner hangs."""
+        if not connection.probe_time:
+            connection.probe_time = time.monotonic() + PROBE_SECS
+        elif time.monotonic() > connection.probe_time:
+            self._dial(not connection.is_waiting).close()
+            connection.probe_time = 0.0
+            return
+        if green_library() or threading.get_ident() != threading.main_thread().ident:
+            wait_for_socket(descriptor, is_writing, _IDLE_POLL_MS)
+
+
+def _is_from_signal_handler(error: BaseException) -> bool:
+    """Return whether an error caught around a channel call came from the application, not from the channel."""
+    traceback = error.__traceback__
+    while traceback is not None:
+        if not traceback.tb_frame.f_globals.get("__name__", "").startswith("telha_queue."):
+            return True
+        traceback = traceback.tb_next
+    return False
+
+
+def _ticket_base(channel: Channel) -> int:
+    return int.from_bytes(channel.greeting.instance[:7])
+
+
+def _new_socket() -> socket.socket:
+    reserve_standard_descriptors()
+    sock = socket.socket(socket.AF_UNIX)
+    _sockets.add(weakref.ref(sock, _sockets.discard))
+    return sock
+
+
+def _close_inherited_sockets() -> None:
+    """The owner sees a client's death only when every copy of its sockets is closed."""
+    for reference in _sockets.copy():
+        if sock := reference():
+            with suppress(OSError):
+                sock.close()
+
+
+os.register_at_fork(after_in_child=_close_inherited_sockets)

@@ -1,0 +1,47 @@
+"""The shared engine for the conformance suite. Its owner runs in the test process, so a manual clock works."""
+
+from __future__ import annotations
+
+import socket
+from collections.abc import Callable
+from pathlib import Path
+
+from telha_queue._directory import DirectoryHandle
+from telha_queue.config import QueueConfig
+from telha_queue.errors import StoreClosed
+from telha_queue.queue import Queue
+from telha_queue.shared.engine import SharedEngine
+from telha_queue.shared.protocol import SOCKET_NAME, Channel, greet
+from telha_queue.shared.service import Service
+
+
+class InProcessLauncher:
+    """Replaces `Launcher`: serves the directory from this process until it is closed."""
+
+    def __init__(self, path: Path, config: QueueConfig) -> None:
+        self.config = config
+        self.queue = Queue.open(path, config, lambda: 0)  # an injected clock advances to the time of each call
+        self.directory = DirectoryHandle(path)
+        self._services = [Service(self.queue, path)]
+        self._services[0].open()
+
+    def connect(self, new_socket: Callable[[], socket.socket]) -> Channel:
+        """Return a greeted channel."""
+        sock = new_socket()
+        try:
+            sock.connect(self.directory.join(SOCKET_NAME))
+            return greet(sock)
+        except OSError:
+            sock.close()
+            raise StoreClosed from None
+
+    def close(self) -> None:
+        """Stop serving and close the store. Idempotent."""
+        if self._services:
+            self._services.pop().close(5)
+            self.queue.close()
+
+
+def open_shared(path: Path, config: QueueConfig) -> SharedEngine:
+    """Serve an on-disk queue and return a shared engine for it."""
+    return SharedEngine(InProcessLauncher(path, config))  # type: ignore[arg-type]
