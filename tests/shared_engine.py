@@ -5,6 +5,7 @@ from __future__ import annotations
 import socket
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 from telha_queue._directory import DirectoryHandle
 from telha_queue.config import QueueConfig
@@ -42,6 +43,13 @@ class InProcessLauncher:
             self.queue.close()
 
 
+class _ManualClockEngine(SharedEngine):
+    def reap_expired(self, now_us: int) -> Any:
+        """As the first call, this would exceed the limit on how far a client may advance the owner's clock."""
+        self.launcher.queue._now_us.advance_to(now_us)
+        return super().reap_expired(now_us)
+
+
 def open_shared(path: Path, config: QueueConfig) -> SharedEngine:
     """Serve an on-disk queue and return a shared engine for it."""
-    return SharedEngine(InProcessLauncher(path, config))  # type: ignore[arg-type]
+    return _ManualClockEngine(InProcessLauncher(path, config))  # type: ignore[arg-type]

@@ -36,6 +36,6 @@ def test_lookalike_scope_is_separate_and_logs_a_warning(queue, caplog):
         caplog.clear()
         for name in (first, second, second):
             queue.enqueue(Scope.named(name), "x")
-        [message] = set(caplog.messages)  # an in-process owner logs it too
+        [message] = [each.getMessage() for each in caplog.records if each.threadName != "telha-call"]  # not the owner
         assert message.startswith(f"new scope {second!a} differs from scope {first!a}")
     assert len(queue.scopes()) == 8
