@@ -5,7 +5,16 @@ from __future__ import annotations
 from tests.torture.api import arguments
 from tests.torture.clock import backoff, jumps
 from tests.torture.concurrency import contention, schedules, wakeups
-from tests.torture.crash import corruption, exhaustion, invalid_paths, io_faults, kill, kill_points, power_loss
+from tests.torture.crash import (
+    corruption,
+    exhaustion,
+    failover,
+    invalid_paths,
+    io_faults,
+    kill,
+    kill_points,
+    power_loss,
+)
 from tests.torture.format import compatibility
 from tests.torture.harness import Harness
 from tests.torture.load import backlog, soak
@@ -33,6 +42,7 @@ HARNESSES: tuple[Harness, ...] = (
     reruns.BACKUPS,
     forks_and_exits.EXITS,
     forks_and_exits.FORKS,
+    failover.HARNESS,
     soak.HARNESS,
     backlog.TOMBSTONES,
     jumps.HARNESS,

@@ -46,7 +46,7 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "why": why,
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
-        "code": source_hash(harness.name == "server"),
+        "code": source_hash(harness.name in ("server", "failover")),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
     with RESULTS_FILE.with_suffix(".lock").open("w") as lock:

@@ -5,11 +5,22 @@ from __future__ import annotations
 import pytest
 
 from tests.torture import runner, shim
-from tests.torture.crash import corruption, exhaustion, invalid_paths, io_faults, kill, kill_points, mounts, power_loss
+from tests.torture.crash import (
+    corruption,
+    exhaustion,
+    failover,
+    invalid_paths,
+    io_faults,
+    kill,
+    kill_points,
+    mounts,
+    power_loss,
+)
 from tests.torture.harness import Harness
 
 HARNESSES = (
     kill.HARNESS,
+    failover.HARNESS,
     kill_points.HARNESS,
     power_loss.HARNESS,
     io_faults.HARNESS,

@@ -1,0 +1,56 @@
+"""The owner is killed after it has committed a call, and the client never sees the reply."""
+
+from __future__ import annotations
+
+import pytest
+
+from telha_queue import Queue, QueueConfig
+from telha_queue.shared.launch import Launcher
+from telha_queue.shared.protocol import METHODS
+from tests.owners import kill_owner
+from tests.rocks.writing_calls import WRITES, Jobs, comparable, contents
+
+WITHOUT_RECEIPT = {"set_scope_name", "flush", "reopen", "fsck", "reap_expired", "snapshot"}
+
+
+class LossyChannel:
+    """Passes the reply to each writing call to `is_lost`, and breaks the connection if that returns true."""
+
+    def __init__(self, channel, is_lost):
+        vars(self).update(channel=channel, is_lost=is_lost)
+
+    def __getattr__(self, name):
+        return getattr(self.channel, name)
+
+    def __setattr__(self, name, value):
+        setattr(self.channel, name, value)
+
+    def call(self, method, *args):
+        reply = self.channel.call(method, *args)
+        if method in WRITES and self.is_lost(reply):
+            raise ConnectionResetError
+        return reply
+
+
+def test_every_writing_method_is_covered():
+    assert {name for name, method in METHODS.items() if method.writes} <= WRITES.keys() | WITHOUT_RECEIPT
+
+
+@pytest.mark.parametrize("name", WRITES)
+@pytest.mark.matrix(keep=["complete_and_lease", "constrained"])
+def test_call_takes_effect_once(shared_path, monkeypatch, name):
+    jobs, connect = None, Launcher.connect
+    attempts: list[object] = []
+
+    def is_lost(reply):
+        if jobs is not None:
+            attempts.append((comparable(reply), contents(queue)))
+        return len(attempts) == 1 and kill_owner(shared_path)
+
+    monkeypatch.setattr(Launcher, "connect", lambda *args, **kwargs: LossyChannel(connect(*args, **kwargs), is_lost))
+    monkeypatch.setattr("telha_queue.shared.pool._is_from_signal_handler", lambda _: False)
+    with Queue.open(shared_path, QueueConfig(lease_ttl_secs=3600), shared=True) as queue:
+        jobs = Jobs(queue)
+        WRITES[name](queue, jobs)
+    first, second = attempts
+    assert first == second
