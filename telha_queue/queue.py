@@ -823,6 +823,9 @@ class Queue(QueueBase):
     ) -> JobRecords:
         request = LeaseRequest(scope, n, max_bytes, check.kind_filter(kinds), worker(worker_id), self._ttl_us(ttl_secs))
         wait_us = check.duration_us("wait_secs", wait_secs)
+        # A ticket costs a shared queue a round trip, and is needed only if no job is ready.
+        if wait_us and self._is_shared and (leased := lease_within(0, request, self._engine, self._now_us)):
+            return leased
         return lease_within(wait_us, request, self._engine, self._now_us)
 
     def _chain(

@@ -113,7 +113,7 @@ class SharedEngine:
         raise UnsupportedByEngine("the native lease keeper requires an exclusively opened queue")
 
     def close(self) -> None:
-        self._pool.close()
+        self._pool.close(flushes=self.launcher.config.durability != "sync")
 
     def _cache(self, scope: Scope) -> None:
         if scope.name is None and scope.key[6] >> 4 == _NAME_UUID_VERSION:

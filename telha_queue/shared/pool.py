@@ -83,6 +83,7 @@ class ConnectionPool:
         self._green_limits: dict[int, threading.Semaphore] = {}  # by OS thread, which also excludes a forked child
         self._clock_sync_us = 0
         self._ticket_base = 0
+        self._writer_pid = 0
         self._is_closed = False
 
     def call(self, method: str, args: tuple[Any, ...] = (), writes: bool = False, source: object = None) -> Any:
@@ -117,8 +118,13 @@ class ConnectionPool:
             connection.is_waiting = False
             self._release(connection)
 
-    def close(self) -> None:
-        """End waits, give the calls of other threads `CLOSE_SECS` to finish, and disconnect. Idempotent."""
+    def close(self, *, flushes: bool = False) -> None:
+        """End waits, give the calls of other threads `CLOSE_SECS` to finish, and disconnect. Idempotent.
+
+        With `flushes`, this process's writes are made durable before disconnecting.
+        """
+        if self._is_closed:  # a second caller must not cut the first one's flush short
+            return
         self._is_closed = True
         try:
             for connection in self._connections.copy():
@@ -127,6 +133,9 @@ class ConnectionPool:
             deadline = time.monotonic() + CLOSE_SECS
             while self._has_other_calls() and time.monotonic() < deadline:
                 time.sleep(_PAUSE_SECS)
+            if flushes and self._writer_pid == os.getpid():
+                with suppress(InvalidPath):  # the directory was deleted
+                    self._call("flush", (), False, None, is_final=True)
         finally:
             self._launcher.close()
             for connection in self._connections.copy():
@@ -134,11 +143,13 @@ class ConnectionPool:
                     connection.interrupt()
             self._discard_idle()
 
-    def _call(self, method: str, args: tuple[Any, ...], writes: bool, source: object) -> Any:
+    def _call(self, method: str, args: tuple[Any, ...], writes: bool, source: object, is_final: bool = False) -> Any:
         connection = self._acquire()
         try:
-            if self._is_closed:
+            if self._is_closed and not is_final:
                 raise StoreClosed
+            if writes:
+                self._writer_pid = connection.pid
             wall_us = time.time_ns() // 1000
             sequence = connection.sequence = wall_us if wall_us > connection.sequence else connection.sequence + 1
             sends, may_have_run = 0, False
