@@ -22,7 +22,7 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import selection
-from tests.owners import shared_path as shared_path  # noqa: PLC0414
+from tests.owners import shared_path as shared_path
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")

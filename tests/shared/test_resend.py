@@ -83,6 +83,7 @@ def test_outcome_is_unknown_if_no_successor_starts(queue, cause, raised):
     with pytest.raises(cause) as caught:
         queue.enqueue(ACME, "x")
     assert getattr(caught.value, "outcome", "none") == "none"
+    del queue._engine.launcher.connect
 
 
 def test_lost_reply_of_snapshot_is_not_blamed_on_the_path(queue, tmpfs_path):
