@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from importlib import import_module
 from traceback import extract_tb
 from typing import TYPE_CHECKING, Any
@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import open_queue
+from telha_queue.cli.connection import worker_queue
 from telha_queue.cli.exits import LOCKED, CommandError, code_of
 from telha_queue.cli.options import (
     EnvironmentOption,
@@ -23,12 +23,15 @@ from telha_queue.cli.options import (
     server_option,
 )
 from telha_queue.config import ENV_PREFIX, QueueConfig
-from telha_queue.errors import JobError, StoreLocked
+from telha_queue.errors import ConfigError, JobError, StoreLocked
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
     from telha_queue.scope import Scope
     from telha_queue.worker import Worker
+    from telha_queue.worker.supervisor_link import SupervisorLink
+
+MAX_PROCESSES = 512
 
 
 @click.command()
@@ -36,7 +39,8 @@ if TYPE_CHECKING:
 @server_option
 @create_option
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
-@click.option("--concurrency", default=16, show_default=True, help="Maximum number of jobs running at once.")
+@click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
+@click.option("--concurrency", default=16, show_default=True, help="Maximum number of running jobs per process.")
 @click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful for short jobs.")
 @click.option(
     "--grace-secs",
@@ -60,6 +64,7 @@ def worker(
     path: str | None,
     create: bool,
     scope: Scope | None,
+    processes: int | None,
     health: str | None,
     log_format: str,
     target: str,
@@ -72,25 +77,54 @@ def worker(
     released at shutdown, and with 7 after a fatal error.
     """
     from telha_queue.worker.logs import enable_loggers
+    from telha_queue.worker.supervisor_link import SupervisorLink, current_link
 
     configure_logging(log_format)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
+    link = SupervisorLink.inherit()
+    if processes is not None and link is None:
+        raise click.exceptions.Exit(_supervise(processes))
+    current_link.set(link)
     source = _import_target(target)
     enable_loggers()
-    with _open(path, create, target) as queue:
+    with ExitStack() as stack:
+        queue = _open(stack, path, create, target)
         instance = _build_worker(queue, source, scope=scope, health=health, **options)
-        code = instance.run()
+        current_link.set(None)
+        code = instance.run() if link is None else _run_supervised(instance, link)
     raise click.exceptions.Exit(code)
 
 
-def _open(path: str | None, create: bool, target: str) -> Queue:
+def _supervise(processes: int) -> int:
+    """Run this same command line, with the interpreter's options, in each worker process."""
+    from telha_queue.worker.supervisor import Supervisor
+
+    if not 1 <= processes <= MAX_PROCESSES:
+        raise CommandError(f"--processes must be from 1 to {MAX_PROCESSES}, not {processes}")
+    return Supervisor([sys.executable, *sys.orig_argv[1:]], processes).run()
+
+
+def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
+    """Run the worker, and report a rejection explicitly, since a handler can exit with any code."""
     try:
-        return open_queue(path, create=create)
+        code = instance.run()
+    except ConfigError:
+        link.close(is_rejected=True)
+        raise
+    link.close(is_rejected=instance.refusal is not None)
+    return code
+
+
+def _open(stack: ExitStack, path: str | None, create: bool, target: str) -> Queue:
+    try:
+        return stack.enter_context(worker_queue(path, create=create))
     except StoreLocked as error:
         if error.pid != os.getpid():
             raise
         module = target.partition(":")[0]
-        raise CommandError(f"module {module} opens {error.path} on import; let telha worker open it", LOCKED) from None
+        raise CommandError(
+            f"module {module} opens {error.path} on import; pass shared=True there, or let telha worker open it", LOCKED
+        ) from None
 
 
 def _import_target(target: str) -> object:

@@ -9,10 +9,14 @@ from __future__ import annotations
 
 import json
 import logging
+import os
 from contextvars import ContextVar
 from datetime import UTC, datetime
 
 from telha_queue.job import JobRecord
+
+PROCESS_VARIABLE = "TELHA_WORKER_PROCESS"
+"""Holds the number of a supervised worker process, from 1. Applications may read it."""
 
 current_job: ContextVar[JobRecord | None] = ContextVar("telha_job", default=None)
 """The job whose handler is running in this thread or asyncio task."""
@@ -32,6 +36,8 @@ def _fields(record: logging.LogRecord) -> dict[str, object]:
         "logger": record.name,
         "text": record.getMessage(),
     }
+    if number := os.environ.get(PROCESS_VARIABLE):
+        fields["process"] = int(number) if number.isdecimal() else number
     job = current_job.get()
     if job is not None:
         fields |= {"job": str(job.job_id), "kind": job.kind, "scope": str(job.scope), "attempt": job.attempts + 1}

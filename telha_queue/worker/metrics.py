@@ -7,6 +7,7 @@ from typing import Any
 
 from telha_queue.worker.counters import BOUNDS_SECS, ENDINGS, Histogram
 from telha_queue.worker.extras import import_extra
+from telha_queue.worker.group_status import GroupStatus
 from telha_queue.worker.status import WorkerView
 
 
@@ -50,6 +51,11 @@ class WorkerCollector:
         yield core.GaugeMetricFamily(
             "telha_worker_store_up", "1 if jobs can be leased.", value=int(worker.store_error is None)
         )
+        if isinstance(worker, GroupStatus):
+            yield core.GaugeMetricFamily(
+                "telha_worker_processes_ready", "Worker processes that accept jobs.", value=worker.ready_processes
+            )
+            yield core.CounterMetricFamily("telha_worker_restarts", "Worker process restarts.", value=worker.restarts)
 
 
 def exposition(worker: WorkerView) -> bytes:

@@ -201,7 +201,7 @@ class _Child:
         if not self.closed.is_set():
             wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
             code = self._process.exitcode
-            self._exit_reason = "its pipe was closed" if code is None else _describe_exit(code)
+            self._exit_reason = "its pipe was closed" if code is None else describe_exit(code)
             self.kill()
             wait([self._exit_fd], _EXIT_TIMEOUT_SECS)
             self._outbox.put(None)
@@ -322,7 +322,8 @@ def _shutdown(connection: Connection) -> None:
         sock.shutdown(socket.SHUT_RDWR)
 
 
-def _describe_exit(code: int) -> str:
+def describe_exit(code: int) -> str:
+    """Describe a return code, which is negative for a signal."""
     if code >= 0:
         return f"exit code {code}"
     try:

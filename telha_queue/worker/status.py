@@ -6,6 +6,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Sequence
+from contextlib import suppress
 from typing import Any, Protocol
 
 from telha_queue.errors import JobError, StorageError
@@ -22,9 +23,12 @@ class WorkerView(Protocol):
     """The part of `Worker` that status reports, metrics and the health endpoint read."""
 
     worker_id: str
-    queue: Queue
-    counters: Counters
-    store_error: StorageError | None
+
+    @property
+    def counters(self) -> Counters: ...
+
+    @property
+    def store_error(self) -> StorageError | None: ...
 
     @property
     def abandoned(self) -> int: ...
@@ -41,13 +45,19 @@ class WorkerView(Protocol):
 
 
 class StatusLine:
-    """A one-line summary on stderr, redrawn in place."""
+    """A one-line summary on stderr, redrawn in place. Does nothing unless stderr is a terminal."""
 
     def __init__(self, worker: WorkerView) -> None:
         self._worker = worker
         self._width = 0
+        try:
+            self.is_shown = sys.stderr.isatty()
+        except (AttributeError, ValueError):  # a daemon's stderr may be None or closed
+            self.is_shown = False
 
     def refresh(self) -> None:
+        if not self.is_shown:
+            return
         counters, load = self._worker.counters, self._worker.load().values()
         used, permits = sum(share.used for share in load), sum(share.permits for share in load)
         text = f"{used}/{permits} running, {counters.total('completed'):,} completed"
@@ -56,15 +66,21 @@ class StatusLine:
                 text += f", {count:,} {ending}"
         if self._worker.store_error is not None:
             text += ", storage error"
-        sys.stderr.write(f"\r{text.ljust(self._width)}")
-        sys.stderr.flush()
+        _write(f"\r{text.ljust(self._width)}")
         self._width = len(text)
 
     def close(self) -> None:
-        sys.stderr.write("\n")
+        if self._width:
+            _write("\n")
 
 
-def build_status(worker: WorkerView, running: Sequence[RunningJob]) -> dict[str, Any]:
+def _write(text: str) -> None:
+    with suppress(OSError):  # the terminal has hung up
+        sys.stderr.write(text)
+        sys.stderr.flush()
+
+
+def build_status(worker: WorkerView, queue: Queue, running: Sequence[RunningJob]) -> dict[str, Any]:
     """Build the `/status` document. It contains no payloads. Releases may add fields but never change them."""
     oldest = sorted((job for job in running if job.started_ns), key=lambda job: job.started_ns)
     return {
@@ -73,17 +89,18 @@ def build_status(worker: WorkerView, running: Sequence[RunningJob]) -> dict[str,
         "store_error": None if worker.store_error is None else str(worker.store_error),
         "threads_abandoned": worker.abandoned,
         "lanes": {name: load._asdict() for name, load in worker.load().items()},
-        "kinds": {
-            kind: {
-                **counters.endings,
-                "run": _describe_histogram(counters.run),
-                "wait": _describe_histogram(counters.wait),
-            }
-            for kind, counters in worker.counters.kinds.items()
-        },
+        "kinds": describe_kinds(worker.counters),
         "scopes": dict(Counter(str(job.record.scope) for job in running).most_common(MAX_LIST_ITEMS)),
         "running": [_describe_job(job) for job in oldest[:MAX_LIST_ITEMS]],
-        "paused": _list_pauses(worker.queue),
+        "paused": _list_pauses(queue),
+    }
+
+
+def describe_kinds(counters: Counters) -> dict[str, Any]:
+    """Build the `kinds` field of the `/status` document."""
+    return {
+        name: {**kind.endings, "run": _describe_histogram(kind.run), "wait": _describe_histogram(kind.wait)}
+        for name, kind in counters.kinds.items()
     }
 
 

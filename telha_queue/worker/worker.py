@@ -14,17 +14,15 @@ from __future__ import annotations
 
 import atexit
 import logging
+import math
 import os
 import secrets
 import select
-import signal
 import socket
-import sys
 import threading
 import time
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
-from types import FrameType
+from contextlib import closing
 from typing import Any, Self
 
 from telha_queue import _arguments as check
@@ -55,8 +53,10 @@ from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.poller import Poller
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.signals import ShutdownSignals
 from telha_queue.worker.slots import Load, Slots
 from telha_queue.worker.status import StatusLine, build_status
+from telha_queue.worker.supervisor_link import current_link
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
 log = logging.getLogger("telha_queue.worker")
@@ -106,8 +106,11 @@ class Worker:
     ) -> None:
         tasks = _validate_tasks(tasks)
         check_green_threads(tasks)
+        self._link = link = current_link.get()
         try:
             self.worker_id = check.worker(_generate_worker_id() if worker_id is None else worker_id)
+            if link is not None and worker_id is not None:
+                self.worker_id = check.worker(f"{worker_id}-{link.number}")
             check.late(late)
             if scope is not None:
                 check.scope_key(scope)
@@ -124,7 +127,8 @@ class Worker:
         self.grace_secs = grace_secs
         self._reaper = reaper and not getattr(queue, "is_reaped", False)  # a server runs its own reaper
         self.counters = Counters([task.kind for task in tasks])
-        self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or os.cpu_count() or 1)
+        cores = math.ceil((os.cpu_count() or 1) / (1 if link is None else link.count))
+        self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
         reserve_standard_descriptors()
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
@@ -165,8 +169,9 @@ class Worker:
         self._has_lost_queue = False
         self._is_drained = False
         self._has_stopped = threading.Event()
+        self._health_address = health  # served by the supervisor, if there is one
         try:
-            self._health = None if health is None else HealthServer(self, health)
+            self._health = None if health is None or link is not None else HealthServer(self, health)
         except BaseException:
             self._keeper.close()
             raise
@@ -312,41 +317,22 @@ class Worker:
             6  running jobs had to be released, or outcomes could not be written
             7  the worker became unhealthy
         """
-        signals: list[int] = []
-
-        def on_signal(number: int, frame: FrameType | None) -> None:
-            # Must not take a lock: the interrupted main thread may be holding it.
-            if signals and number != signal.SIGHUP:  # a closing terminal can send SIGHUP twice
-                self.hurry()
-            signals.append(number)
-
-        old_handlers = {number: signal.signal(number, on_signal) for number in (signal.SIGTERM, signal.SIGINT)}
-        if signal.getsignal(signal.SIGHUP) is signal.SIG_DFL:
-            old_handlers[signal.SIGHUP] = signal.signal(signal.SIGHUP, on_signal)
-        reserve_standard_descriptors()
-        wakeup_reader, wakeup_writer = socket.socketpair()
-        wakeup_reader.setblocking(False)
-        wakeup_writer.setblocking(False)
-        old_wakeup_fd = signal.set_wakeup_fd(wakeup_writer.fileno(), warn_on_full_buffer=False)
-        status_line = StatusLine(self) if _is_stderr_a_terminal() else None
-        try:
+        link = self._link
+        with ShutdownSignals(self.hurry) as signals, closing(StatusLine(self)) as status_line:
+            if link is not None and not link.announce(self, self._health_address, self.grace_secs):
+                self.stop()
+                return EXIT_DRAINED
             self.start()
-            while not signals and not self._is_stopped and self.is_healthy:
-                if status_line is not None:
-                    with suppress(OSError):  # the terminal has hung up
-                        status_line.refresh()
-                select.select([wakeup_reader], [], [], _HEALTH_CHECK_SECS)
-            is_unhealthy = not signals and not (self._is_stopped and self.is_healthy)
+            descriptors = [source.fileno() for source in (signals, link) if source is not None]
+            is_requested = signals.is_received
+            while not is_requested and not self._is_stopped and self.is_healthy:
+                if link is None:
+                    status_line.refresh()
+                readable, _, _ = select.select(descriptors, [], [], _HEALTH_CHECK_SECS)
+                signals.drain()
+                is_requested = signals.is_received or bool(link and link.fileno() in readable)
+            is_unhealthy = not is_requested and not (self._is_stopped and self.is_healthy)
             is_drained = self.stop()
-        finally:
-            signal.set_wakeup_fd(old_wakeup_fd)
-            for number, handler in old_handlers.items():
-                signal.signal(number, handler)
-            wakeup_reader.close()
-            wakeup_writer.close()
-            if status_line is not None:
-                with suppress(OSError):
-                    status_line.close()
         if is_unhealthy:
             return EXIT_UNHEALTHY if self.refusal is None else EXIT_REJECTED
         return EXIT_DRAINED if is_drained else EXIT_NOT_DRAINED
@@ -381,7 +367,7 @@ class Worker:
 
     def status(self) -> dict[str, Any]:
         """Return state, counters and running jobs as JSON-compatible values, as shown by `telha top`."""
-        return build_status(self, self._slots.running())
+        return build_status(self, self.queue, self._slots.running())
 
     # Callbacks from the components
 
@@ -409,13 +395,6 @@ os.register_at_fork(after_in_child=_started_workers.clear)
 def _stop_all() -> None:
     for worker in list(_started_workers):
         worker._on_queue_closing()
-
-
-def _is_stderr_a_terminal() -> bool:
-    try:
-        return sys.stderr.isatty()
-    except (AttributeError, ValueError):  # a daemon's stderr may be None or closed
-        return False
 
 
 def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
