@@ -5,9 +5,12 @@ cimport cython
 from cpython.exc cimport PyErr_CheckSignals
 from cpython.weakref cimport PyWeakref_NewRef
 from libc.stdint cimport int64_t
+from libcpp.string cimport string
 from libcpp.vector cimport vector
 
 from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, make_hold
+from keeper.socket_renewer cimport SocketRenewer, answer_renewals
+from record.record cimport Bytes
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport LeaseToken
 
@@ -15,7 +18,7 @@ import threading
 from os import strerror
 
 from telha_queue._facade import tokens
-from telha_queue.errors import StorageError, StoreClosed, StoreForked
+from telha_queue.errors import InvalidArgument, StorageError, StoreClosed, StoreForked
 
 cdef extern from *:
     const bint IS_FREE_THREADED "CYTHON_COMPILING_IN_CPYTHON_FREETHREADING"
@@ -29,8 +32,49 @@ cdef object _wrapper_lock = object()  # guards the `wrapper` field of every hold
 
 
 @cython.final
+@cython.no_gc_clear  # a keeper in the same garbage cycle uses `owner` until it is deallocated
 cdef class Renewer:
-    """The callbacks through which a Keeper renews leases. Created by `Store.renewer`."""
+    """The callbacks through which a Keeper renews leases. Created by `Store.renewer` or `socket_renewer`."""
+
+    def renew_packed(self, bytes request not None, int64_t now_us):
+        """Answer the request of a `socket_renewer` in another process. Raises InvalidArgument if it is malformed."""
+        cdef Bytes packed
+        cdef string reply
+        cdef bint is_valid
+        if self.core.store == NULL:
+            raise TypeError("Renewer is not initialized")
+        packed.data = request
+        packed.size = <size_t>len(request)
+        with nogil:
+            is_valid = answer_renewals(self.core, packed, now_us, &reply)
+        if not is_valid:
+            raise InvalidArgument("a renewal request must consist of 1 to 1,000 complete leases")
+        return <bytes>reply
+
+
+@cython.final
+@cython.internal
+cdef class _Connection:
+    cdef SocketRenewer* _c
+    cdef object _anchor
+
+    def __dealloc__(self):
+        if self._c != NULL and not self._c.is_forked():  # the parent's thread may have been changing it
+            del self._c
+
+
+def socket_renewer(string socket_path, string directory, vector[string] command, vector[string] environment, anchor):
+    """Return a renewer for one Keeper that calls the owner at `socket_path`.
+
+    While no owner listens, it runs `command` with the directory as a further argument. It keeps `anchor` alive, on
+    which the paths may depend.
+    """
+    cdef _Connection connection = _Connection.__new__(_Connection)
+    cdef Renewer renewer = Renewer.__new__(Renewer)
+    connection._c = new SocketRenewer(socket_path, directory, command, environment)
+    connection._anchor = anchor
+    renewer.owner, renewer.core = connection, connection._c.callbacks()
+    return renewer
 
 
 @cython.final

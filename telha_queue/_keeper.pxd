@@ -5,4 +5,4 @@ from keeper.keeper cimport Renewer as CoreRenewer
 
 cdef class Renewer:
     cdef CoreRenewer core
-    cdef object owner  # keeps alive the Store that `core` points to
+    cdef object owner  # keeps alive the object that `core` points to

@@ -7,7 +7,12 @@ from telha_queue.job import JobRecord, Lease
 from telha_queue.keeper import Held as AnyHeld
 
 @final
-class Renewer: ...
+class Renewer:
+    def renew_packed(self, request: bytes, now_us: int) -> bytes: ...
+
+def socket_renewer(
+    socket_path: bytes, directory: bytes, command: list[bytes], environment: list[bytes], anchor: object
+) -> Renewer: ...
 
 @final
 class Held:

@@ -81,7 +81,8 @@ class Alarm {
   int fd_ = -1;
 };
 
-enum class RenewResult : int { kRenewed, kLost, kCompleted, kFailed };
+// The values are part of the protocol in packed_renewals.hpp. kUnreachable: no owner process answered.
+enum class RenewResult : int { kRenewed, kLost, kCompleted, kFailed, kUnreachable };
 
 // A request to renew one lease, and its result. The pointers are valid only during the call that receives it.
 struct Renewal {
@@ -183,6 +184,8 @@ struct Renewer {
   bool (*renew)(void* store, Renewal* renewals, size_t count, int64_t now_us) = nullptr;
   // Returns the latest queue time that the store has seen. Called with the keeper's mutex held, so it must not lock.
   int64_t (*seen_us)(void* store) = nullptr;
+  // Optional. Called by the keeper's thread as it exits, without the mutex.
+  void (*finish)(void* store) = nullptr;
 };
 
 // Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/model/keeper.py
@@ -195,6 +198,8 @@ class Keeper {
  public:
   static constexpr size_t kMaxBatch = 1000;
   static constexpr int64_t kMinRenewIntervalUs = 1000;  // per lease, however short its TTL
+  // Far below the time for which a new owner postpones reaping, so that overdue leases are renewed first.
+  static constexpr int64_t kReconnectIntervalUs = 50'000;
 
   // The store must outlive the keeper. `now_us` is the current queue time.
   Keeper(const Renewer& renewer, int64_t now_us) noexcept : renewer_(renewer) {
@@ -218,6 +223,10 @@ class Keeper {
     for (size_t i = 0; i < count; ++i) {
       holds[i]->keeper_ = this;
       holds[i]->index_ = holds_.size();
+      // The deadline may come from an owner process whose queue time is ahead of this one's.
+      if (holds[i]->renew_at_us_ - now_us > holds[i]->ttl_us_ / 3) {
+        holds[i]->renew_at_us_ = now_us + holds[i]->ttl_us_ / 3;
+      }
       holds_.push_back(holds[i]);
       wait_us = std::min(wait_us, next_delay_us(*holds[i], now_us, monotonic_us));
     }
@@ -300,10 +309,12 @@ class Keeper {
       const bool is_open = renewer_.renew(renewer_.store, renewals.data(), renewals.size(), now_us);
       lock.lock();
       const int64_t renewed_us = now();
-      for (size_t i = 0; i < due.size(); ++i) apply_result(due[i], renewals[i], renewed_us);
+      for (size_t i = 0; i < due.size(); ++i) apply_result(due[i], renewals[i], now_us, renewed_us);
       due.clear();
       if (!is_open) end_all();
     }
+    lock.unlock();
+    if (renewer_.finish != nullptr) renewer_.finish(renewer_.store);
   }
 
   // Returns the current queue time.
@@ -350,16 +361,21 @@ class Keeper {
   }
 
   // Reschedules or stops a hold after a renewal. Ignores a hold that was ended while the renewal was in progress.
-  void apply_result(const HoldPtr& entry, const Renewal& renewal, int64_t now_us) noexcept {
+  void apply_result(const HoldPtr& entry, const Renewal& renewal, int64_t start_us, int64_t now_us) noexcept {
     if (entry->stop_reason() != StopReason::kNone) return;
     switch (renewal.result) {
       case RenewResult::kRenewed:
         if (renewal.ttl_us > 0) entry->ttl_us_ = renewal.ttl_us;  // records from older releases have no TTL
+        // The lease was extended during the call, even if an owner process's queue time says otherwise.
         entry->renew_at_us_ =
-            std::max(Hold::renew_time_us(renewal.deadline_us, entry->ttl_us_), now_us + kMinRenewIntervalUs);
+            std::max(std::clamp(renewal.deadline_us - entry->ttl_us_, start_us, now_us) + entry->ttl_us_ / 3,
+                     now_us + kMinRenewIntervalUs);
         break;
       case RenewResult::kFailed:
         entry->renew_at_us_ = now_us + std::max(entry->ttl_us_ / 10, kMinRenewIntervalUs);
+        break;
+      case RenewResult::kUnreachable:
+        entry->renew_at_us_ = now_us + std::clamp(entry->ttl_us_ / 10, kMinRenewIntervalUs, kReconnectIntervalUs);
         break;
       case RenewResult::kLost: stop(entry, StopReason::kLost); break;
       case RenewResult::kCompleted: stop(entry, StopReason::kEnded); break;

@@ -1,0 +1,131 @@
+// The Renewer of a shared queue: calls the owner process over its own connection, without the GIL.
+#pragma once
+
+#include <poll.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "keeper/keeper.hpp"
+#include "keeper/owner_starter.hpp"
+#include "keeper/packed_renewals.hpp"
+#include "record/bytes.hpp"
+
+namespace telha {
+
+// Serves one Keeper, on its thread. Renewing twice is harmless, so calls carry no id and are simply repeated after a
+// lost connection. ext/_channel.pyx defines the frames.
+class SocketRenewer {
+ public:
+  SocketRenewer(const std::string& socket_path, const std::string& directory, OwnerStarter::Strings command,
+                OwnerStarter::Strings environment) noexcept
+      : starter_(directory, std::move(command), std::move(environment)) {
+    address_.sun_family = AF_UNIX;
+    socket_path.copy(address_.sun_path, sizeof address_.sun_path - 1);
+  }
+  SocketRenewer(const SocketRenewer&) = delete;
+  SocketRenewer& operator=(const SocketRenewer&) = delete;
+
+  bool is_forked() const noexcept { return ::getpid() != pid_; }
+
+  Renewer callbacks() noexcept {
+    Renewer renewer{.store = this};
+    renewer.renew = [](void* self, Renewal* renewals, size_t count, int64_t) {
+      static_cast<SocketRenewer*>(self)->renew({renewals, count});
+      return true;
+    };
+    renewer.seen_us = [](void*) { return int64_t{0}; };
+    renewer.finish = [](void* self) {
+      static_cast<SocketRenewer*>(self)->disconnect();
+      static_cast<SocketRenewer*>(self)->starter_.stop();
+    };
+    return renewer;
+  }
+
+ private:
+  // Bounds how long an unresponsive owner delays the keeper's timeouts and its close().
+  static constexpr int64_t kPatienceUs = 1'000'000;
+  static constexpr size_t kHeaderBytes = sizeof(uint32_t);
+  static constexpr std::string_view kRequestStart{"(\3\0\0\0s\5\0\0\0renew(\1\0\0\0b", 21};  // ("renew", (bytes
+  static constexpr std::string_view kReplyStart{"(\2\0\0\0Tb", 7};                           // (True, bytes
+
+  void renew(std::span<Renewal> renewals) noexcept {
+    for (Renewal& renewal : renewals) renewal.result = RenewResult::kUnreachable;
+    // A connection outlives a timeout, so that a slow owner still receives requests. Its greeting, or the reply that
+    // came too late, is discarded here.
+    const int64_t deadline_us = Hold::monotonic_us() + kPatienceUs;
+    if ((fd_ < 0 && !connect()) || !transfer(deadline_us)) return;
+    starter_.stop();
+
+    const std::string request = pack_renewals(renewals);
+    append_word(&unsent_, static_cast<uint32_t>(kRequestStart.size() + sizeof(uint32_t) + request.size() + 1));
+    unsent_.append(kRequestStart);
+    append_word(&unsent_, static_cast<uint32_t>(request.size()));
+    unsent_.append(request).push_back('N');  // no call id
+    received_.clear();
+    if (!transfer(deadline_us)) return;
+
+    const std::string_view body = std::string_view(received_).substr(kHeaderBytes);
+    const size_t start = kReplyStart.size() + sizeof(uint32_t);
+    if (body.starts_with(kReplyStart) && body.size() == start + renewals.size() * kPackedResultBytes) {
+      unpack_results(body.data() + start, renewals);
+    }
+  }
+
+  bool connect() noexcept {
+    fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (fd_ < 0) return false;
+    if (::connect(fd_, reinterpret_cast<const sockaddr*>(&address_), sizeof address_) == 0) return true;
+    const bool is_missing = errno == ENOENT || errno == ECONNREFUSED;
+    disconnect();
+    if (is_missing) starter_.on_missing(Hold::monotonic_us());
+    return false;
+  }
+
+  // Sends `unsent_` and reads until `received_` holds a frame. Returns false on a timeout or a lost connection.
+  bool transfer(int64_t deadline_us) noexcept {
+    while (received_.size() < kHeaderBytes || received_.size() - kHeaderBytes < load<uint32_t>(received_.data())) {
+      char chunk[4096];
+      const bool is_sending = !unsent_.empty();
+      const ssize_t count =
+          is_sending ? ::send(fd_, unsent_.data(), unsent_.size(), MSG_NOSIGNAL) : ::recv(fd_, chunk, sizeof chunk, 0);
+      if (count > 0 && is_sending) {
+        unsent_.erase(0, static_cast<size_t>(count));
+      } else if (count > 0) {
+        received_.append(chunk, static_cast<size_t>(count));
+      } else if (count == 0 || (errno != EAGAIN && errno != EINTR)) {
+        disconnect();
+        return false;
+      } else {
+        const int64_t remaining_ms = (deadline_us - Hold::monotonic_us()) / 1000;
+        if (remaining_ms <= 0) return false;
+        pollfd request{.fd = fd_, .events = static_cast<short>(is_sending ? POLLOUT : POLLIN), .revents = 0};
+        ::poll(&request, 1, static_cast<int>(remaining_ms));
+      }
+    }
+    return true;
+  }
+
+  void disconnect() noexcept {
+    if (fd_ < 0) return;
+    ::shutdown(fd_, SHUT_RDWR);  // a forked child may hold a copy of the descriptor
+    ::close(std::exchange(fd_, -1));
+    unsent_.clear();
+    received_.clear();
+  }
+
+  const pid_t pid_ = ::getpid();
+  OwnerStarter starter_;
+  sockaddr_un address_{};
+  int fd_ = -1;
+  std::string unsent_, received_;
+};
+
+}  // namespace telha
