@@ -9,6 +9,7 @@ from __future__ import annotations
 import enum
 import fcntl
 import json
+import logging
 import os
 import selectors
 import socket
@@ -32,6 +33,9 @@ FILE_MODE = 0o600
 _FLOCK = struct.Struct("hhqqi0q")  # struct flock: type, whence, start, length, pid
 _MIN_POLL_SECS = 0.002
 _MAX_POLL_SECS = 0.1
+_WARNING_SECS = 10.0
+
+log = logging.getLogger("telha_queue.shared")
 
 
 class Lock(enum.IntEnum):
@@ -48,7 +52,7 @@ class Lock(enum.IntEnum):
     STOP = 4
     """Asks the background owner to exit."""
     BUSY = 5
-    """The owner is opening or closing the store, which has no time limit."""
+    """The store is being opened, closed or used by a command, none of which has a time limit."""
     PASSIVE = 6
     """Shared by clients that only keep the owner from exiting, such as monitoring commands."""
     SETTINGS = 7
@@ -76,6 +80,7 @@ class ElectionFile:
 
     def __init__(self, descriptor: int) -> None:
         self._descriptors = [descriptor]  # pop() lets exactly one thread close it
+        self._pid = os.getpid()  # a fork from C, as in uWSGI, runs no fork handler
         _open_files.add(self)
 
     @classmethod
@@ -101,9 +106,9 @@ class ElectionFile:
         return next(iter(self._descriptors), -1)
 
     def is_current(self) -> bool:
-        """Return False if the file has been closed or deleted."""
+        """Return False if the file has been closed, deleted or inherited."""
         try:
-            return os.fstat(self.fileno()).st_nlink > 0
+            return self._pid == os.getpid() and os.fstat(self.fileno()).st_nlink > 0
         except OSError:
             return False
 
@@ -150,7 +155,7 @@ class ElectionFile:
         with suppress(IndexError, OSError):
             descriptor = self._descriptors.pop()
             try:
-                if unlocks:  # a child that was just forked may still have a copy
+                if unlocks and self._pid == os.getpid():  # a child that was just forked may still have a copy
                     fcntl.fcntl(descriptor, fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
             finally:
                 os.close(descriptor)
@@ -174,6 +179,7 @@ class Poller:
     def __init__(self, directory: DirectoryHandle, check: Callable[[], None] = lambda: None) -> None:
         """`check` runs before each pause, and ends the wait by raising."""
         self._check = check
+        self._has_warned = False
         self._directory = directory
         self._start_time = time.monotonic()
         self._deadline = self._start_time + PATIENCE_SECS
@@ -193,6 +199,9 @@ class Poller:
                 f"the owner of {self._directory.path} has not responded for {PATIENCE_SECS:g} s; "
                 f"check whether the process named in {LOCK_NAME} is stopped, and read {LOG_NAME}"
             )
+        if now - self._start_time > _WARNING_SECS and not self._has_warned:
+            self._has_warned = True
+            log.warning("still waiting for the process named in %s", os.path.join(self._directory.path, LOCK_NAME))
         pause_secs = min(_MIN_POLL_SECS + (now - self._start_time) / 8, _MAX_POLL_SECS)
         if sock is None:
             time.sleep(pause_secs)

@@ -71,8 +71,8 @@ class Launcher:
     ) -> None:
         """Without `config`, settings that the environment leaves unset are adopted from the owner.
 
-        With `stated`, only the named settings are required, and a later client may change the others. A `passive`
-        client requires none, does not activate the reaper, and does not prevent an exclusive open.
+        With `stated`, only the named settings are required: a later client may change the others, and a server any.
+        A `passive` client requires none, does not activate the reaper, and does not prevent an exclusive open.
         """
         settings = stated_settings(config)
         self.config = to_config(settings)
@@ -149,6 +149,8 @@ class Launcher:
         is_passive = Lock.PASSIVE in self._locks
         if old is not None and (file.is_in_use() or (is_passive and file.is_locked(Lock.OWNER))):
             election.require_user(self.directory.path, old.uid)
+            if file.is_locked(Lock.SERVER) and Lock.SETTINGS not in self._locks:
+                return old if file.is_locked(Lock.CLIENTS) else old._replace(stated={})
             required = old.stated if file.is_locked(Lock.CLIENTS) else {}
             self._check(old.settings if file.is_locked(Lock.SETTINGS) or file.is_locked(Lock.SERVER) else required)
             new = old._replace(stated=required | self._stated)
@@ -172,7 +174,8 @@ class Launcher:
 
     def _accept(self, channel: Channel, poller: Poller) -> Channel:
         try:
-            self._check(channel.greeting.settings)
+            if Lock.SETTINGS in self._locks:
+                self._check(channel.greeting.settings)
             self.config = to_config(channel.greeting.settings)
             if channel.greeting.role == "server" and not self._has_connected:
                 self._record_server_settings(poller)
@@ -246,6 +249,13 @@ def describe(path: str | os.PathLike[str]) -> OwnerInfo | None:
     return OwnerInfo(greeting.pid, greeting.role, greeting.version, clients, to_config(greeting.settings))
 
 
+def is_in_use(path: str | os.PathLike[str]) -> bool:
+    """Return whether a queue has a server or a client that is not passive. Creates no file."""
+    with suppress(OSError, JobError), ElectionFile.open(DirectoryHandle(validate_path(path)), create=False) as file:
+        return file.is_in_use()
+    return False
+
+
 @contextmanager
 def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = False) -> Iterator[None]:
     """Stop a background owner that has no clients, and let none start during the block. Otherwise do nothing.
@@ -256,8 +266,9 @@ def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = F
         with suppress(OSError, JobError):  # the caller's open reports what is wrong
             directory = DirectoryHandle(path)
             file, poller = stack.enter_context(ElectionFile.open(directory, create=False)), Poller(directory)
-            file.lock(Lock.MUTEX, poller)
-            if not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
+            while not (has_mutex := file.try_lock(Lock.MUTEX)) and file.is_locked(Lock.OWNER) and not file.is_in_use():
+                poller.pause()
+            if has_mutex and not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
                 election.stop_background_owner(file, poller)
                 file.try_lock(Lock.BUSY)
         yield

@@ -92,8 +92,8 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
     """Open a queue exclusively for a server, after its background owner has finished its calls and exited.
 
     Until the queue is closed, clients wait for the caller's `Service`. Settings that they stated stay in force, and a
-    conflict with one raises ConfigError. Raises PermissionDenied if they run as another user, and the errors of
-    `Queue.open`.
+    conflict with an application's raises ConfigError. Raises PermissionDenied if they run as another user, and the
+    errors of `Queue.open`.
     """
     stated = stated_settings(config)
     directory = election.open_directory(path, create)
@@ -108,6 +108,8 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
         required = {} if old is None else old.stated
         if old is not None:
             election.require_user(directory.path, old.uid)
+        if not file.is_locked(Lock.SETTINGS):
+            required = {name: value for name, value in required.items() if stated.get(name, value) == value}
         if text := conflicts(stated, required):
             raise ConfigError(
                 f"{directory.path} is open in processes that require {text}; use those settings, or stop them first"
@@ -128,16 +130,19 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
 def borrow(path: str | os.PathLike[str], *, create: bool = False) -> Queue | None:
     """Open a queue exclusively for a short command, or return None if it is being shared.
 
-    Until the queue is closed, other openers wait, for up to `election.PATIENCE_SECS`, instead of raising StoreLocked.
+    Until the queue is closed, clients, servers and other commands wait instead of raising StoreLocked.
     """
     config = QueueConfig.from_env()
     directory = election.open_directory(path, create)
     with path_errors(directory.path), ExitStack() as stack:
-        file = stack.enter_context(ElectionFile.open(directory))
-        file.lock(Lock.MUTEX, Poller(directory))
-        if file.is_in_use() or file.is_locked(Lock.OWNER):
+        file, poller = stack.enter_context(ElectionFile.open(directory)), Poller(directory)
+        file.lock(Lock.MUTEX, poller)
+        monitored = file.read() if file.is_locked(Lock.PASSIVE) and file.is_locked(Lock.OWNER) else None
+        if file.is_in_use() or (monitored is not None and monitored.settings == to_settings(config)):
             return None
+        election.stop_background_owner(file, poller)
         queue = _OwnedQueue(path, config, file, create)
+        file.try_lock(Lock.BUSY)
         queue.after_close.push(stack.pop_all())
     return queue
 
@@ -264,6 +269,13 @@ def _start_logging(directory: DirectoryHandle) -> None:
     _rotate_log(directory)
     logging.basicConfig(level=logging.INFO, format="%(asctime)s [%(process)d] %(levelname)s %(message)s")
     faulthandler.enable()
+    threading.excepthook = _exit_after_thread_failure
+
+
+def _exit_after_thread_failure(failure: threading.ExceptHookArgs) -> None:
+    """Let the clients start a new owner, since this one may no longer answer them."""
+    log.error("exiting after an error in a thread", exc_info=failure.exc_value)
+    os._exit(1)
 
 
 def _open_log(directory: DirectoryHandle) -> None:

@@ -1,0 +1,93 @@
+"""The background owner's isolation from the application that starts it."""
+
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from telha_queue import Queue, Scope
+from telha_queue.errors import ConfigError, StorageError
+from telha_queue.shared import spawn
+from telha_queue.shared.election import LOG_NAME
+from telha_queue.shared.owner import MAX_LOG_BYTES
+from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
+from tests.owners import owner_pids, wait_exit
+
+
+def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monkeypatch):
+    for name in ("json", "logging", "sitecustomize", "telha_queue"):
+        (tmp_path / f"{name}.py").write_text("raise SystemExit('imported from the application')")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path))
+    monkeypatch.setattr(sys, "executable", str(tmp_path / "uwsgi"))
+    reader, writer = os.pipe2(os.O_NONBLOCK)  # inheritable
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGQUIT})
+    try:
+        queue = Queue.open(shared_path.name, FAST_CONFIG, shared=True)
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, mask)
+        os.close(writer)
+    with queue, open(reader, "rb") as pipe:
+        assert pipe.read() == b""
+        [pid] = owner_pids(shared_path)
+        log = str(shared_path.resolve() / LOG_NAME)
+        links = [os.readlink(f"/proc/{pid}/{name}") for name in ("cwd", "fd/0", "fd/1", "fd/2")]
+        assert links == ["/", os.devnull, log, log]
+        assert os.getsid(pid) not in (os.getsid(0), pid)  # only a session leader can acquire a terminal
+        status = dict(line.split(":", 1) for line in Path(f"/proc/{pid}/status").read_text().splitlines())
+        assert not int(status["SigBlk"], 16) & 1 << (signal.SIGQUIT - 1)
+
+
+def test_signalled_owner_serves_until_its_last_client_has_closed(shared_path):
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
+        [pid] = owner_pids(shared_path)
+        for number in (signal.SIGHUP, signal.SIGUSR1, signal.SIGINT, signal.SIGTERM):
+            os.kill(pid, number)
+        queue.enqueue(Scope.named("acme"), "mail", b"")
+        assert owner_pids(shared_path) == [pid]
+    wait_exit(pid)
+    assert "exiting: no clients" in (shared_path / LOG_NAME).read_text()
+
+
+@pytest.mark.matrix
+def test_log_is_rotated(shared_path):
+    Queue.open(shared_path, FAST_CONFIG).close()
+    (shared_path / LOG_NAME).write_bytes(old := b"x" * (MAX_LOG_BYTES + 1))
+    with Queue.open(shared_path, FAST_CONFIG, shared=True):
+        assert (shared_path / f"{LOG_NAME}.1").read_bytes() == old
+        assert (shared_path / LOG_NAME).read_text().endswith(f"serving {shared_path.resolve()}\n")
+
+
+def test_missing_interpreter_is_reported(shared_path, tmp_path, monkeypatch):
+    for name in ("exec_prefix", "base_exec_prefix", "executable"):
+        monkeypatch.setattr(sys, name, str(tmp_path / "uwsgi"))
+    with pytest.raises(ConfigError, match=r"bin/python3\S+ is missing"):
+        Queue.open(shared_path, shared=True)
+
+
+def test_output_of_an_owner_that_cannot_start_is_reported(shared_path, tmp_path, monkeypatch):
+    (tmp_path / "broken.py").write_text("raise ImportError('librocksdb.so is missing')")
+    monkeypatch.setattr(spawn, "BOOTSTRAP", str(tmp_path / "broken.py"))
+    with pytest.raises(StorageError, match=r"(?s)failed to start: .*librocksdb.so is missing"):
+        Queue.open(shared_path, shared=True)
+
+
+@pytest.mark.matrix
+def test_client_that_adopts_orphans_accumulates_no_zombies(shared_path):
+    program = """if True:
+        import ctypes, os, sys
+        from telha_queue.shared.launch import Launcher
+
+        PR_SET_CHILD_SUBREAPER = 36
+        ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+        launcher = Launcher(sys.argv[1], None)
+        pid = launcher.connect().greeting.pid
+        os.kill(pid, 9)
+        os.waitid(os.P_PID, pid, os.WEXITED | os.WNOWAIT)
+        launcher.connect()
+        assert os.waitpid(-1, os.WNOHANG) == (0, 0)
+    """
+    subprocess.run([sys.executable, "-c", program, shared_path], check=True, timeout=TIMEOUT_SECS)
