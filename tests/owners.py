@@ -20,7 +20,7 @@ def owner_pids(directory: str | os.PathLike[str]) -> list[int]:
     root, pids = Path(directory).resolve(), []
     for name in filter(str.isdigit, os.listdir("/proc")):
         with suppress(OSError, ValueError):
-            *_, module, path, _, _ = Path("/proc", name, "cmdline").read_bytes().split(b"\0")
+            *_, module, path, _ = Path("/proc", name, "cmdline").read_bytes().split(b"\0")
             if module == _MODULE and Path(os.fsdecode(path)).is_relative_to(root):
                 pids.append(int(name))
     return pids

@@ -7,6 +7,18 @@ import os
 import sys
 
 
+def _detach() -> None:
+    os.setsid()
+    os.chdir("/")
+    try:
+        highest = max(map(int, os.listdir("/proc/self/fd")))  # the limit may be a billion
+    except OSError:
+        highest = os.sysconf("SC_OPEN_MAX")
+    os.closerange(3, highest + 1)
+    if os.fork():  # init adopts the child, so the application never has to wait for it
+        os._exit(0)
+
+
 def _run(module: str, *arguments: str) -> None:
     from importlib import import_module, util
 
@@ -22,6 +34,5 @@ def _run(module: str, *arguments: str) -> None:
 if __name__ == "__main__":
     if sys.argv[1] == "--detach":
         del sys.argv[1]
-        if os.fork():  # init adopts the child, so the application never has to wait for it
-            os._exit(0)
+        _detach()
     _run(*sys.argv[1:])

@@ -204,13 +204,12 @@ class Launcher:
             file.unlock(Lock.MUTEX)
             request = encode((record.settings, self._creates, self._recovers, record.had_owner))
             ours, theirs = map(stack.enter_context, socket.socketpair())
-            theirs.setblocking(True)
             path = self.directory.current_path()
             try:
-                parent = spawn.start_detached("telha_queue.shared.owner", path, theirs, file.fileno())
+                parent = spawn.start_detached("telha_queue.shared.owner", path, file.fileno(), theirs.fileno())
             finally:
                 file.close(unlocks=False)  # the owner keeps the lock, even if this process dies
-            stack.callback(parent.wait)
+            stack.callback(spawn.wait, parent)
             theirs.close()
             with suppress(ConnectionError):
                 ours.settimeout(election.PATIENCE_SECS)

@@ -212,11 +212,11 @@ class BackgroundOwner:
             self._reaper = None
 
 
-def main(path: str, descriptor: str) -> None:
-    """Run the background owner. The standard streams are a socket to the client that started it."""
+def main(path: str) -> None:
+    """Run the background owner. Stdin is the locked election file, and stdout a socket to the starting client."""
     _reset_process()
-    file = ElectionFile(int(descriptor))
-    with socket.socket(fileno=os.dup(0)) as starter:
+    file = ElectionFile(os.dup(0))
+    with socket.socket(fileno=os.dup(1)) as starter:
         starter.setblocking(True)
         with starter.makefile("rb") as stream:
             settings, create, recovers, had_owner = decode(stream.read())

@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 import os
-import socket
+import posix
+import signal
 import sys
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from telha_queue.errors import ConfigError, StorageError
-
-if TYPE_CHECKING:
-    from subprocess import Popen
 
 # Resolved now, because a deployment may later point a symbolic link at another release.
 BOOTSTRAP = os.path.join(os.path.realpath(os.path.dirname(__file__)), "_bootstrap.py")
@@ -34,28 +31,28 @@ def python_command(module: str, *arguments: str, detaches: bool = False) -> tupl
     return [_interpreter(), *options, BOOTSTRAP, *(["--detach"] if detaches else []), module, *arguments], environment
 
 
-def start_detached(module: str, argument: str, stream: socket.socket, descriptor: int) -> Popen[bytes]:
-    """Run `module.main(argument, str(descriptor))` in a new session, with `stream` as its standard streams.
+def start_detached(module: str, argument: str, stdin: int, output: int) -> int:
+    """Run `module.main(argument)` in a new session, with all signals blocked and only the given standard streams.
 
-    Returns an intermediate process that exits at once; wait for it. Raises ConfigError or StorageError.
+    Returns the pid of an intermediate process that exits at once; pass it to `wait`. Raises ConfigError or
+    StorageError.
     """
-    import subprocess  # slow to import, and most clients never need it
-
     _reap_adopted()
-    command, environment = python_command(module, argument, str(descriptor), detaches=True)
+    command, environment = python_command(module, argument, detaches=True)
+    streams = [(os.POSIX_SPAWN_DUP2, source, target) for target, source in enumerate((stdin, output, output))]
     try:
-        return subprocess.Popen(
-            command,
-            env=environment,
-            cwd="/",
-            stdin=stream.fileno(),
-            stdout=stream.fileno(),
-            stderr=stream.fileno(),
-            pass_fds=[descriptor],
-            start_new_session=True,
+        # gevent's versions in `os` and `subprocess` work only in the main thread, and its Popen runs fork handlers.
+        return posix.posix_spawn(
+            command[0], command, environment, file_actions=streams, setsigmask=signal.valid_signals()
         )
     except OSError as error:
         raise StorageError(f"cannot start {command[0]} for {argument}: {error.strerror}") from None
+
+
+def wait(pid: int) -> None:
+    """Wait for a child, unless the application has already reaped it."""
+    with suppress(ChildProcessError):
+        posix.waitpid(pid, 0)
 
 
 def reap_later(pid: int) -> None:
