@@ -108,6 +108,10 @@ def _remedy(error: JobError) -> str:
     if isinstance(error, StoreLocked):
         if (server := server_at(error.path)) is not None:
             return f"; this command needs exclusive access, so stop the server at {server} first"
+        from telha_queue.cli.sharing import is_shared
+
+        if is_shared(error.path):
+            return "; this command needs exclusive access, so first stop the processes that telha info lists"
         return "; stop that process first, or call the Queue API from it: queue.list(), queue.enqueue() and so on"
     if isinstance(error, ChangesNotKept):
         return "; on the command line: telha changes --keep N"

@@ -78,7 +78,7 @@ class BulkRequest:
     def run(self, path: str | None, as_json: bool, actor: str, reason: str = "") -> None:
         """Apply the action to the matching jobs and print the report."""
         execution = {name: self.options[name] for name in _EXECUTION_PARAMS}
-        with open_queue(path) as queue:
+        with open_queue(path, is_brief=execution["per_second"] is None) as queue:
             report = queue.bulk(self.action, self._filter(), actor=actor, reason=reason, **execution)
             names = scopes.ScopeNames.of(queue)
         if as_json:

@@ -11,7 +11,7 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import exits
-from telha_queue.cli.connection import open_queue, resolve_server
+from telha_queue.cli.connection import is_remote, open_queue
 from telha_queue.cli.hints import command_hint
 from telha_queue.errors import InvalidTransition, JobError, PermissionDenied
 from telha_queue.job import JobRecord, JobState
@@ -20,6 +20,9 @@ from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
+
+_BRIEF_JOBS = 32
+"""The output for more jobs could fill a pipe and block while the queue is open."""
 
 
 def change_each(
@@ -32,12 +35,11 @@ def change_each(
 ) -> None:
     """Apply `change` to each job, in any scope, and print the outcome. Continues after a rejection, then exits 1."""
     any_rejected = False
-    is_served = resolve_server(path) is not None
-    with open_queue(path) as queue:
+    with open_queue(path, is_brief=len(job_ids) <= _BRIEF_JOBS) as queue:
         names = scopes.ScopeNames.of(queue)
         for job_id in job_ids:
             try:
-                job = change(queue, _scope_of(queue, job_id, is_served), job_id)
+                job = change(queue, _scope_of(queue, job_id), job_id)
             except JobError as error:
                 if exits.code_of(error) != exits.REJECTED:
                     raise
@@ -61,8 +63,8 @@ def _retry_hint(queue: Queue, error: JobError) -> str:
     return ""
 
 
-def _scope_of(queue: Queue, job_id: UUID, is_served: bool) -> Scope:
-    if not is_served:
+def _scope_of(queue: Queue, job_id: UUID) -> Scope:
+    if not is_remote(queue):
         return queue.find(job_id).scope
     from telha_queue.client.engine import scope_of_job  # unlike find(), works without read permission
 

@@ -1,20 +1,23 @@
-"""Resolve --path and --server, and open the queue directly or through its server."""
+"""Resolve --path and --server, and open the queue in its directory or through a server."""
 
 from __future__ import annotations
 
+import logging
 import os
 import re
 import shlex
+import sys
+import time
 from collections.abc import Iterator
-from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from contextlib import AbstractContextManager, ExitStack, contextmanager
+from typing import TYPE_CHECKING, Literal
 
 import click
 
 from telha_queue._text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
-from telha_queue.errors import CorruptionError, InvalidPath, Unauthenticated, UnsupportedVersion
+from telha_queue.errors import CorruptionError, InvalidPath, ServerUnreachable, Unauthenticated, UnsupportedVersion
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -31,34 +34,67 @@ _LEGACY_SST_NAME = re.compile(r"(/[0-9]{6,})\.ldb(?=:)")
 """RocksDB reports a missing SST file under the last name that it tried, which has LevelDB's .ldb suffix."""
 
 
-def open_queue(path: str | None, *, create: bool = False) -> Queue:
-    """Connect to the queue's server if there is one; otherwise open the directory."""
-    server = resolve_server(path)
-    return open_directory(path, create=create) if server is None else _connect(server)
+def open_queue(path: str | None, *, create: bool = False, is_brief: bool = True) -> AbstractContextManager[Queue]:
+    """Open the queue for a command. Unless `is_brief` is false, other processes may have to wait until it is closed."""
+    return _open(path, create, "brief" if is_brief else "lasting")
+
+
+def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextManager[Queue]:
+    """Open the queue for a worker, waiting without a time limit for a configured server."""
+    return _open(path, create, "worker")
 
 
 @contextmanager
-def worker_queue(path: str | None, *, create: bool = False) -> Iterator[Queue]:
-    """Open the queue for a worker."""
-    with open_queue(path, create=create) as queue:
+def _open(path: str | None, create: bool, use: Literal["brief", "lasting", "worker"]) -> Iterator[Queue]:
+    server = required_server(path)
+    if server is None:
+        from telha_queue.cli import sharing
+
+        path = require_path(path)
+        opener = {"brief": sharing.open_briefly, "lasting": sharing.open_passively, "worker": sharing.open_for_work}
+        with ExitStack() as stack:
+            with explain_open_errors(path):
+                queue = opener[use](stack, path, create)
+            server = _server_for_token(path, warns=use != "brief")
+            if server is None:
+                yield queue
+                return
+    with _await_server(server) if use == "worker" else _connect(server) as queue:
         yield queue
 
 
+def _server_for_token(path: str, *, warns: bool) -> str | None:
+    """Return the server that must check the configured token. It may have started while the queue was being opened."""
+    if not environment_value(TOKEN_VARIABLE):
+        return None
+    from telha_queue.shared.launch import describe
+
+    owner = describe(path)
+    if owner is None or owner.role != "server":
+        if warns:
+            logging.getLogger("telha_queue.cli").warning(
+                "%s does not apply, because no server has %s open; pass --server to use it", TOKEN_VARIABLE, path
+            )
+        return None
+    if (server := server_at(path)) is None:
+        problem = f"process {owner.pid} serves {path} without {_SOCKET_NAME}, so it cannot check {TOKEN_VARIABLE}"
+        raise CommandError(f"{problem}; pass --server ADDRESS or unset the variable", exits.LOCKED)
+    return server
+
+
 def served_queue(path: str | None) -> Queue:
-    """Connect to the queue's server. Never opens the directory, since a monitoring command would lock others out."""
-    server = resolve_server(path)
+    """Connect to the queue's server, for an operation that only a server offers."""
+    server = _configured_server() or server_at(require_path(path))
     if server is None:
         raise CommandError(f"no server is running for {path}; start one with telha serve", exits.NO_QUEUE)
     return _connect(server)
 
 
-def open_directory(path: str | None, *, create: bool = False, recover: str | None = None) -> Queue:
-    """Open the queue directory exclusively. The queue must exist unless `create` is true."""
-    path = require_path(path)
-    from telha_queue.queue import Queue
-
+@contextmanager
+def explain_open_errors(path: str, *, is_recovering: bool = False) -> Iterator[None]:
+    """Convert the errors of opening a directory to CommandErrors that name a remedy."""
     try:
-        return Queue.open(path, create=create, recover=recover)
+        yield
     except InvalidPath as error:
         raise CommandError(f"{error}{_path_hint(path)}", exits.NO_QUEUE) from error
     except UnsupportedVersion as error:  # nothing is damaged, so do not suggest recovery
@@ -66,13 +102,32 @@ def open_directory(path: str | None, *, create: bool = False, recover: str | Non
     except CorruptionError as error:
         message = _LEGACY_SST_NAME.sub(r"\1.sst", str(error))
         or_recover = f", or copy the directory and run: telha recover --path {shlex.quote(path)}"
-        raise CommandError(f"{message}; restore a snapshot{'' if recover else or_recover}", exits.STORAGE) from error
+        remedy = "restore a snapshot" + ("" if is_recovering else or_recover)
+        raise CommandError(f"{message}; {remedy}", exits.STORAGE) from error
     except ImportError as error:
         raise CommandError(f"cannot load the storage engine: {error}", exits.STORAGE) from error
 
 
-def resolve_server(path: str | None) -> str | None:
-    """Return the configured server address, or that of the server that has `path` open, or None."""
+def required_server(path: str | None) -> str | None:
+    """Return the server to connect to, or None to use the directory, which keeps working when a server stops.
+
+    The directory's own server is required to check a token, or if it is an older release or runs as another user.
+    """
+    if (server := _configured_server()) is not None:
+        return server
+    from telha_queue.cli.sharing import is_shared
+
+    path = require_path(path)
+    return None if not environment_value(TOKEN_VARIABLE) and is_shared(path) else server_at(path)
+
+
+def is_remote(queue: Queue) -> bool:
+    """Return whether the queue was opened by a server address."""
+    client = sys.modules.get("telha_queue.client.connecting")  # importing it would load gRPC
+    return client is not None and isinstance(queue, client.RemoteQueue)
+
+
+def _configured_server() -> str | None:
     ctx = click.get_current_context()
     has_path_flag, has_server_flag = (
         ctx.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE for name in ("path", "server")
@@ -81,7 +136,7 @@ def resolve_server(path: str | None) -> str | None:
         raise CommandError("pass --path or --server, not both")
     if not has_path_flag and ctx.meta.get(SERVER_KEY):  # --path overrides $TELHA_SERVER
         return str(ctx.meta[SERVER_KEY])
-    return server_at(require_path(path))
+    return None
 
 
 def positional_path(directory: str) -> str:
@@ -134,6 +189,17 @@ def _connect(server: str) -> Queue:
         if not token:
             message = f"the server at {server} requires a token; set {TOKEN_VARIABLE} to one from telha token create"
         raise CommandError(message, exits.REJECTED) from None
+
+
+def _await_server(server: str) -> Queue:
+    """Connect, retrying after each timeout. The client logs why it is waiting."""
+    while True:
+        deadline = time.monotonic() + _SERVER_TIMEOUT_SECS
+        try:
+            return _connect(server)
+        except ServerUnreachable:
+            if time.monotonic() < deadline:  # it gives up early if waiting cannot help, as with an HTTP address
+                raise
 
 
 def _path_hint(path: str) -> str:

@@ -6,14 +6,14 @@ import base64
 import json
 import sys
 import time
-from contextlib import suppress
+from contextlib import ExitStack
 from typing import IO, TYPE_CHECKING
 from uuid import UUID
 
 import click
 
 from telha_queue.cli import arguments, exits
-from telha_queue.cli.connection import open_queue, resolve_server, served_queue
+from telha_queue.cli.connection import is_remote, open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
@@ -25,8 +25,11 @@ if TYPE_CHECKING:
     from telha_queue.job import JobRecord
     from telha_queue.queue import Queue
 
+_FINISHED = (JobState.COMPLETED, JobState.DEAD)
 _LOCK_RETRY_SECS = 0.2
 _POLL_SECS = 1.0
+_UNUSED_POLLS = 5
+"""How often an unlimited wait finds the queue unused before it ends. Allows for the restart of a worker or server."""
 
 
 @click.command()
@@ -56,15 +59,19 @@ def result(path: str | None, as_json: bool, job_id: UUID, output: IO[bytes] | No
 def wait(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | None) -> None:
     """Wait for a job to finish.
 
-    Exits with 0 if the job is completed, 8 if it is dead and 9 otherwise. Without a server, only the process that has
-    the queue open can finish the job, so this waits for that process to close it, and exits with 3 on timeout.
+    Exits with 0 if the job is completed, 8 if it is dead and 9 otherwise. Without --timeout-secs, it waits only while
+    another process has the queue open. Exits with 3 if a process has it open exclusively until the timeout.
     """
-    wait_secs = _validate_timeout(timeout_secs)
-    with _open_when_unlocked(path, timeout_secs) as queue:
+    deadline = time.monotonic() + _validate_timeout(timeout_secs)
+    with ExitStack() as stack:
+        queue = _open_when_unlocked(stack, path, deadline, is_brief=True)
         job = queue.find(job_id)
-        if resolve_server(path) is not None:
-            with suppress(NotEnded):
-                job = queue.wait(job.scope, job_id, wait_secs)
+        if job.state not in _FINISHED and (timeout_secs or _is_in_use(queue, path)):
+            stack.close()
+            queue, unused_polls = _open_when_unlocked(stack, path, deadline, is_brief=False), 0
+            while job.state not in _FINISHED and time.monotonic() < deadline and unused_polls < _UNUSED_POLLS:
+                job = _poll(queue, job, deadline)
+                unused_polls = 0 if timeout_secs or _is_in_use(queue, path) else unused_polls + 1
         names = scopes.ScopeNames.of(queue)
     click.echo(json.dumps(describe.as_json(job, names[job.scope])) if as_json else _summary(job))
     raise _exit_for(job)
@@ -79,20 +86,34 @@ def wait(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | No
 def watch(path: str | None, as_json: bool, job_id: UUID, timeout_secs: float | None) -> None:
     """Print a job's events as they happen, until it finishes.
 
-    Requires a server. Exits with 0 if the job is completed, 8 if it is dead and 9 on timeout.
+    Exits with 0 if the job is completed, 8 if it is dead and 9 on timeout.
     """
     deadline = time.monotonic() + _validate_timeout(timeout_secs)
-    with served_queue(path) as queue:
+    with open_queue(path, is_brief=False) as queue:
         job, seen_count = queue.find(job_id), 0
         while True:
             seen_count = _print_new_events(job, seen_count, as_json)
-            remaining_secs = deadline - time.monotonic()
-            if job.state in (JobState.COMPLETED, JobState.DEAD) or remaining_secs <= 0:
+            if job.state in _FINISHED or time.monotonic() >= deadline:
                 raise _exit_for(job)
-            try:
-                job = queue.wait(job.scope, job_id, min(remaining_secs, _POLL_SECS))
-            except NotEnded:
-                job = queue.find(job_id)
+            job = _poll(queue, job, deadline)
+
+
+def _poll(queue: Queue, job: JobRecord, deadline: float) -> JobRecord:
+    """Return the job's current record once it finishes, the deadline passes or `_POLL_SECS` elapse."""
+    try:
+        return queue.wait(job.scope, job.job_id, min(max(deadline - time.monotonic(), 0), _POLL_SECS))
+    except NotEnded:
+        return queue.find(job.job_id)
+
+
+def _is_in_use(queue: Queue, path: str | None) -> bool:
+    """Return whether a server, a worker or a program has the queue open, and so could finish a job."""
+    from telha_queue.shared import launch
+
+    if is_remote(queue) or path is None or launch.is_in_use(path):
+        return True
+    owner = launch.describe(path)
+    return owner is not None and owner.role == "server"
 
 
 def _print_new_events(job: JobRecord, seen_count: int, as_json: bool) -> int:
@@ -122,13 +143,12 @@ def _validate_timeout(timeout_secs: float | None) -> float:
     return timeout_secs
 
 
-def _open_when_unlocked(path: str | None, timeout_secs: float | None) -> Queue:
-    deadline = None if timeout_secs is None else time.monotonic() + timeout_secs
+def _open_when_unlocked(stack: ExitStack, path: str | None, deadline: float, *, is_brief: bool) -> Queue:
     while True:
         try:
-            return open_queue(path)
+            return stack.enter_context(open_queue(path, is_brief=is_brief))
         except StoreLocked:
-            if deadline is not None and time.monotonic() >= deadline:
+            if time.monotonic() >= deadline:
                 raise
         time.sleep(_LOCK_RETRY_SECS)
 

@@ -1,45 +1,68 @@
-"""`telha info`: the queue's path, size, build and settings."""
+"""`telha info`: the queue's path, size, owner, build and settings."""
 
 from __future__ import annotations
 
 import json
 import os
+from contextlib import ExitStack, suppress
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from telha_queue.cli import tables
-from telha_queue.cli.connection import open_directory
+from telha_queue.cli.connection import explain_open_errors, require_path
 from telha_queue.cli.options import directory_options
 from telha_queue.config import ENV_PREFIX
 from telha_queue.render.text import size
+
+if TYPE_CHECKING:
+    from telha_queue.shared.launch import OwnerInfo
 
 
 @click.command()
 @directory_options
 def info(path: str | None, as_json: bool) -> None:
-    """Show the queue's path and size, library versions and effective settings.
+    """Show the queue's path and size, its owner and clients, library versions and effective settings.
 
-    The settings are those of this command: the defaults, overridden by TELHA_JOBS_* variables.
+    The settings are the owner's. Without an owner, they are the defaults, overridden by TELHA_JOBS_* variables.
     """
     from telha_queue import build_info
+    from telha_queue.cli.sharing import open_briefly
+    from telha_queue.shared.launch import describe
 
-    with open_directory(path) as queue:
-        config = queue.config
-    directory = Path(path or "").resolve()
+    path = require_path(path)
+    with ExitStack() as stack, explain_open_errors(path):
+        config = open_briefly(stack, path, create=False).config
+        owner = describe(path)
+    directory = Path(path).resolve()
     size_bytes = _size_bytes(directory)
     build = build_info()
     settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
     if as_json:
-        click.echo(json.dumps({"path": str(directory), "size_bytes": size_bytes, "build": build, "config": settings}))
+        document = {"path": str(directory), "size_bytes": size_bytes, "build": build, "config": settings}
+        click.echo(json.dumps(document | {"owner": owner and _owner_json(owner)}))
         return
-    store = [("path", str(directory)), ("size", size(size_bytes))]
+    store = [("path", str(directory)), ("size", size(size_bytes)), *_owner_rows(owner)]
     store += [(name.replace("_", " "), str(value)) for name, value in build.items()]
-    setting_rows = [(name, f"{value}{_origin(name)}") for name, value in settings.items()]
+    setting_rows = [(name, f"{value}{'' if owner else _origin(name)}") for name, value in settings.items()]
     tables.show(
         tables.Table(("", ""), [tables.Row(field) for field in store]),
         tables.Table(("SETTING", "VALUE"), [tables.Row(setting) for setting in setting_rows]),
     )
+
+
+def _owner_json(owner: OwnerInfo) -> dict[str, object]:
+    return {"pid": owner.pid, "role": owner.role, "version": owner.version, "clients": owner.clients}
+
+
+def _owner_rows(owner: OwnerInfo | None) -> list[tuple[str, str]]:
+    if owner is None:
+        return [("owner", "none")]
+    return [
+        ("owner", "{role} process {pid}, version {version}".format_map(_owner_json(owner))),
+        ("client pids", ", ".join(map(str, owner.clients)) or "none"),
+    ]
 
 
 def _origin(setting: str) -> str:
@@ -49,4 +72,8 @@ def _origin(setting: str) -> str:
 
 def _size_bytes(directory: Path) -> int:
     """Return the total size of the files. Uses stat only: opening and closing a lock file could release the lock."""
-    return sum(entry.stat().st_size for entry in os.scandir(directory) if entry.is_file(follow_symlinks=False))
+    total = 0
+    for entry in os.scandir(directory):
+        with suppress(FileNotFoundError):  # the owner deletes files as it compacts
+            total += entry.stat().st_size if entry.is_file(follow_symlinks=False) else 0
+    return total

@@ -320,8 +320,9 @@ def reap(path: str | None, as_json: bool) -> None:
 
     Reclaims expired leases, marks expired jobs dead, and archives and purges old jobs.
 
-    Settings are not stored in the queue. Without a server, set TELHA_JOBS_LEASE_GRACE_SECS, TELHA_JOBS_MAX_ATTEMPTS and
-    TELHA_JOBS_BACKOFF_* to the values that your workers use. A job's own --max-attempts takes precedence.
+    Settings are not stored in the queue. If no other process has it open, set TELHA_JOBS_LEASE_GRACE_SECS,
+    TELHA_JOBS_MAX_ATTEMPTS and TELHA_JOBS_BACKOFF_* to the values that your workers use. A job's own --max-attempts
+    takes precedence.
     """
     with open_queue(path) as queue:
         report = queue.reap_expired()

@@ -30,5 +30,5 @@ def mcp(path: str | None, write: bool) -> None:
     from telha_queue.server.throughput import ThroughputCounter
 
     allowed = {Permission.READ, Permission.WRITE} if write else {Permission.READ}
-    with open_queue(path) as queue:
+    with open_queue(path, is_brief=False) as queue:
         asyncio.run(serve_pipe(Session(queue, Principal("agent", None, frozenset(allowed)), ThroughputCounter())))

@@ -6,8 +6,9 @@ import json
 
 import click
 
-from telha_queue.cli.connection import open_directory
+from telha_queue.cli.connection import explain_open_errors, require_path
 from telha_queue.cli.options import directory_options
+from telha_queue.queue import Queue
 from telha_queue.render.text import printable
 
 
@@ -18,7 +19,10 @@ def recover(path: str | None, as_json: bool) -> None:
 
     The loss becomes permanent, so copy the directory first.
     """
-    with open_directory(path, recover="point_in_time") as queue:
+    path = require_path(path)
+    with explain_open_errors(path, is_recovering=True):
+        queue = Queue.open(path, create=False, recover="point_in_time")
+    with queue:
         recovered = queue.recovered
     damage = [] if recovered is None else list(recovered.damage)
     lost_rows = 0 if recovered is None else recovered.lost_rows

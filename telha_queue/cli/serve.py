@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import open_directory, server_at
+from telha_queue.cli.connection import explain_open_errors, require_path, server_at
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import configure_logging, create_option, log_option, path_option
 from telha_queue.errors import StoreLocked
@@ -55,9 +55,11 @@ NO_ADDRESS = "none"
 def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple[str, ...], **options: Any) -> None:
     """Serve a queue to other processes until SIGTERM or Ctrl-C.
 
+    Workers and programs that share the directory keep running when the server starts and when it stops.
+
     An address reachable from other machines requires a TLS certificate and a token.
     """
-    from telha_queue.server.serve import Server
+    from telha_queue.server.serve import Server, import_listeners
     from telha_queue.server.settings import DEFAULT_GRPC, ServerSettings
 
     configure_logging(log_format)
@@ -70,9 +72,10 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
     overrides["grpc"] = tuple(
         dict.fromkeys((*default_addresses, *(item for item in grpc_addresses if item != NO_ADDRESS)))
     )
+    path, settings = require_path(path), ServerSettings(**overrides)
+    import_listeners(settings)  # slow, and clients wait from the takeover until the server has started
     with _open(path, create) as queue:
-        settings = ServerSettings(**overrides)
-        server = Server(queue, path or "", settings)
+        server = Server(queue, path, settings)
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, lambda *_: server.stop())
         with server:
@@ -83,9 +86,12 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
             server.wait()
 
 
-def _open(path: str | None, create: bool) -> Queue:
+def _open(path: str, create: bool) -> Queue:
     try:
-        return open_directory(path, create=create)
+        with explain_open_errors(path):
+            from telha_queue.shared.owner import take_over
+
+            return take_over(path, create=create)
     except StoreLocked as error:
         address = server_at(error.path)
         if address is None:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import open_directory, positional_path, served_queue, server_at
+from telha_queue.cli.connection import open_queue, positional_path, required_server, served_queue
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import json_option, queue_options
 from telha_queue.render.text import plural, size, timestamp
@@ -31,10 +31,10 @@ def snapshot(path: str | None, as_json: bool, locations: tuple[str, ...]) -> Non
     *source, name = locations
     if len(source) > 1:
         raise CommandError("too many arguments; pass SRC DST, or NAME for a snapshot taken by the server")
-    if source and (server := server_at(positional_path(source[0]))) is not None:
+    if source and (server := required_server(positional_path(source[0]))) is not None:
         command = shlex.join(["telha", "snapshot", os.path.basename(name), "--server", server])
         raise CommandError(f"a server has {source[0]} open; to snapshot through it: {command}", LOCKED)
-    with open_directory(source[0]) if source else _connect(path, name) as queue:
+    with open_queue(source[0]) if source else _connect(path, name) as queue:
         report = queue.snapshot(name)
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))

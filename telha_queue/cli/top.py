@@ -1,4 +1,4 @@
-"""`telha top`: a live view of a served queue or of a set of workers."""
+"""`telha top`: a live view of a queue or of a set of workers."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import served_queue
+from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
 from telha_queue.job import JobState
@@ -45,15 +45,15 @@ def top(
 ) -> None:
     """Monitor a queue or its workers.
 
-    Without ADDRESS, show the queue, which requires a server. Otherwise show the lanes, kinds, scopes and running jobs
-    of the workers at those health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or
-    Worker(health=...)). Press Ctrl-C to exit.
+    Without ADDRESS, show the queue. Otherwise show the lanes, kinds, scopes and running jobs of the workers at those
+    health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or Worker(health=...)). Press Ctrl-C
+    to exit.
     """
     uses_interval = bool(addresses) or not once
     if uses_interval and not 0.001 <= every_secs <= 86_400:
         raise CommandError(f"--every-secs must be from 1ms to 1d, got {every_secs:g}; pass --once to print once")
     if not addresses:
-        with served_queue(path) as queue:
+        with open_queue(path, is_brief=as_json or once) as queue:
             if as_json:
                 click.echo(json.dumps(_queue_json(sample_queue(queue))))
             else:

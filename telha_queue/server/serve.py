@@ -7,12 +7,14 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
 from dataclasses import replace
+from importlib import import_module
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
 from telha_queue._extras import install_command
-from telha_queue._green import reject_green_threads
+from telha_queue._green import green_library, reject_green_threads
 from telha_queue._process import reserve_standard_descriptors
+from telha_queue._unix_socket import is_dead_socket
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
@@ -21,6 +23,8 @@ from telha_queue.server.settings import ServerSettings, message_limit_bytes
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
+from telha_queue.shared.protocol import SOCKET_NAME
+from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
 
 _SIGNAL_POLL_SECS = 1
@@ -41,7 +45,10 @@ class Listener(Protocol):
 
 
 class Server:
-    """Serves a queue: `with Server(queue, path) as server: server.wait()`. The caller still has to close the queue."""
+    """Serves a queue: `with Server(queue, path) as server: server.wait()`. The caller still has to close the queue.
+
+    If the queue was opened exclusively, the server also admits processes that open it with `shared=True`.
+    """
 
     def __init__(self, queue: Queue, directory: str | os.PathLike[str], settings: ServerSettings | None = None) -> None:
         """Create the listeners for a queue that is open in `directory`. Raises ConfigError."""
@@ -68,7 +75,11 @@ class Server:
         enable_loggers()
         self._queue.start_reaper()
         opened: list[Listener] = []
+        service = _create_service(self._queue)
         with ExitStack() as stack:
+            if service is not None:  # closed last, so that shared clients keep working while the listeners drain
+                service.open()
+                stack.callback(service.close, self._settings.grace_secs)
             stack.callback(_close, opened, self._settings.grace_secs)
             for listener in self.listeners:
                 listener.open()
@@ -78,6 +89,28 @@ class Server:
 
     def __exit__(self, *error: object) -> None:
         self._exit_stack.close()
+
+
+def import_listeners(settings: ServerSettings) -> None:
+    """Load the listeners' dependencies in advance. `Server` reports any that are missing."""
+    with suppress(ImportError):
+        if settings.grpc:
+            import_module("telha_queue.server.grpc.listener")
+        if settings.http is not None:
+            import_module("telha_queue.server.http.listener")
+            import_module("telha_queue.server.mcp.service")
+
+
+def _create_service(queue: Queue) -> Service | None:
+    """Return the service for shared clients, or None if this process does not own a queue directory."""
+    directory = getattr(queue._engine, "directory", None)
+    if not callable(directory) or green_library():  # the native event loop would block every green thread
+        return None
+    path = os.fsdecode(directory())
+    socket = os.path.join(path, SOCKET_NAME)
+    if os.path.exists(socket) and not is_dead_socket(socket):  # another Server already shares this queue
+        return None
+    return Service(queue, path, role="server")
 
 
 def _close(listeners: Sequence[Listener], grace_secs: float) -> None:

@@ -19,20 +19,22 @@ from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
+from tests.owners import end_owners
 
 ACME = Scope.named("acme")
 COMMAND = [sys.executable, "-m", "telha_queue.cli"]
 
 
 @pytest.fixture
-def path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def path(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """The queue directory, not yet created. TELHA_QUEUE_PATH points to it and is the only TELHA_* variable set."""
     for variable in list(os.environ):
         if variable.startswith("TELHA_") or variable in ("NO_COLOR", "FORCE_COLOR"):
             monkeypatch.delenv(variable)
     directory = tmp_path / "queue"
     monkeypatch.setenv("TELHA_QUEUE_PATH", str(directory))
-    return directory
+    yield directory
+    end_owners(tmp_path)
 
 
 @pytest.fixture

@@ -200,7 +200,7 @@ def test_other_errors_map_to_exit_codes(
     def fail(*_: object, **__: object) -> None:
         raise error
 
-    monkeypatch.setattr(Queue, "open", fail)
+    monkeypatch.setattr("telha_queue.shared.owner.borrow", fail)
     assert_error(telha("stats"), code, expected)
 
 
@@ -208,5 +208,5 @@ def test_ctrl_c_exits_130(telha: Telha, path: Path, monkeypatch: pytest.MonkeyPa
     def interrupt(*_: object, **__: object) -> None:
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(Queue, "open", interrupt)
+    monkeypatch.setattr("telha_queue.shared.owner.borrow", interrupt)
     assert telha("stats").exit_code == exits.INTERRUPTED == 130

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.checks.pages import commands, page
+from tests.owners import end_owners
 
 PAGE = page("docs/guides/fleet.md")
 JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
@@ -85,9 +86,10 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Shell]:
     monkeypatch.setenv("PATH", f"{command.parent}:{os.environ['PATH']}")
     instance = Shell(tmp_path)
     yield instance
-    for process in instance.processes:
+    for process in reversed(instance.processes):  # workers that outlived the server would start an owner
         os.killpg(process.pid, signal.SIGKILL)
         process.communicate()
+    end_owners(tmp_path)
 
 
 def test_fleet_guide_commands_match_output(shell: Shell, tmp_path: Path) -> None:

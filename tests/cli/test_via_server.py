@@ -16,6 +16,7 @@ from telha_queue.cli import exits, top
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server import Server, ServerSettings
+from telha_queue.shared.protocol import SOCKET_NAME
 from tests.conftest import FAST_CONFIG
 
 ACME = Scope.named("acme")
@@ -41,9 +42,15 @@ def test_command_discovers_server_from_directory(telha: Telha, queue: Queue) -> 
 
 
 def test_exclusive_command_reports_running_server(telha: Telha, queue: Queue, path: Path) -> None:
-    result = telha("info")
+    result = telha("recover")
     assert result.exit_code == exits.LOCKED
     assert f"stop the server at unix:{path}/telha.sock" in result.stderr
+
+
+def test_server_that_does_not_share_is_reached_by_its_socket(telha: Telha, queue: Queue, path: Path) -> None:
+    (path / SOCKET_NAME).unlink()  # as with release 0.1.0
+    job = queue.enqueue(ACME, "mail")
+    assert telha("jobs", "cancel", job.job_id).stdout == f"{job.job_id} dead\n"
     result = telha("snapshot", path, path.parent / "thursday")
     assert result.exit_code == exits.LOCKED
     assert f"to snapshot through it: telha snapshot thursday --server unix:{path}/telha.sock\n" in result.stderr
@@ -100,7 +107,7 @@ def test_watch_prints_events_until_job_finishes(telha: Telha, queue: Queue) -> N
     assert telha("jobs", "wait", job.job_id).exit_code == 0
 
 
-def test_watch_times_out_and_requires_server(telha: Telha, queue: Queue, tmp_path: Path) -> None:
+def test_watch_times_out_and_requires_queue(telha: Telha, queue: Queue, tmp_path: Path) -> None:
     job = queue.enqueue(ACME, "mail")
     result = telha("jobs", "watch", job.job_id, "--timeout-secs", "0", "--json")
     assert result.exit_code == exits.UNFINISHED
@@ -134,3 +141,9 @@ def test_top_shows_served_queue(telha: Telha, queue: Queue) -> None:
     document = json.loads(telha("top", "--json").stdout)
     assert document["total"] == {"pending": 1, "leased": 1, "completed": 0, "dead": 0}
     assert [(worker["worker"], worker["jobs"]) for worker in document["workers"]] == [("host-a:1", 1)]
+
+
+def test_second_server_on_one_queue_leaves_it_shared(telha: Telha, queue: Queue, path: Path) -> None:
+    with Server(queue, path, ServerSettings(grpc="unix:second.sock", http=None)):
+        pass
+    assert json.loads(telha("info", "--json").stdout)["owner"]["role"] == "server"
