@@ -45,7 +45,7 @@ _sockets: set[weakref.ref[socket.socket]] = set()
 class _Connection:
     """A channel, and the slot under which the store keeps the receipt of its latest write."""
 
-    __slots__ = ("channel", "is_waiting", "pid", "probe_time", "sequence", "slot", "thread")
+    __slots__ = ("__weakref__", "channel", "is_waiting", "pid", "probe_time", "sequence", "slot", "thread")
 
     def __init__(self) -> None:
         self.channel: Channel | None = None
@@ -78,7 +78,8 @@ class ConnectionPool:
         """The system clock, advanced to the owner's time at most once a second while calls are made."""
         self.on_connect: Callable[[], object] = lambda: None
         self._launcher = launcher
-        self._connections: set[_Connection] = set()
+        # Weak, so that a connection is freed even if Ctrl-C prevents its release. A WeakSet has no atomic copy.
+        self._references: set[weakref.ref[_Connection]] = set()
         self._idle: list[_Connection] = []
         self._green_limits: dict[int, threading.Semaphore] = {}  # by OS thread, which also excludes a forked child
         self._clock_sync_us = 0
@@ -127,7 +128,7 @@ class ConnectionPool:
             return
         self._is_closed = True
         try:
-            for connection in self._connections.copy():
+            for connection in self._connections():
                 if connection.is_waiting:
                     connection.interrupt()
             deadline = time.monotonic() + CLOSE_SECS
@@ -138,7 +139,7 @@ class ConnectionPool:
                     self._call("flush", (), False, None, is_final=True)
         finally:
             self._launcher.close()
-            for connection in self._connections.copy():
+            for connection in self._connections():
                 if connection.thread != threading.get_ident():  # a call under a signal handler still gets its reply
                     connection.interrupt()
             self._discard_idle()
@@ -196,11 +197,11 @@ class ConnectionPool:
                 connection = self._idle.pop()
             except IndexError:
                 connection = _Connection()
-                self._connections.add(connection)
+                self._references.add(weakref.ref(connection, self._references.discard))
             if connection.pid == os.getpid():  # also covers forks from C that skip Python's fork handlers
                 connection.thread, connection.probe_time = threading.get_ident(), 0.0
                 return connection
-            self._discard(connection)
+            connection.disconnect()
 
     def _release(self, connection: _Connection) -> None:
         connection.thread = None
@@ -209,23 +210,22 @@ class ConnectionPool:
             if self._is_closed:
                 self._discard_idle()
         else:  # an interrupted call may still be running, so its slot cannot be reused either
-            self._discard(connection)
+            connection.disconnect()
 
-    def _discard(self, connection: _Connection) -> None:
-        connection.disconnect()
-        self._connections.discard(connection)
+    def _connections(self) -> list[_Connection]:
+        return [connection for reference in self._references.copy() if (connection := reference())]
 
     def _discard_idle(self) -> None:
         with suppress(IndexError):
             while True:
-                self._discard(self._idle.pop())
+                self._idle.pop().disconnect()
 
     def _has_other_calls(self) -> bool:
         if green_library() and not yielding_library():  # they cannot run until this thread returns to the event loop
             return False
         return any(
             each.thread not in (None, threading.get_ident()) and each.pid == os.getpid() and not each.is_waiting
-            for each in self._connections.copy()
+            for each in self._connections()
         )
 
     def _green_limit(self) -> threading.Semaphore:
@@ -236,7 +236,7 @@ class ConnectionPool:
         if library := green_library():
             self._green_limit()
         channel = connection.channel = self._dial(may_have_written)
-        channel.wait = partial(self._on_stall, connection)
+        channel.wait = partial(self._on_stall, weakref.proxy(connection))
         channel.poll_ms = 0 if library else _SIGNAL_POLL_MS
         self._ticket_base = _ticket_base(channel)
         self.clock.advance_to(channel.greeting.now_us)

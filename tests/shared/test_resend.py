@@ -45,7 +45,7 @@ def lose_replies(queue, method, count):
     def disconnect():
         if remaining:
             remaining.pop()
-            for connection in queue._engine._pool._connections.copy():
+            for connection in queue._engine._pool._connections():
                 connection.interrupt()
 
     before_reply(queue, method, disconnect)
