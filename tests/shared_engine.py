@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import socket
+import time
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -21,7 +22,8 @@ class InProcessLauncher:
 
     def __init__(self, path: Path, config: QueueConfig) -> None:
         self.config = config
-        self.queue = Queue.open(path, config, lambda: 0)  # an injected clock advances to the time of each call
+        self.clock: Callable[[], int] = lambda: 0  # an injected clock advances to the time of each call
+        self.queue = Queue.open(path, config, lambda: self.clock())
         self.directory = DirectoryHandle(path)
         self._services = [Service(self.queue, path)]
         self._services[0].open()
@@ -48,6 +50,11 @@ class _ManualClockEngine(SharedEngine):
         """As the first call, this would exceed the limit on how far a client may advance the owner's clock."""
         self.launcher.queue._now_us.advance_to(now_us)
         return super().reap_expired(now_us)
+
+    def renewer(self) -> Any:
+        """Start the owner's clock: native renewals carry no time, and only tests on the system clock make them."""
+        self.launcher.clock = lambda: time.time_ns() // 1000
+        return super().renewer()
 
 
 def open_shared(path: Path, config: QueueConfig) -> SharedEngine:

@@ -6,19 +6,21 @@ import os
 import weakref
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Never
+from typing import TYPE_CHECKING, Any
 
 from telha_queue._clock import GuardedClock
+from telha_queue._keeper import Renewer
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
 from telha_queue.engines.rocks.paths import validate_path
-from telha_queue.errors import JobError, UnsupportedByEngine, path_error
+from telha_queue.errors import JobError, path_error
 from telha_queue.job import JobState
 from telha_queue.reports import SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.pool import ConnectionPool
 from telha_queue.shared.protocol import METHODS, PROPERTIES
+from telha_queue.shared.renewal import owner_renewer
 
 _MAX_CACHED_SCOPES = 1024
 _NAME_UUID_VERSION = 5
@@ -27,7 +29,7 @@ _NAME_UUID_VERSION = 5
 class SharedEngine:
     """An engine whose store is open in another process. Methods that are not defined here come from `METHODS`."""
 
-    capabilities = Capabilities(durable=True, single_owner=False)
+    capabilities = Capabilities(durable=True, single_owner=False, native_keeper=True)
 
     def __init__(self, launcher: Launcher) -> None:
         """Connect through `launcher`, which is closed with the engine or if connecting fails."""
@@ -109,8 +111,8 @@ class SharedEngine:
         report: SnapshotReport = self._pool.call("snapshot", (path,))
         return report
 
-    def renewer(self) -> Never:
-        raise UnsupportedByEngine("the native lease keeper requires an exclusively opened queue")
+    def renewer(self) -> Renewer:
+        return owner_renewer(self.launcher.directory)
 
     def close(self) -> None:
         self._pool.close(flushes=self.launcher.config.durability != "sync")
