@@ -33,6 +33,8 @@ class Greeting(NamedTuple):
     now_us: int
     instance: bytes
     """Random, and different for each `Service`."""
+    is_full: bool = False
+    """The server has reached `max_connections`, so a client that has another transport must use that."""
 
 
 class Method(NamedTuple):

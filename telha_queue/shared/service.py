@@ -27,7 +27,7 @@ from telha_queue._loop import Connection, Loop, Route
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue._unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
-from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.queue import Queue
 from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
@@ -162,8 +162,6 @@ class Service:
         pid, uid, _gid = _CREDENTIALS.unpack(sock.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, _CREDENTIALS.size))
         if uid != os.geteuid():
             raise PermissionDenied(f"the queue is shared by uid {os.geteuid()}, not uid {uid}; run as that user")
-        if self._max_connections is not None and len(self._pids) >= self._max_connections:
-            raise TooBusy(f"the queue's owner has reached its limit of {self._max_connections} connections")
         # The last quarter of the descriptors is left to the store, whose writes fail if it cannot open a file.
         limit = os.sysconf("SC_OPEN_MAX")
         if sock.fileno() >= limit * 3 // 4:
@@ -171,7 +169,8 @@ class Service:
         config = self._queue.config
         settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
         now_us = self._queue.now_us()
-        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance)
+        is_full = self._max_connections is not None and len(self._pids) >= self._max_connections
+        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
         connection = self._loop.add(sock)
         self._pids[connection] = pid
         self._loop.reply(connection, (True, tuple(greeting)))
@@ -241,11 +240,7 @@ def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args:
 
 
 def _renew(queue: Queue, request: bytes) -> object:
-    renewer: Any = queue._engine.renewer()
-    try:
-        return renewer.renew_packed(request, queue.now_us())
-    except ValueError as error:
-        raise InvalidArgument(str(error)) from None
+    return queue._engine.renewer().renew_packed(request, queue.now_us())
 
 
 def _internal_error(activity: str, error: Exception) -> JobError:

@@ -21,7 +21,7 @@ from tests.torture.load import backlog, soak
 from tests.torture.model import sequences
 from tests.torture.native import sanitizers
 from tests.torture.process import forks_and_exits
-from tests.torture.server import malformed_requests
+from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
 
 HARNESSES: tuple[Harness, ...] = (
@@ -49,6 +49,7 @@ HARNESSES: tuple[Harness, ...] = (
     sanitizers.RACES_HARNESS,
     wakeups.HARNESS,
     backlog.DELAYED,
+    shared_frames.HARNESS,
     exhaustion.DESCRIPTORS,
     invalid_paths.HARNESS,
     backoff.HARNESS,
