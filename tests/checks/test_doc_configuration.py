@@ -59,8 +59,8 @@ def test_write_buffer_total() -> None:
     cases = len(re.findall(r"case ColumnFamily::", source))
     families = len(re.findall(r"^  k\w+(?: = 0)?,$", source, re.MULTILINE))
     size = QueueConfig().memtable_bytes
-    # Two cases are `jobs` (full size) and `default` (negligible); the rest are small. Unlisted families are medium.
-    assert int(documented_mib) << 20 == 2 * (size + (families - cases) * size // medium + (cases - 2) * size // small)
+    # One case is `jobs` (full size); the rest are small. Unlisted families are medium.
+    assert int(documented_mib) << 20 == 2 * (size + (families - cases) * size // medium + (cases - 1) * size // small)
 
 
 def test_all_errors_are_documented() -> None:
