@@ -18,7 +18,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import NamedTuple, Self
-from weakref import WeakSet
+from weakref import WeakSet, finalize
 
 from telha_queue._directory import DirectoryHandle
 from telha_queue._process import reserve_standard_descriptors
@@ -79,7 +79,9 @@ class ElectionFile:
     """One open description of the file, and thus one set of locks. A forked child drops its copy. Raises OSError."""
 
     def __init__(self, descriptor: int) -> None:
-        self._descriptors = [descriptor]  # pop() lets exactly one thread close it
+        self._descriptor = descriptor
+        self._finalizer = finalize(self, os.close, descriptor)
+        self._finalizer.atexit = False  # exit handlers may still use the queue
         self._pid = os.getpid()  # a fork from C, as in uWSGI, runs no fork handler
         _open_files.add(self)
 
@@ -103,7 +105,7 @@ class ElectionFile:
 
     def fileno(self) -> int:
         """Return the descriptor, or -1 after `close`."""
-        return next(iter(self._descriptors), -1)
+        return self._descriptor if self._finalizer.alive else -1
 
     def is_current(self) -> bool:
         """Return False if the file has been closed, deleted or inherited."""
@@ -152,22 +154,19 @@ class ElectionFile:
 
     def close(self, *, unlocks: bool = True) -> None:
         """Close the file. Without `unlocks`, the locks stay with other processes that have the descriptor."""
-        with suppress(IndexError, OSError):
-            descriptor = self._descriptors.pop()
-            try:
-                if unlocks and self._pid == os.getpid():  # a child that was just forked may still have a copy
-                    fcntl.fcntl(descriptor, fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
-            finally:
-                os.close(descriptor)
+        if self._finalizer.detach() is None:
+            return
+        if unlocks and self._pid == os.getpid():  # a child that was just forked may still have a copy
+            with suppress(OSError):
+                fcntl.fcntl(self._descriptor, fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
+        with suppress(OSError):
+            os.close(self._descriptor)
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, *error: object) -> None:
         self.close()
-
-    def __del__(self) -> None:
-        self.close(unlocks=False)
 
     def _fcntl(self, command: int, kind: int, lock: Lock) -> int:
         return int(_FLOCK.unpack(fcntl.fcntl(self.fileno(), command, _FLOCK.pack(kind, os.SEEK_SET, lock, 1, 0)))[0])

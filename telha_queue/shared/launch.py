@@ -4,12 +4,16 @@ from __future__ import annotations
 
 import os
 import socket
+import sys
+import threading
 import time
 from collections.abc import Callable, Collection, Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
-from typing import NamedTuple
+from queue import SimpleQueue
+from typing import NamedTuple, TypeVar
 
 from telha_queue._directory import DirectoryHandle
+from telha_queue._green import green_library
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
 from telha_queue.errors import (
@@ -33,6 +37,7 @@ _LOCKED_RETRY_SECS = 0.5
 _MAX_CRASHES = 5
 _MAX_OUTPUT_BYTES = 1000
 
+T = TypeVar("T")
 NewSocket = Callable[[], socket.socket]
 Wait = Callable[[int, bool], object]
 
@@ -100,10 +105,12 @@ class Launcher:
         with path_errors(self.directory.path):
             while True:
                 try:
-                    self._register(poller)
+                    self._require_open()
+                    if self._registration is None or not self._registration.is_current():
+                        self._shielded(self._register, poller)
                     if channel := _dial(self.directory, poller, new_socket, wait):
                         return self._accept(channel, poller)
-                    if self._start_owner(poller):
+                    if self._shielded(self._start_owner, poller):
                         continue
                 except StoreLocked:  # an established client waits for an exclusive opener that came between two owners
                     if not self._has_connected or time.monotonic() - start_time > election.PATIENCE_SECS:
@@ -126,11 +133,32 @@ class Launcher:
             self.close()  # again, in case this thread has registered since
             raise StoreClosed
 
+    def _shielded(self, step: Callable[[Poller], T], poller: Poller) -> T:
+        """Run a locking step outside the main thread, where a signal handler that uses the queue would deadlock."""
+        is_main = threading.get_ident() == threading.main_thread().ident
+        if not (is_main and self._has_connected) or green_library() or sys.is_finalizing():
+            return step(poller)
+        outcomes: SimpleQueue[T | Exception] = SimpleQueue()
+
+        def run() -> None:
+            try:
+                outcomes.put(step(poller))
+            except Exception as error:  # noqa: BLE001  # raised below
+                outcomes.put(error)
+
+        thread = threading.Thread(target=run, name="telha-launch", daemon=True)
+        try:
+            thread.start()
+        except RuntimeError:  # the thread limit, or interpreter shutdown
+            return step(poller)
+        outcome = outcomes.get()
+        thread.join()
+        if isinstance(outcome, Exception):
+            raise outcome
+        return outcome
+
     def _register(self, poller: Poller) -> None:
-        """Become a client, unless this process already is one."""
-        self._require_open()
-        if self._registration is not None and self._registration.is_current():
-            return
+        """Agree on the settings and become a client."""
         with ExitStack() as stack:
             file = stack.enter_context(ElectionFile.open(self.directory))
             file.lock(Lock.MUTEX, poller)

@@ -2,6 +2,7 @@
 
 import os
 import shutil
+import signal
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -215,6 +216,24 @@ def test_stopped_owner_is_reported_and_close_ends_the_wait(shared_path, monkeypa
             waiting = pool.submit(launcher.connect)
             launcher.close()
             assert isinstance(waiting.exception(TIMEOUT_SECS), StoreClosed)
+
+
+def test_signal_handler_can_connect_while_its_thread_restarts_the_owner(shared_path, monkeypatch):
+    pids, start_detached = [], launch.spawn.start_detached
+
+    def signal_and_start(*args):
+        signal.pthread_kill(threading.main_thread().ident, signal.SIGUSR1)
+        return start_detached(*args)
+
+    with closing(Launcher(shared_path, FAST_CONFIG)) as launcher:
+        owner_of(launcher)
+        kill_owner(shared_path)
+        monkeypatch.setattr(launch.spawn, "start_detached", signal_and_start)
+        previous = signal.signal(signal.SIGUSR1, lambda *_: pids.append(owner_of(launcher)))
+        try:
+            assert [owner_of(launcher)] == pids
+        finally:
+            signal.signal(signal.SIGUSR1, previous)
 
 
 def test_owner_reaps_for_active_clients_only(shared_path):
