@@ -18,6 +18,7 @@ from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import Connecting
 from telha_queue.client.async_transport import AsyncTransport
 from telha_queue.client.engine import ServerEngine
+from telha_queue.client.local_engine import LocalEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.client.transport import Transport
 from telha_queue.config import ENV_PREFIX, QueueConfig
@@ -36,7 +37,8 @@ class RemoteQueue(Queue):
 
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
     """Connect to a server. See `telha_queue.connect`."""
-    return _open(LocalTransport, ServerEngine, _parse_address(address, token, tls, patience_secs))
+    server = _parse_address(address, token, tls, patience_secs)
+    return _open(LocalTransport, LocalEngine if address.startswith(UNIX) else ServerEngine, server)
 
 
 def connect_async(

@@ -38,6 +38,7 @@ from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobCh
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
+from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 
 _PROGRESS_SCALE = 1_000_000
@@ -45,9 +46,8 @@ _ACCEPT_LATE = "accept_if_unclaimed"
 _MAX_CACHED_SCOPES = 1024
 _NO_JOB = bytes(16)
 _MAX_WAIT_US = 60_000_000
-_TICKET_BITS = 52
-"""Width of a server ticket. The bits above it hold the low bits of this client's wake count."""
-_WAKE_COUNT_MASK = (1 << 12) - 1
+_WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
+"""The bits above a server ticket hold the low bits of this client's wake count."""
 
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
@@ -344,7 +344,10 @@ class ServerEngine:
 
     def ready_ticket(self, scope: bytes | None) -> int:
         wake_count = self.transport.wake_count & _WAKE_COUNT_MASK
-        return wake_count << _TICKET_BITS | int(self.transport.call("ReadyTicket", _counts_request(scope)).number)
+        return wake_count << TICKET_BITS | self._server_ticket(scope)
+
+    def _server_ticket(self, scope: bytes | None) -> int:
+        return int(self.transport.call("ReadyTicket", _counts_request(scope)).number)
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         request = messages.NextDueRequest(scope=_scope_message(scope), kinds=kinds_message(kinds), at=now_us)
@@ -352,12 +355,12 @@ class ServerEngine:
 
     def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
         wake_count = self.transport.wake_count
-        if ticket >> _TICKET_BITS != wake_count & _WAKE_COUNT_MASK or timeout_us <= 0:
+        if ticket >> TICKET_BITS != wake_count & _WAKE_COUNT_MASK or timeout_us <= 0:
             return
         request = messages.WaitReadyRequest(
             scope=_scope_message(scope),
             kinds=kinds_message(kinds),
-            ticket=ticket & (1 << _TICKET_BITS) - 1,
+            ticket=ticket & (1 << TICKET_BITS) - 1,
             wait_us=min(timeout_us, _MAX_WAIT_US),
         )
         self.transport.wait("WaitReady", request, wake_count)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import os
 import select
+import socket
 import threading
 import time
 from collections import deque
@@ -25,7 +26,7 @@ from telha_queue.wire.messages import CALLS
 from telha_queue.wire.status_codes import error_of
 
 Headers = tuple[tuple[str, str], ...]
-_IDLE_SECS = 60
+IDLE_SECS = 60
 _SIGNAL_POLL_MS = 50
 
 
@@ -46,6 +47,12 @@ class LocalTransport(Transport):
             return super().stream(name, first)
         self.streams.add(frames)
         return _Stream(self, name, frames)
+
+    def connect_beside(self, path: str) -> socket.socket:
+        """Connect to a socket whose path is relative to the directory of the gRPC socket. Raises OSError."""
+        reserve_standard_descriptors()
+        directory = os.path.dirname(self._address.target.removeprefix(UNIX))
+        return _unix_socket.connect(os.path.join(directory, path), self.timeout_secs)
 
     def _disconnect(self) -> None:
         for frames in list(self.streams):
@@ -70,7 +77,7 @@ class LocalTransport(Transport):
         now = time.monotonic()
         self._idle.append((now, frames))
         with suppress(IndexError):  # other threads may empty the pool
-            while now - self._idle[0][0] > _IDLE_SECS:
+            while now - self._idle[0][0] > IDLE_SECS:
                 self._idle.popleft()[1].socket.close()
 
     def _start_wait(self, name: str, data: bytes) -> Any:
@@ -104,10 +111,8 @@ class LocalTransport(Transport):
             return self._idle.pop()[1]
         if not self.greeting.local_socket:
             return None
-        reserve_standard_descriptors()
-        directory = os.path.dirname(self._address.target.removeprefix(UNIX))
         try:
-            sock = _unix_socket.connect(os.path.join(directory, self.greeting.local_socket), self._address.timeout_secs)
+            sock = self.connect_beside(self.greeting.local_socket)
         except OSError:
             return None
         frames = FramedSocket(sock)
@@ -119,7 +124,7 @@ class LocalTransport(Transport):
             return frames
         sock.close()
         if server_id is not None:  # the server restarted, or the socket belongs to a different server
-            self._refresh_handshake()
+            self.refresh_handshake()
         return None
 
 

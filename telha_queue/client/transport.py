@@ -90,7 +90,7 @@ class Transport:
         self._call_numbers = count()
         self._changed = self._condition()
         """Notified when a call finishes during `close`, and by `wake`."""
-        self._in_flight = InFlightCalls(self._changed, self._caller_id, self.require_open)
+        self.in_flight = InFlightCalls(self._changed, self._caller_id, self.require_open)
         self.is_closed = False
         self._waits: set[Any] = set()
         self._grpc_streams: WeakSet[GrpcStream] = WeakSet()
@@ -104,6 +104,11 @@ class Transport:
     def greeting(self) -> Any:
         """The server's reply to the latest handshake."""
         return self._handshake.greeting
+
+    @property
+    def timeout_secs(self) -> float:
+        """How long to wait for a connection or a reply."""
+        return self._address.timeout_secs
 
     def now_us(self) -> int:
         """Estimate the server's clock. The estimate lags by the greeting's transit time, so it is never ahead."""
@@ -122,7 +127,7 @@ class Transport:
             raise PayloadTooLarge("the request", size_bytes=len(data), limit_bytes=limit_bytes)
         metadata, options = (
             self._headers,
-            {} if name in _CALLS_WITHOUT_TIMEOUT else {"timeout": self._address.timeout_secs},
+            {} if name in _CALLS_WITHOUT_TIMEOUT else {"timeout": self.timeout_secs},
         )
         if not call.is_idempotent:
             # With wait_for_ready, a connection error means that the request may have been sent.
@@ -131,8 +136,8 @@ class Transport:
                 self._write_options,
             )
         retry_headers: tuple[tuple[str, str], ...] = ()
-        with self._in_flight.track():
-            self._refresh_if_stale()
+        with self.in_flight.track():
+            self.refresh_if_stale()
             started_at, server_id = time.monotonic(), self.greeting.server_id
             while True:
                 reconnect_count = self.reconnect_count
@@ -162,7 +167,7 @@ class Transport:
 
     def _wait(self, name: str, request: Any, wake_count: int) -> None:
         data = CALLS[name].encode_request(request)
-        with self._in_flight.track():
+        with self.in_flight.track():
             reconnect_count = self.reconnect_count
             future = self._start_wait(name, data)
             try:
@@ -199,7 +204,7 @@ class Transport:
         requests = self._queue()
         requests.put(first)
         replies = self._start(partial(start, iter(requests.get, None), metadata=self._headers))
-        stream = GrpcStream(requests, replies, self._in_flight.track)
+        stream = GrpcStream(requests, replies, self.in_flight.track)
         self._grpc_streams.add(stream)
         return stream
 
@@ -241,7 +246,7 @@ class Transport:
         streams = tuple(self._grpc_streams)
         for stream in streams:
             stream.close_send()
-        self._in_flight.wait_for_others()
+        self.in_flight.wait_for_others()
         for stream in streams:
             stream.drain()
         self._disconnect()
@@ -273,9 +278,14 @@ class Transport:
                 raise PayloadTooLarge("the request", size_bytes=int(sizes[1]), limit_bytes=int(sizes[2]))
             raise TooBusy(text)
         if code is grpc.StatusCode.DEADLINE_EXCEEDED:
-            raise ServerUnreachable(f"no reply within {self._address.timeout_secs:g} s from {text}", outcome="unknown")
+            raise self.timeout_error(rpc_error.details())
         if code not in _CONNECTION_ERRORS:
             raise StorageError(text, outcome="unknown")
+
+    def timeout_error(self, details: str | None) -> ServerUnreachable:
+        """Return the error for a call that got no reply in time."""
+        text = f"no reply within {self.timeout_secs:g} s from {self._address.target}: {details}"
+        return ServerUnreachable(text, outcome="unknown")
 
     def reconnect(self, reconnect_count: int, rpc_error: grpc.RpcError) -> None:
         """Wait for the server after a broken connection. Any other failure is raised as a queue error.
@@ -283,22 +293,27 @@ class Transport:
         `reconnect_count` is the value read before the failed call. Raises ServerUnreachable on timeout.
         """
         self._raise_unless_broken(rpc_error)
+        self.await_server(reconnect_count, rpc_error.details())
+
+    def await_server(self, reconnect_count: int, reason: str | None) -> None:
+        """Log a broken connection and repeat the handshake, as described for `reconnect`."""
         self.require_open()
         with self._handshake_lock:
             if self.reconnect_count != reconnect_count:  # another thread has already reconnected
                 return
-            _log.warning("lost the connection to %s, reconnecting: %s", self._address.target, rpc_error.details())
+            _log.warning("lost the connection to %s, reconnecting: %s", self._address.target, reason)
             started_at = time.monotonic()
             self._handshake = self._greet()
             self.reconnect_count += 1
             _log.warning("reconnected to %s after %.1f s", self._address.target, time.monotonic() - started_at)
 
-    def _refresh_if_stale(self) -> None:
+    def refresh_if_stale(self) -> None:
         """Repeat the handshake periodically, because clocks drift and the server may have restarted."""
         if time.monotonic_ns() - self._handshake.at_ns > _HANDSHAKE_INTERVAL_NS:
-            self._refresh_handshake()
+            self.refresh_handshake()
 
-    def _refresh_handshake(self) -> None:
+    def refresh_handshake(self) -> None:
+        """Repeat the handshake. Raises ServerUnreachable."""
         if self._handshake_lock.acquire(blocking=False):  # otherwise another thread is doing it
             try:
                 self._handshake = self._greet()
@@ -307,7 +322,7 @@ class Transport:
 
     def _greet(self) -> _Handshake:
         """Call Greet, retrying until the server replies or the timeout expires."""
-        deadline = time.monotonic() + self._address.timeout_secs
+        deadline = time.monotonic() + self.timeout_secs
         while True:
             self._resolve_socket_path()
             remaining_secs = max(deadline - time.monotonic(), 0)
@@ -387,8 +402,23 @@ class InFlightCalls:
         finally:
             self._callers.pop(call, None)
             if self._is_closing:
-                with self._changed:
-                    self._changed.notify_all()
+                self._notify()
+
+    def run(self, function: Callable[..., Any], *args: Any) -> Any:
+        """Register a call while `function` runs. Cheaper than `track`."""
+        call = object()
+        try:
+            self._callers[call] = self._caller_id()  # first, so that `close` either waits for the call or rejects it
+            self._require_open()
+            return function(*args)
+        finally:
+            self._callers.pop(call, None)
+            if self._is_closing:
+                self._notify()
+
+    def _notify(self) -> None:
+        with self._changed:
+            self._changed.notify_all()
 
     def wait_for_others(self) -> None:
         """Wait for other callers' calls. The caller's own call, if a signal handler interrupted it, finishes later."""

@@ -64,8 +64,12 @@ class ThroughputCounter:
     def _add(self, counter: Counter[bytes | None], scopes: Sequence[bytes]) -> None:
         with self._lock:
             counter[None] += len(scopes)
-            has_room = len(counter) <= MAX_SCOPES
-            counter.update(scopes if has_room else [scope for scope in scopes if scope in counter])
+            if len(counter) > MAX_SCOPES:
+                scopes = [scope for scope in scopes if scope in counter]
+            if len(scopes) == 1:  # `update` has a high fixed cost
+                counter[scopes[0]] += 1
+            else:
+                counter.update(scopes)
 
 
 class _CountingEngine:

@@ -19,17 +19,13 @@ from telha_queue._waiting import ticket_time_us
 from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.wire.tickets import COUNTER_BITS, COUNTER_MASK, TIME_MASK, TIME_UNIT_US, pack_ticket
 
 _ROUND_SECS = 0.02
 """How long woken waiters get to lease the ready jobs before more are woken."""
 _MIN_POLL_SECS = 0.001
 _MAX_INITIAL_WAKEUPS = 16
 """Caps the first round, because some of the new jobs may be of other kinds."""
-_TIME_UNIT_US = 1024
-_TIME_MASK = (1 << 36) - 1
-"""Selects the time units stored in a ticket. Wraps after about two years."""
-_COUNTER_BITS = 16
-_COUNTER_MASK = (1 << _COUNTER_BITS) - 1
 
 
 def always_connected() -> bool:
@@ -39,9 +35,9 @@ def always_connected() -> bool:
 
 def _may_have_missed(ticket: int, queue_ticket: int, since_us: int) -> bool:
     """Return whether the poll made with `ticket` could have missed a job that has been ready since `since_us`."""
-    now = ticket_time_us(queue_ticket) // _TIME_UNIT_US
-    poll_time = now - (now - (ticket >> _COUNTER_BITS) & _TIME_MASK)
-    return bool((ticket ^ queue_ticket) & _COUNTER_MASK) or since_us > poll_time * _TIME_UNIT_US
+    now = ticket_time_us(queue_ticket) // TIME_UNIT_US
+    poll_time = now - (now - (ticket >> COUNTER_BITS) & TIME_MASK)
+    return bool((ticket ^ queue_ticket) & COUNTER_MASK) or since_us > poll_time * TIME_UNIT_US
 
 
 class _Waiter:
@@ -73,11 +69,7 @@ class _WaitGroup:
 
 
 class WakeupQueue:
-    """The callers waiting for jobs on one queue. Thread-safe.
-
-    A ticket has 52 bits, which leaves room in 64 for the client's own wake counter. It holds the low bits of the poll
-    time, to detect delayed jobs that have become due since, and the low bits of the queue's change counter.
-    """
+    """The callers waiting for jobs on one queue. Thread-safe."""
 
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
@@ -88,8 +80,7 @@ class WakeupQueue:
     def ticket(self, scope: Scope | None) -> int:
         """Return a ticket for `wait`. Take it before polling for jobs."""
         queue_ticket = self._queue.ready_ticket(scope)
-        poll_time = ticket_time_us(queue_ticket) // _TIME_UNIT_US & _TIME_MASK
-        return poll_time << _COUNTER_BITS | queue_ticket & _COUNTER_MASK
+        return pack_ticket(queue_ticket, ticket_time_us(queue_ticket))
 
     def wait(
         self,
@@ -171,7 +162,7 @@ class WakeupQueue:
                 time.sleep(min(poll_secs, remaining_secs))
                 poll_secs = min(2 * poll_secs, _ROUND_SECS)
             queue_ticket = self._queue.ready_ticket(scope)
-            new_jobs, group.queue_ticket = (queue_ticket - group.queue_ticket) & _COUNTER_MASK, queue_ticket
+            new_jobs, group.queue_ticket = (queue_ticket - group.queue_ticket) & COUNTER_MASK, queue_ticket
             since_us = self._queue.oldest_ready(scope, kinds)
             oldest_changed, group.since_us = since_us != group.since_us, since_us
             if since_us is None:

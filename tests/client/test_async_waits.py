@@ -70,7 +70,7 @@ def test_cancelling_task_cancels_its_call(run_async: Callable[..., None], on_wai
         waiting.cancel()
         with pytest.raises(asyncio.CancelledError):
             await waiting
-        assert not queue._blocking._engine.transport._in_flight._callers  # type: ignore[attr-defined]
+        assert not queue._blocking._engine.transport.in_flight._callers  # type: ignore[attr-defined]
 
     run_async(scenario)
 

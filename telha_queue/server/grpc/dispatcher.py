@@ -13,6 +13,7 @@ from google.protobuf.message import DecodeError
 
 from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, StorageError
+from telha_queue.server.access import OWNER
 from telha_queue.server.address import Exposure
 from telha_queue.server.grpc.caller import Caller
 from telha_queue.server.grpc.handlers import HANDLERS
@@ -33,6 +34,8 @@ class Dispatcher:
         self._sessions = sessions
         self._exposure = exposure
         self._local_socket = local_socket
+        self.shared_service = b"", b""
+        """The path and instance id of the shared-mode socket, if there is one to announce."""
         self._replies = ReplyCache()
         self.server_id = uuid4().hex
         self._handlers = {"Greet": self._greet, **HANDLERS}
@@ -110,6 +113,8 @@ class Dispatcher:
         settings = {
             name: str(value) for name, value in config._asdict().items() if isinstance(value, (str, int, float))
         }
+        # The shared-mode socket has no sessions. On a Unix socket, no change to the tokens can restrict the owner.
+        shared_socket, shared_instance = self.shared_service if caller.session.principal is OWNER else (b"", b"")
         return messages.Greeting(
             version=__version__,
             now=caller.session.now_us(),
@@ -118,6 +123,8 @@ class Dispatcher:
             settings=settings,
             max_message_bytes=self.max_message_bytes,
             local_socket=self._local_socket,
+            shared_socket=shared_socket,
+            shared_instance=shared_instance,
         )
 
 

@@ -84,6 +84,13 @@ class GrpcListener:
         """The listen address, in the form that `connect` accepts."""
         return str(self._address)
 
+    def announce(self, shared_socket: str, instance: bytes) -> None:
+        """Offer the shared-mode socket to the clients of a Unix address. A relative path also works in a container."""
+        if self._address.path is not None:
+            directory = os.path.realpath(os.path.dirname(self._address.path))
+            path = os.path.relpath(os.path.realpath(shared_socket), directory)
+            self._dispatcher.shared_service = os.fsencode(path), instance
+
     def open(self) -> None:
         """Start serving in background threads. Raises ConfigError if the address cannot be bound."""
         try:

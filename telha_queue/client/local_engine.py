@@ -1,0 +1,104 @@
+"""The engine for a local server. Frequent calls use its shared-mode socket if possible; all others are RPCs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
+
+from telha_queue.client.channel_pool import NOT_SENT, ChannelPool
+from telha_queue.client.engine import ServerEngine
+from telha_queue.client.local_transport import LocalTransport
+from telha_queue.engines.interface import JobRecords, Kinds, LeaseToken, NewJob, Outcomes
+from telha_queue.errors import JobError
+from telha_queue.job import JobRecord
+from telha_queue.wire.jobs import MAX_INLINE_BYTES
+from telha_queue.wire.tickets import pack_ticket
+
+
+def _forwarded(name: str) -> Callable[..., Any]:
+    """Return the engine method `name`, whose last argument is `now_us`, with the RPC as its fallback."""
+    rpc = getattr(ServerEngine, name)
+
+    def method(self: LocalEngine, *args: Any) -> Any:
+        result = self._call(name, (*args[:-1], 0))  # an estimate of the server's clock must not advance it
+        return rpc(self, *args) if result is NOT_SENT else result
+
+    return method
+
+
+class LocalEngine(ServerEngine):
+    """A `ServerEngine` with the same results and less overhead per call."""
+
+    def __init__(self, transport: LocalTransport) -> None:
+        super().__init__(transport)
+        self._channels = ChannelPool(transport, self)
+        self._call = partial(transport.in_flight.run, self._channels.call)
+
+    extend = _forwarded("extend")
+    extend_many = _forwarded("extend_many")
+    progress = _forwarded("progress")
+    complete = _forwarded("complete")
+    complete_many = _forwarded("complete_many")
+    fail = _forwarded("fail")
+    fail_many = _forwarded("fail_many")
+    release = _forwarded("release")
+    _enqueue: Callable[..., JobRecord] = _forwarded("enqueue")
+    _enqueue_many: Callable[..., Outcomes] = _forwarded("enqueue_many")
+    _lease_many: Callable[..., JobRecords] = _forwarded("lease_many")
+    _lease_next: Callable[..., JobRecord | None] = _forwarded("lease_next")
+    _complete_and_lease: Callable[..., JobRecord | None] = _forwarded("complete_and_lease")
+
+    # Only the RPCs carry a scope's name.
+
+    def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
+        return (super().enqueue if scope in self._unsent_names else self._enqueue)(scope, job, now_us)
+
+    def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
+        enqueue = super().enqueue_many if scope in self._unsent_names else self._enqueue_many
+        return enqueue(scope, jobs, atomic, now_us)
+
+    def lease_next(
+        self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
+    ) -> JobRecord | None:
+        return _with_payload(self._lease_next(scope, kinds, worker_id, ttl_us, now_us))
+
+    def lease_many(
+        self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
+    ) -> JobRecords:
+        jobs = self._lease_many(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
+        _load_payloads(jobs)
+        return jobs
+
+    def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
+        return _with_payload(self._complete_and_lease(token, kinds, ttl_us, now_us))
+
+    def load_payload(self, job_id: bytes) -> bytes:
+        payload: bytes = self._call("load_payload", (job_id,))
+        return super().load_payload(job_id) if payload is NOT_SENT else payload
+
+    def _server_ticket(self, scope: bytes | None) -> int:
+        """Workers take a ticket before every lease, and two calls here cost less than one RPC."""
+        counter = self._call("ready_ticket", (scope,))
+        now_us = counter if counter is NOT_SENT else self._call("now_us", ())
+        return super()._server_ticket(scope) if now_us is NOT_SENT else pack_ticket(counter, now_us)
+
+    def close(self) -> None:
+        super().close()
+        self._channels.close()
+
+
+def _load_payloads(jobs: JobRecords) -> None:
+    """Load large payloads with the lease, as the RPCs do, so that a handler can read them while the server is down."""
+    try:
+        for job in jobs:
+            if job.payload_bytes > MAX_INLINE_BYTES:
+                job.payload  # noqa: B018
+    except JobError:  # the lease succeeded, and reading the payload tries again
+        pass
+
+
+def _with_payload(job: JobRecord | None) -> JobRecord | None:
+    if job is not None:
+        _load_payloads([job])
+    return job
