@@ -14,6 +14,7 @@ from typing import Any
 
 from telha_queue._green import green_library
 from telha_queue.client.local_transport import IDLE_SECS, LocalTransport
+from telha_queue.client.transport import outcome_unknown
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError
 from telha_queue.shared.protocol import METHODS, Channel, greet
 
@@ -68,6 +69,7 @@ class ChannelPool:
             while True:
                 self._idle.pop().channel.close()
 
+    @outcome_unknown()
     def _resend(self, method: str, args: tuple[Any, ...], call_id: tuple[bytes, int, bool], reconnects: int) -> Any:
         """Repeat a call that may have run. Its receipt is in the store, so it survives a restart of the server.
 
@@ -88,7 +90,7 @@ class ChannelPool:
             if transport.is_closed or time.monotonic() >= deadline:
                 break
             transport.refresh_handshake()  # the last greeting may have come from a server that was stopping
-        raise StorageError("the server restarted; whether the call ran is unknown", outcome="unknown")
+        raise StorageError("the server restarted; whether the call ran is unknown")
 
     def _attempt(
         self, connection: _Connection, method: str, args: tuple[Any, ...], call_id: tuple[bytes, int, bool] | None

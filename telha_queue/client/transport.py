@@ -9,7 +9,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
-from contextlib import AbstractContextManager, contextmanager, suppress
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from functools import partial
 from itertools import count
 from queue import SimpleQueue
@@ -144,7 +144,7 @@ class Transport:
                 try:
                     return self._attempt(name, data, metadata + retry_headers, **options)
                 except grpc.RpcError as rpc_error:
-                    self.reconnect(reconnect_count, rpc_error)
+                    self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
                 if not call.is_idempotent:
                     if len(data) > self.greeting.max_message_bytes:  # PayloadTooLarge would imply that nothing changed
                         raise StorageError("the server restarted; whether the call ran is unknown", outcome="unknown")
@@ -287,13 +287,14 @@ class Transport:
         text = f"no reply within {self.timeout_secs:g} s from {self._address.target}: {details}"
         return ServerUnreachable(text, outcome="unknown")
 
-    def reconnect(self, reconnect_count: int, rpc_error: grpc.RpcError) -> None:
+    def reconnect(self, reconnect_count: int, rpc_error: grpc.RpcError, *, may_have_written: bool = False) -> None:
         """Wait for the server after a broken connection. Any other failure is raised as a queue error.
 
         `reconnect_count` is the value read before the failed call. Raises ServerUnreachable on timeout.
         """
         self._raise_unless_broken(rpc_error)
-        self.await_server(reconnect_count, rpc_error.details())
+        with outcome_unknown() if may_have_written else nullcontext():
+            self.await_server(reconnect_count, rpc_error.details())
 
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
         """Log a broken connection and repeat the handshake, as described for `reconnect`."""
@@ -373,6 +374,16 @@ class Transport:
 
         threading.Thread(target=start, name="telha-call", daemon=True).start()
         return future.result()
+
+
+@contextmanager
+def outcome_unknown() -> Iterator[None]:
+    """Mark a storage error in the block as having an unknown outcome, because an earlier attempt may have run."""
+    try:
+        yield
+    except StorageError as error:
+        error.outcome = "unknown"
+        raise
 
 
 class InFlightCalls:

@@ -203,6 +203,18 @@ def test_client_starts_no_owner(served: RestartableServer, client: Any, break_ne
     Queue.open(served.directory).close()
 
 
+def test_interrupted_rpc_has_an_unknown_outcome(
+    served: RestartableServer, client: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    transport = client._engine.transport
+    transport._address = transport._address._replace(timeout_secs=0.05)
+    ((_, frames),) = transport._idle
+    monkeypatch.setattr(frames, "receive", served.stop)
+    with pytest.raises(ServerUnreachable) as raised:
+        client.enqueue(Scope.named("globex"), "mail")
+    assert raised.value.outcome == "unknown"
+
+
 def test_silent_server_times_out(client: Any) -> None:
     (connection,) = client._engine._channels._idle
     assert connection.channel.poll_ms == 30_000
