@@ -80,7 +80,7 @@ class LocalEngine(ServerEngine):
     def _server_ticket(self, scope: bytes | None) -> int:
         """Workers take a ticket before every lease, and two calls here cost less than one RPC."""
         counter = self._call("ready_ticket", (scope,))
-        now_us = counter if counter is NOT_SENT else self._call("now_us", ())
+        now_us: Any = counter if counter is NOT_SENT else self._call("now_us", ())
         return super()._server_ticket(scope) if now_us is NOT_SENT else pack_ticket(counter, now_us)
 
     def close(self) -> None:

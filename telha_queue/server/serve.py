@@ -54,7 +54,7 @@ class Server:
         """Create the listeners for a queue that is open in `directory`. Raises ConfigError."""
         reserve_standard_descriptors()
         self._queue = queue
-        self._settings = settings if settings is not None else ServerSettings()
+        self._settings = _with_effective_limits(settings if settings is not None else ServerSettings(), queue)
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
         self._exit_stack = ExitStack()
         self.listeners = _create_listeners(queue, os.fspath(directory), self._settings)
@@ -75,11 +75,15 @@ class Server:
         enable_loggers()
         self._queue.start_reaper()
         opened: list[Listener] = []
-        service = _create_service(self._queue)
+        directory = _directory_to_share(self._queue)
         with ExitStack() as stack:
-            if service is not None:  # closed last, so that shared clients keep working while the listeners drain
+            if directory is not None:  # closed last, so that shared clients keep working while the listeners drain
+                service = Service(self._queue, directory, role="server", max_connections=self._settings.max_connections)
                 service.open()
                 stack.callback(service.close, self._settings.grace_secs)
+                for listener in self.listeners:
+                    if announce := getattr(listener, "announce", None):
+                        announce(os.path.join(directory, SOCKET_NAME), service.instance)
             stack.callback(_close, opened, self._settings.grace_secs)
             for listener in self.listeners:
                 listener.open()
@@ -101,8 +105,8 @@ def import_listeners(settings: ServerSettings) -> None:
             import_module("telha_queue.server.mcp.service")
 
 
-def _create_service(queue: Queue) -> Service | None:
-    """Return the service for shared clients, or None if this process does not own a queue directory."""
+def _directory_to_share(queue: Queue) -> str | None:
+    """Return the directory in which to admit shared clients, or None if this process does not own one."""
     directory = getattr(queue._engine, "directory", None)
     if not callable(directory) or green_library():  # the native event loop would block every green thread
         return None
@@ -110,7 +114,7 @@ def _create_service(queue: Queue) -> Service | None:
     socket = os.path.join(path, SOCKET_NAME)
     if os.path.exists(socket) and not is_dead_socket(socket):  # another Server already shares this queue
         return None
-    return Service(queue, path, role="server")
+    return path
 
 
 def _close(listeners: Sequence[Listener], grace_secs: float) -> None:
@@ -120,19 +124,25 @@ def _close(listeners: Sequence[Listener], grace_secs: float) -> None:
             list(pool.map(lambda listener: listener.close(grace_secs), listeners))
 
 
-def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) -> Sequence[Listener]:
-    """Create the configured listeners. Their optional dependencies are imported only if needed."""
-    tokens = Tokens(directory)
-    sessions = SessionFactory(queue, tokens, Snapshots(directory, settings.snapshots_dir))
-    grpc_addresses = (
-        () if settings.grpc is None else (settings.grpc,) if isinstance(settings.grpc, str) else settings.grpc
-    )
-    sockets = 2 * len(grpc_addresses) + 1  # each gRPC address may also have a local socket; one more for HTTP
-    settings = replace(
+def _grpc_addresses(settings: ServerSettings) -> tuple[str, ...]:
+    return () if settings.grpc is None else (settings.grpc,) if isinstance(settings.grpc, str) else settings.grpc
+
+
+def _with_effective_limits(settings: ServerSettings, queue: Queue) -> ServerSettings:
+    """Fit the limits to the available descriptors and to the queue's largest payload."""
+    sockets = 2 * len(_grpc_addresses(settings)) + 1  # each gRPC address may also have a local socket; one for HTTP
+    return replace(
         settings,
         max_connections=connection_limit(settings.max_connections, sockets),
         max_message_bytes=message_limit_bytes(settings, queue.config.max_payload_bytes),
     )
+
+
+def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) -> Sequence[Listener]:
+    """Create the configured listeners. Their optional dependencies are imported only if needed."""
+    tokens = Tokens(directory)
+    sessions = SessionFactory(queue, tokens, Snapshots(directory, settings.snapshots_dir))
+    grpc_addresses = _grpc_addresses(settings)
     listeners: list[Listener] = []
     try:
         if grpc_addresses:

@@ -74,6 +74,12 @@ def connect(served: RestartableServer) -> Iterator[Callable[..., Queue]]:
 
 
 @pytest.fixture
+def rpcs_only(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Keep clients off the shared-mode socket, as a token does."""
+    monkeypatch.setattr("telha_queue.client.channel_pool.ChannelPool._connect", lambda _: None)
+
+
+@pytest.fixture
 def run_async(served: RestartableServer) -> Callable[..., None]:
     """run_async(scenario): connect in a new event loop and await `scenario(queue)`."""
 

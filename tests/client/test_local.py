@@ -22,6 +22,8 @@ from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import RestartableServer, run_life_cycle
 from tests.conftest import TIMEOUT_SECS
 
+pytestmark = pytest.mark.usefixtures("rpcs_only")
+
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 
 

@@ -19,6 +19,8 @@ from telha_queue.wire.frames import FramedSocket
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
 from tests.conftest import TIMEOUT_SECS
 
+pytestmark = pytest.mark.usefixtures("rpcs_only")
+
 
 def fail_thread_starts(monkeypatch: pytest.MonkeyPatch, name: str) -> list[threading.Thread]:
     """Make threads with this name fail to start. Return a list that collects them."""

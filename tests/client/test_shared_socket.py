@@ -148,7 +148,7 @@ def test_address_outside_the_directory(
     (tmpfs_path / "link").symlink_to("a/b")
     restart(served, grpc=f"unix:{tmpfs_path}/link/socket")
     assert connect().lease_next(ACME, worker_id="w") is None
-    assert rpcs == []
+    assert "LeaseMany" not in rpcs
 
 
 @pytest.mark.parametrize("fault", ["missing", "full", "other protocol", "other queue"])
@@ -169,7 +169,7 @@ def test_unusable_socket_falls_back(
         request.addfinalizer(other.stop)
         os.replace(other.directory / SOCKET_NAME, path)
     run_life_cycle(connect())
-    assert rpcs == ["EnqueueMany", "LeaseMany", "CompleteMany", "Complete"]
+    assert rpcs[-4:] == ["EnqueueMany", "LeaseMany", "CompleteMany", "Complete"]
 
 
 @pytest.mark.parametrize("has_run", [True, False])

@@ -15,6 +15,7 @@ from bench.peers.adapters.telha import Telha, TelhaClient
 from bench.peers.protocol import LEASE_SECS, Client, Durability, expect, worker_name
 from bench.peers.server import STOP_SECS, accepts, running
 from telha_queue import Queue, QueueConfig, connect
+from telha_queue.shared.launch import describe
 
 
 class TelhaShared(Telha):
@@ -49,7 +50,7 @@ class ConnectedClient(TelhaClient):
 def background_owner(path: Path, config: QueueConfig | None = None) -> Iterator[int]:
     """Keep a background owner running and yield its pid. Stops it on exit, so that it cannot disturb later timings."""
     queue = Queue.open(path, config, shared=True)
-    pid = queue._engine.owner_pid
+    pid = describe(path).pid
     with open(os.pidfd_open(pid), "rb") as process:
         try:
             yield pid
