@@ -13,12 +13,13 @@ from telha_queue.worker.task import AnyTask
 
 _IMPORTED_SIMPLE_QUEUE = queue.SimpleQueue
 """The class that the worker's modules have bound. Monkey-patching after their import does not reach it."""
+_PATCH_FIRST = "patch first, as in: python -m gevent.monkey --module telha_queue.cli worker MODULE"
 
 
 def check_green_threads(tasks: Iterable[AnyTask]) -> None:
     """Raise ConfigError if a worker with these tasks would hang under gevent or eventlet."""
     if queue.SimpleQueue is not _IMPORTED_SIMPLE_QUEUE:
-        reject_green_threads("a Worker imported before monkey-patching", "patch first, or use telha worker")
+        reject_green_threads("a Worker imported before monkey-patching", _PATCH_FIRST)
     for task in tasks:
         if task.limits.is_process:
             reject_green_threads(f"task {task.kind!r} with process=True", "run it in a program that is not patched")

@@ -24,6 +24,8 @@ log = logging.getLogger("telha_queue.worker")
 POLL_INTERVAL_SECS = 30.0
 """Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
 _ERROR_RETRY_SECS = 1.0
+_JOIN_SECS = 0.1
+_OVERDUE_JOINS = 50
 
 
 class Poller:
@@ -60,6 +62,7 @@ class Poller:
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_asleep = False
+        self._awaits_any_job = False
         self._poll_finished = threading.Condition()
         self._polls_started = 0
         self._polls_finished = 0
@@ -73,22 +76,43 @@ class Poller:
     def start(self) -> None:
         self._thread.start()
 
-    def stop(self) -> None:
-        """Stop leasing and wait for the thread to exit."""
+    def stop(self, is_overdue: Callable[[], bool]) -> None:
+        """Stop leasing and wait for the thread to exit, but only briefly once `is_overdue` returns True.
+
+        A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
+        """
         self._stopping.set()
         self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
-        self.wake()
-        if self._thread.is_alive():
-            self._thread.join()
+        threads = [self._thread]
+        try:
+            threads.append(threading.Thread(target=self.wake, name="telha-wake", daemon=True))
+            threads[-1].start()
+        except RuntimeError:  # out of threads, or Python 3.12 at exit
+            self.wake()
+        joins_left = _OVERDUE_JOINS  # counted rather than timed, since a handler may hold the GIL meanwhile
+        for thread in threads:
+            while thread.is_alive() and joins_left:
+                thread.join(_JOIN_SECS)
+                joins_left -= is_overdue()
+        if not joins_left:
+            log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
     def is_alive(self) -> bool:
         return self._thread.is_alive()
 
     def wake(self) -> None:
-        """Interrupt the wait for jobs, for example because a slot became free."""
+        """Interrupt the wait for jobs."""
         if self._is_asleep:
             self._queue.wake()
+
+    def on_capacity(self) -> None:
+        """Poll again if a freed slot could admit a job that the current wait does not cover.
+
+        A needless wakeup is expensive on a shared queue, where it ends the waits of every process.
+        """
+        if not self._awaits_any_job:
+            self.wake()
 
     def poll_now(self, timeout_secs: float) -> bool:
         """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time."""
@@ -163,6 +187,8 @@ class Poller:
             if not self._must_stay_awake():
                 self._slots.wait_for_capacity(version, POLL_INTERVAL_SECS)
             return
+        # With lanes, a freed slot may also be due to another share's prefetched job.
+        self._awaits_any_job = len(unfilled_kinds) == len(self._tasks) and len(self._slots.shares) == 1
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():

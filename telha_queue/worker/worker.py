@@ -145,7 +145,7 @@ class Worker:
             rules=ErrorRules() if rules is None else rules,
             jitter=jitter,
             worker_id=self.worker_id,
-            on_capacity=lambda: self._poller.wake(),
+            on_capacity=lambda: self._poller.on_capacity(),
             lease_one=lambda share, kinds: self._poller.lease_one(share, kinds),
         )
         self._poller = Poller(
@@ -248,7 +248,7 @@ class Worker:
     def _stop(self, grace_secs: float) -> bool:
         deadline = time.monotonic() + grace_secs
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
-        self._poller.stop()
+        self._poller.stop(lambda: self._is_hurried or time.monotonic() >= deadline)
         prefetched = self._slots.stop()
         for job in prefetched:
             self._writer.put(job, Requeued())

@@ -200,3 +200,25 @@ def test_application_that_loads_only_once_stops_the_group(start):
     group = start("app")
     group.expect("must be able to run in several processes")
     assert group.process.wait(60) == 2
+
+
+@pytest.mark.matrix
+def test_token_that_cannot_lease_stops_the_group(queue, start, telha, path, monkeypatch):
+    monkeypatch.setenv("TELHA_TOKEN", telha("token", "create", "reader", "--all-scopes").stdout.strip())
+    group = start("--server", f"unix:{path}/telha.sock", "app")
+    errors = group.process.communicate(timeout=60)[1]
+    assert (group.process.returncode, "restarting" in errors) == (2, False), errors
+
+
+@pytest.mark.matrix
+def test_application_may_share_the_queue_on_import(telha_process, shared_path, monkeypatch):
+    monkeypatch.chdir(shared_path.parent)
+    opens = "import telha_queue\nqueue = telha_queue.Queue.open('queue', shared=True)"
+    Path("app.py").write_text(f"{MODULE}\n{opens}\nhold.enqueue(queue, telha_queue.Scope.SYSTEM)")
+    Path("finish").touch()
+    group = Group(telha_process("worker", "--processes", 2, "app"))
+    group.expect("held by", 2)
+    group.process.terminate()
+    assert group.process.wait(60) == 0
+    with Queue.open(shared_path) as queue:
+        assert [job.state for job in queue.list(kinds="hold")] == [JobState.COMPLETED] * 2

@@ -1,0 +1,33 @@
+"""The poller's wait for jobs, which on a shared queue is a call to another process."""
+
+import threading
+
+from telha_queue import Queue, Scope
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Worker, poller, task
+
+
+def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until):
+    finish, wakes, wake = threading.Event(), [], Queue.wake
+    monkeypatch.setattr(Queue, "wake", lambda queue: (wakes.append(queue), wake(queue)))
+    with memory_queue() as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        with Worker(queue, tasks=[task("x")(lambda job: finish.wait())]) as worker:
+            wait_until(lambda: worker._poller._is_asleep)
+            finish.set()
+            wait_until(lambda: worker.load()["general"].used == 0)
+            queue.enqueue(Scope.SYSTEM, "x")
+            wait_until(lambda: worker.counters.total("completed") == 2)
+            assert queue not in wakes
+
+
+def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until):
+    resume = threading.Event()
+    monkeypatch.setattr(poller, "_OVERDUE_JOINS", 1)
+    for method in ("wait_ready", "wake"):
+        monkeypatch.setattr(Queue, method, lambda *args: resume.wait())
+    with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
+        wait_until(lambda: worker._poller._is_asleep)
+        assert worker.stop(grace_secs=0)
+        resume.set()
+        wait_until(lambda: not worker._poller.is_alive)
