@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/owner_lock.hpp"
 #include "storage/process.hpp"
 #include "storage/sst_check.hpp"
 #include "storage/synced_files.hpp"
@@ -56,6 +57,15 @@ class QuotaFile final : public rocksdb::FSWritableFileOwnerWrapper {
   }
 };
 
+// Gives a file that root has just created in another user's queue to that user, who could otherwise not reopen it.
+inline void keep_queue_user(int file, const std::string& path) noexcept {
+  if (::geteuid() != 0) return;
+  const std::string lock = path.substr(0, path.rfind('/') + 1) + OwnerLock::kName;
+  struct stat queue{};
+  if (::lstat(lock.c_str(), &queue) != 0 || queue.st_uid == 0) return;
+  [[maybe_unused]] const int result = ::fchown(file, queue.st_uid, queue.st_gid);
+}
+
 // Creates a file with mode 0600 before RocksDB can create it with a wider mode. Errors are ignored, because RocksDB
 // will hit and report the same ones. An existing file is never opened: closing any descriptor of LOCK would release
 // this process's fcntl lock on it.
@@ -64,6 +74,7 @@ inline void create_private_file(const std::string& path) noexcept {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC | O_NOFOLLOW, 0600);
   if (file >= 0) {
     (void)::fchmod(file, 0600);  // regardless of the umask
+    keep_queue_user(file, path);
     ::close(file);
   } else {
     (void)::chmod(path.c_str(), 0600);

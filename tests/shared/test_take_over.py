@@ -105,3 +105,15 @@ def test_settings_of_an_embedded_server_outlast_it(shared_path):
         assert borrow(shared_path) is None
         client.enqueue(SCOPE, "mail", b"")
         assert describe(shared_path).config == FAST_CONFIG
+
+
+@pytest.mark.skipif(os.geteuid() != 0, reason="needs root")
+@pytest.mark.parametrize("open_exclusively", [take_over, borrow, Queue.open])
+def test_files_that_root_creates_belong_to_the_queues_user(shared_path, open_exclusively):
+    with Queue.open(shared_path, FAST_CONFIG) as queue:
+        queue.enqueue(SCOPE, "mail", b"")
+    for path in (shared_path, *shared_path.iterdir()):
+        os.chown(path, 12345, 12345)
+    with open_exclusively(shared_path) as queue:
+        queue.enqueue(SCOPE, "mail", b"")
+    assert [path.name for path in shared_path.iterdir() if path.stat().st_uid != 12345] == []
