@@ -10,7 +10,6 @@ import errno
 import os
 import socket
 import stat
-import tempfile
 import weakref
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -129,6 +128,8 @@ class SocketFile:
         The path is in a private directory, which keeps other users out without changing the process-wide umask.
         """
         self._vacate()
+        import tempfile  # slow to import, and every command loads this module
+
         with tempfile.TemporaryDirectory(prefix=".", dir=self._directory.join("")) as private:
             path = os.path.join(private, "s")
             yield path

@@ -93,8 +93,11 @@ def _open(path: str, create: bool) -> Queue:
 
             return take_over(path, create=create)
     except StoreLocked as error:
+        from telha_queue.cli.sharing import is_shared
+
         address = server_at(error.path)
-        if address is None:
+        if address is None and not is_shared(error.path):
             raise
         owner = f"process {error.pid}" if error.pid else "another process"
-        raise CommandError(f"{owner} is already serving {error.path} at {address}", LOCKED) from None
+        location = f" at {address}" if address else ""
+        raise CommandError(f"{owner} is already serving {error.path}{location}", LOCKED) from None

@@ -197,6 +197,14 @@ def test_token_restricts_commands_given_the_directory(
         assert sum(queue.counts().values()) == 0
 
 
+@pytest.mark.matrix
+def test_second_server_names_first_without_default_socket(telha_process: Start, path: Path) -> None:
+    with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(grpc="unix:other.sock", http=None)):
+        second = telha_process("serve", "--http", "none")
+        _, log = second.communicate(timeout=TIMEOUT_SECS)
+    assert (second.returncode, log) == (exits.LOCKED, f"telha: process {os.getpid()} is already serving {path}\n")
+
+
 def test_worker_outwaits_connection_timeouts(telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     connect, attempts = connection._connect, []
 
