@@ -86,7 +86,7 @@ class RootGroup(LazyGroup):
         except exits.CommandError as error:
             raise _report(str(error), error.exit_code) from None
         except JobError as error:
-            raise _report(f"{error}{_remedy(error)}", exits.code_of(error)) from None
+            raise _report(_explain(error), exits.code_of(error)) from None
         except KeyboardInterrupt:
             raise click.exceptions.Exit(exits.INTERRUPTED) from None
         except BrokenPipeError:
@@ -103,21 +103,29 @@ def _report(message: str, exit_code: int) -> click.exceptions.Exit:
     return click.exceptions.Exit(exit_code)
 
 
-def _remedy(error: JobError) -> str:
-    """Return advice for command-line users to append to the error message, or ""."""
+def _explain(error: JobError) -> str:
+    """Return the error message, with advice for command-line users."""
     if isinstance(error, StoreLocked):
-        if (server := server_at(error.path)) is not None:
-            return f"; this command needs exclusive access, so stop the server at {server} first"
-        from telha_queue.cli.sharing import is_shared
-
-        if is_shared(error.path):
-            return "; this command needs exclusive access, so first stop the processes that telha info lists"
-        return "; stop that process first, or call the Queue API from it: queue.list(), queue.enqueue() and so on"
+        return _explain_lock(error)
     if isinstance(error, ChangesNotKept):
-        return "; on the command line: telha changes --keep N"
+        return f"{error}; on the command line: telha changes --keep N"
     if isinstance(error, StorageError) and error.outcome == "unknown":
-        return "; the operation may or may not have been applied, so check before retrying"
-    return ""
+        return f"{error}; the operation may or may not have been applied, so check before retrying"
+    return str(error)
+
+
+def _explain_lock(error: StoreLocked) -> str:
+    from telha_queue.cli.sharing import is_shared
+
+    holders = [f"the server at {server}"] if (server := server_at(error.path)) else []
+    if is_shared(error.path):
+        holders.append("the processes that telha info lists")
+    if not holders:
+        return (
+            f"{error}; stop that process first, or call the Queue API from it: queue.list(), queue.enqueue() and so on"
+        )
+    owner = f"process {error.pid}" if error.pid else "another process"
+    return f"{error.path} is in use by {owner}; this command needs exclusive access, so stop {' and '.join(holders)}"
 
 
 def _discard_output() -> None:

@@ -158,6 +158,7 @@ def test_commands_work_beside_shared_program(telha: Telha, path: Path, monkeypat
         result = telha("recover")
     assert result.exit_code == exits.LOCKED
     assert "stop the processes that telha info lists" in result.stderr
+    assert "shared=True" not in result.stderr
 
 
 @pytest.mark.parametrize(("is_completed", "code"), [(True, 0), (False, exits.UNFINISHED)])
