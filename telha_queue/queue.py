@@ -147,7 +147,9 @@ class Queue(QueueBase):
         with ExitStack() as stack:
             try:
                 engine = RocksEngine.open(path, settings, create=create, recovers=recovers)
-            except StoreLocked:  # a background owner stays for a moment after its last client
+            except StoreLocked as error:  # a background owner stays for a moment after its last client
+                if error.pid == os.getpid():
+                    raise
                 from telha_queue.shared.launch import idle_owner_stopped
 
                 stack.enter_context(idle_owner_stopped(path))
