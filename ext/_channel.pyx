@@ -8,14 +8,18 @@ remaining bytes. telha_queue/shared/values.py converts the types that have no ta
 cimport cython
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
 from cpython.exc cimport PyErr_CheckSignals
+from cpython.long cimport PyLong_AsLongLongAndOverflow
+from cpython.ref cimport Py_INCREF
+from cpython.tuple cimport PyTuple_New, PyTuple_SET_ITEM
 from cpython.unicode cimport PyUnicode_DecodeUTF8
 from libc.errno cimport EAGAIN, EINTR, errno
-from libc.stdint cimport INT32_MAX, INT64_MAX, SIZE_MAX, UINT32_MAX, int64_t, uint32_t, uint64_t, uint8_t
+from libc.stdint cimport INT32_MAX, SIZE_MAX, UINT32_MAX, int64_t, uint32_t, uint64_t, uint8_t
 from libc.string cimport memcpy
 from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
 from python.sockets cimport POLLIN, POLLOUT, poll, pollfd, receive_some, send_some
+from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport LeaseToken, NewJob
@@ -138,9 +142,10 @@ cdef class Channel:
     cdef int _wait_for(self, short events) except -1:
         cdef pollfd request
         cdef int timeout_ms, ready, error
+        request.events = events
         while True:
             PyErr_CheckSignals()
-            request.fd, request.events, timeout_ms = self._descriptor(), events, self.poll_ms
+            request.fd, timeout_ms = self._descriptor(), self.poll_ms
             with nogil:
                 ready = poll(&request, 1, timeout_ms)
                 error = errno
@@ -211,6 +216,8 @@ cdef void recycle(string* buffer, size_t kept_bytes) noexcept:
 
 cdef int _put(string* out, value, int depth) except -1:
     cdef double real
+    cdef int64_t number
+    cdef int overflow = 0
     cls = type(value)
     if depth > MAX_DEPTH:
         raise ValueError(f"values are nested more than {MAX_DEPTH} levels deep")
@@ -219,12 +226,9 @@ cdef int _put(string* out, value, int depth) except -1:
     elif cls is bool:
         out.push_back(c"T" if value is True else c"F")
     elif cls is int:
-        if value > INT64_MAX:
-            out.push_back(c"u")
-            _put_u64(out, value)
-        else:
-            out.push_back(c"i")
-            _put_u64(out, <uint64_t><int64_t>value)
+        number = PyLong_AsLongLongAndOverflow(value, &overflow)
+        out.push_back(c"u" if overflow else c"i")
+        _put_u64(out, <uint64_t>value if overflow else <uint64_t>number)
     elif cls is bytes:
         out.push_back(c"b")
         _put_span(out, PyBytes_AS_STRING(value), PyBytes_GET_SIZE(value))
@@ -340,9 +344,8 @@ cdef class _Reader:
         cdef uint32_t size
         cdef double real
         cdef const char* start
-        if depth > MAX_DEPTH or self.values_left == 0:
-            raise ValueError("too many values, or values that are nested too deeply")
-        self.values_left -= 1
+        if depth > MAX_DEPTH:
+            raise ValueError(f"values are nested more than {MAX_DEPTH} levels deep")
         if tag == c"N":
             return None
         if tag == c"T" or tag == c"F":
@@ -366,9 +369,9 @@ cdef class _Reader:
         if tag == c"s":
             return PyUnicode_DecodeUTF8(read_bytes(&self.rest, size), size, "surrogatepass")
         if tag == c"(":
-            return tuple(self.values(size, depth))
-        if tag == c"[":
             return self.values(size, depth)
+        if tag == c"[":
+            return list(self.values(size, depth))
         if tag == c"{":
             items = self.values(2 * <size_t>size, depth)
             return dict(zip(items[::2], items[1::2]))
@@ -380,10 +383,16 @@ cdef class _Reader:
             return from_fields(*fields)
         raise ValueError(f"unknown tag {<uint8_t>tag}")
 
-    cdef list values(self, size_t count, int depth):
-        cdef list items = []
-        while <size_t>len(items) < count:
-            items.append(self.value(depth + 1))
+    cdef tuple values(self, size_t count, int depth):
+        cdef Py_ssize_t i
+        if count > self.values_left:
+            raise ValueError("too many values")
+        self.values_left -= count
+        items = PyTuple_New(<Py_ssize_t>count)
+        for i in range(<Py_ssize_t>count):
+            item = self.value(depth + 1)
+            Py_INCREF(item)
+            PyTuple_SET_ITEM(items, i, item)
         return items
 
     cdef uint64_t u64(self) except? 0:
@@ -399,11 +408,17 @@ cdef class _Reader:
         self.last_name = decode_cached(read_bytes(&self.rest, size), size, &self.last_name_bytes, self.last_name)
         return self.last_name
 
-    cdef object token(self):
-        scope = self.take(SCOPE_BYTES) if read_bytes(&self.rest, 1)[0] else None
-        job_id = self.take(JOB_ID_BYTES)
-        generation = self.u64()
-        return LeaseToken(scope, job_id, self.name(), generation)
+    cdef LeaseToken token(self):
+        cdef LeaseToken token = LeaseToken.__new__(LeaseToken)
+        if read_bytes(&self.rest, 1)[0]:
+            token._scope = self.take(SCOPE_BYTES)
+            token.scope_key = PyBytes_AS_STRING(token._scope)
+        token._job_id = self.take(JOB_ID_BYTES)
+        token.id_bytes = PyBytes_AS_STRING(token._job_id)
+        token.lease_generation = self.u64()
+        token._worker_id = self.name()
+        token.worker = checked_utf8("worker_id", token._worker_id)
+        return token
 
     cdef NewJob plain_job(self, int depth):
         cdef NewJob job = NewJob.__new__(NewJob)

@@ -6,13 +6,15 @@ telha_queue/shared/service.py accepts the connections and runs slow calls in oth
 
 cimport cython
 from cpython.bytes cimport PyBytes_GET_SIZE
+from cpython.ref cimport Py_INCREF
+from cpython.tuple cimport PyTuple_New, PyTuple_SET_ITEM
 from libc.errno cimport EAGAIN
 from libc.stdint cimport SIZE_MAX, int64_t
 from libcpp.string cimport string
-from posix.time cimport CLOCK_MONOTONIC, clock_gettime, timespec
+from posix.time cimport timespec
 
 from python.packed cimport is_plain
-from python.sockets cimport POLLIN, pollfd, ppoll, receive_some, send_some
+from python.sockets cimport POLLIN, monotonic_ns, pollfd, ppoll, receive_some, send_some
 from telha_queue._channel cimport MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame
 from telha_queue._facade cimport LeaseToken, NewJob
 
@@ -34,6 +36,7 @@ cdef enum:
     MAX_EVENTS = 64
     KEPT_BYTES = 32 << 10  # the most memory that an idle connection keeps
     MAX_GATHER_NS = 1_000_000
+    REPLIES_PER_BURST = 4  # only the first reply of a burst has to wake an idle CPU, which is expensive
 
 cdef enum State:
     READING
@@ -87,18 +90,18 @@ cdef class Loop:
 
     cdef readonly object poller
     cdef int _poller
-    cdef object _queue, _offload, _on_close, _on_error
+    cdef object _queue, _now_us, _offload, _on_close, _on_error
     cdef dict _routes
     cdef dict _connections
     cdef list _other_ready
-    cdef list _held  # connections whose replies wait for the fsync
+    cdef list _held  # connections whose replies wait for the fsync or for the rest of their burst
     cdef bint _syncs
     cdef Py_ssize_t _group_size
     cdef int64_t _fsync_ns  # moving average
     cdef char[READ_BYTES] _scratch
 
     def __init__(self, queue, dict routes not None, offload, on_close, on_error):
-        self._queue, self._routes = queue, routes
+        self._queue, self._now_us, self._routes = queue, queue._now_us, routes
         self._offload, self._on_close, self._on_error = offload, on_close, on_error
         self._connections, self._held = {}, []
         self._syncs = queue.config.durability == "sync" and hasattr(queue._engine, "defer_sync")
@@ -126,20 +129,21 @@ cdef class Loop:
     def drop_stalled(self, double secs):
         """Close the connections that have been stuck in the middle of a frame for `secs`."""
         cdef Connection connection
-        cdef int64_t limit_ns = _now_ns() - <int64_t>(secs * 1e9)
+        cdef int64_t limit_ns = monotonic_ns() - <int64_t>(secs * 1e9)
         for connection in list(self._connections.values()):
             if not connection.buffer.empty() and connection.progress_ns <= limit_ns:
                 self.drop(connection)
 
     def run(self, int timeout_ms):
         """Serve until the timeout, or until other descriptors in `poller` are ready. Returns those descriptors."""
-        cdef int64_t deadline_ns = _now_ns() + <int64_t>timeout_ms * 1_000_000
+        cdef int64_t deadline_ns = monotonic_ns() + <int64_t>timeout_ms * 1_000_000
         self._other_ready = []
         while True:
             self._serve_ready(timeout_ms)
-            if self._held:
-                self._commit()
-            timeout_ms = <int>((deadline_ns - _now_ns()) // 1_000_000)
+            if self._syncs and self._held:
+                self._sync()
+            self._send_held()
+            timeout_ms = <int>((deadline_ns - monotonic_ns()) // 1_000_000)
             if self._other_ready or timeout_ms <= 0:
                 return self._other_ready
 
@@ -149,9 +153,9 @@ cdef class Loop:
             args = self._validate(route, args)
             engine = self._queue._engine  # the server replaces it with a wrapper that counts calls
             function = getattr(engine, route.name) if route.function is None else route.function
-            if call_id is None or not hasattr(engine, "begin_call"):
+            if call_id is None:
                 return True, function(*args)
-            engine.begin_call(*call_id)
+            engine.begin_call(call_id[0], call_id[1], call_id[2])
             try:
                 return True, function(*args)
             finally:
@@ -172,9 +176,13 @@ cdef class Loop:
         if len(args) != len(route.checks):
             raise InvalidArgument(f"{route.name} takes {len(route.checks)} arguments, not {len(args)}")
         try:
-            return tuple([
-                self._queue._now_us() if route.checks[i] is None else route.checks[i](args[i]) for i in range(len(args))
-            ])
+            valid = PyTuple_New(len(args))
+            for i in range(len(args)):
+                check = route.checks[i]
+                value = self._now_us() if check is None else check(args[i])
+                Py_INCREF(value)
+                PyTuple_SET_ITEM(valid, i, value)
+            return valid
         except JobError:
             raise
         except (AttributeError, LookupError, TypeError, ValueError) as error:
@@ -214,7 +222,7 @@ cdef class Loop:
             if size > expected or MAX_REQUEST_BYTES < expected < SIZE_MAX:
                 raise ValueError("invalid frame size")
             if size < expected:
-                connection.progress_ns = _now_ns()
+                connection.progress_ns = monotonic_ns()
                 return
             method, args, call_id = read_request(connection.buffer.data(), size)
             if args is None or (call_id is not None and not _is_call_id(call_id)):
@@ -233,41 +241,43 @@ cdef class Loop:
         elif not route.is_inline:
             connection.route = route
             self._offload(connection, route, args, call_id)
-        elif self._syncs:
-            if not self._held:
+        else:
+            if self._syncs and not self._held:
                 self._queue._engine.defer_sync()
             self._held.append(connection)  # even a read or an error may reveal a write that is not yet durable
             self._encode(connection, self.execute(route, args, call_id))
-        else:
-            self.reply(connection, self.execute(route, args, call_id))
+            if not self._syncs and len(self._held) >= REPLIES_PER_BURST:
+                self._send_held()
 
-    cdef _commit(self):
-        """Make the writes of this pass durable with one fsync, and then send the replies."""
-        cdef Connection connection
-        cdef int64_t start_ns
-        self._gather()
+    cdef _send_held(self):
         held, self._held = self._held, []
-        start_ns = _now_ns()
-        try:
-            self._queue._engine.sync_deferred()
-        except JobError as error:
-            for connection in held:
-                self._encode(connection, (False, error))
-        self._fsync_ns = min((7 * self._fsync_ns + _now_ns() - start_ns) // 8, <int64_t>MAX_GATHER_NS)
-        self._group_size = len(held)
         for connection in held:
             self._write(connection)
 
+    cdef _sync(self):
+        """Make the writes of this pass durable with one fsync, or replace its replies with the error."""
+        cdef Connection connection
+        cdef int64_t start_ns
+        self._gather()
+        start_ns = monotonic_ns()
+        try:
+            self._queue._engine.sync_deferred()
+        except JobError as error:
+            for connection in self._held:
+                self._encode(connection, (False, error))
+        self._fsync_ns = min((7 * self._fsync_ns + monotonic_ns() - start_ns) // 8, <int64_t>MAX_GATHER_NS)
+        self._group_size = len(self._held)
+
     cdef _gather(self):
         """Run further requests before the fsync. Waits up to one fsync's duration for as many as the last pass had."""
-        cdef int64_t deadline_ns = _now_ns() + self._fsync_ns
+        cdef int64_t deadline_ns = monotonic_ns() + self._fsync_ns
         cdef int64_t limit_ns = deadline_ns + 4 * MAX_GATHER_NS
         cdef pollfd request
         cdef timespec timeout
         request.fd, request.events, timeout.tv_sec = self._poller, <short>POLLIN, 0
-        while not self._other_ready and _now_ns() < limit_ns:
+        while not self._other_ready and monotonic_ns() < limit_ns:
             if self._serve_ready(0) <= 0:
-                timeout.tv_nsec = deadline_ns - _now_ns()
+                timeout.tv_nsec = deadline_ns - monotonic_ns()
                 if len(self._held) >= self._group_size or timeout.tv_nsec <= 0:
                     return
                 with nogil:
@@ -295,18 +305,12 @@ cdef class Loop:
             connection.state = READING
         elif count >= 0 or count == -EAGAIN:
             connection.sent += <size_t>max(count, 0)
-            connection.progress_ns = _now_ns()
+            connection.progress_ns = monotonic_ns()
             if connection.state != WRITING:
                 self.poller.modify(connection.descriptor, EPOLLOUT)
             connection.state = WRITING
         else:
             self.drop(connection)
-
-
-cdef inline int64_t _now_ns() noexcept:
-    cdef timespec now
-    clock_gettime(CLOCK_MONOTONIC, &now)
-    return now.tv_sec * 1_000_000_000 + now.tv_nsec
 
 
 cdef bint _is_call_id(tuple call_id) except -1:
@@ -323,11 +327,9 @@ def check_optional(check, value):
     return None if value is None else check(value)
 
 
-cpdef list check_each(check, values):
+def check_each(check, values):
     """Apply `check` to each item of a batch."""
-    if (type(values) is not list and type(values) is not tuple) or len(values) > MAX_BATCH_JOBS:
-        raise InvalidArgument(f"a batch must be a list of at most {MAX_BATCH_JOBS} items")
-    return [check(value) for value in values]
+    return [check(value) for value in _batch(values)]
 
 
 def check_token(LeaseToken token not None):
@@ -348,10 +350,26 @@ def check_job(check_options, max_payload_bytes, NewJob job not None):
 def check_jobs(check, values):
     """Apply `check` to each job of a batch, and limit their total size."""
     cdef NewJob job
+    cdef NewJob valid = None
     cdef Py_ssize_t size_bytes = 0
-    jobs = check_each(check, values)
-    for job in jobs:
+    cdef list jobs = []
+    for job in _batch(values):
+        if not _is_covered_by(job, valid):
+            job = valid = check(job)
+        jobs.append(job)
         size_bytes += PyBytes_GET_SIZE(job.payload)
     if size_bytes > MAX_BATCH_BYTES:
         raise PayloadTooLarge("the batch", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
     return jobs
+
+
+cdef bint _is_covered_by(NewJob job, NewJob valid) noexcept:
+    """Return whether a job must be valid, because it is a plain one of a valid job's kind and no larger."""
+    return job is not None and valid is not None and is_plain(job) and job.idempotency_key is None \
+        and job.kind is valid.kind and PyBytes_GET_SIZE(job.payload) <= PyBytes_GET_SIZE(valid.payload)
+
+
+cdef object _batch(values):
+    if (type(values) is not list and type(values) is not tuple) or len(values) > MAX_BATCH_JOBS:
+        raise InvalidArgument(f"a batch must be a list of at most {MAX_BATCH_JOBS} items")
+    return values

@@ -1,8 +1,9 @@
 """Socket calls for `_channel` and `_loop`. Transfers never block, so they keep the GIL, which is cheaper."""
 
 from libc.errno cimport errno
+from libc.stdint cimport int64_t
 from posix.types cimport sigset_t
-from posix.time cimport timespec
+from posix.time cimport CLOCK_MONOTONIC, clock_gettime, timespec
 
 cdef extern from "<sys/socket.h>" nogil:
     enum:
@@ -32,3 +33,9 @@ cdef inline Py_ssize_t receive_some(int descriptor, char* data, size_t size) noe
     """Return the number of bytes received, 0 if the peer has disconnected, or a negated errno."""
     cdef Py_ssize_t count = recv(descriptor, data, size, MSG_DONTWAIT)
     return -errno if count < 0 else count
+
+
+cdef inline int64_t monotonic_ns() noexcept nogil:
+    cdef timespec now
+    clock_gettime(CLOCK_MONOTONIC, &now)
+    return now.tv_sec * 1_000_000_000 + now.tv_nsec

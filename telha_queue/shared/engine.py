@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue._clock import GuardedClock
 from telha_queue._keeper import Renewer
+from telha_queue._pool import forwarder
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
 from telha_queue.engines.rocks.paths import validate_path
@@ -125,13 +126,6 @@ class SharedEngine:
         self._scopes[scope.key] = scope
 
 
-def _forwarder(name: str, writes: bool) -> Callable[..., Any]:
-    def forward(self: SharedEngine, *args: Any) -> Any:
-        return self._pool.call(name, args, writes, self)
-
-    return forward
-
-
 for _name in METHODS.keys() - vars(SharedEngine).keys():
-    _forward = _forwarder(_name, METHODS[_name].writes)
+    _forward = forwarder(_name, METHODS[_name].writes)
     setattr(SharedEngine, _name, property(_forward) if _name in PROPERTIES else _forward)

@@ -1,12 +1,11 @@
 """A process's connections to the owner of a shared queue, and the resending of calls that lost their owner.
 
 Each call has a connection to itself. No lock is held, so a signal handler may use the queue while its thread is in a
-call, and a fork can happen at any point.
+call, and a fork can happen at any point. `call` and its resend loop are compiled, in ext/_pool.pyx.
 """
 
 from __future__ import annotations
 
-import errno
 import os
 import socket
 import threading
@@ -19,6 +18,7 @@ from typing import Any
 
 from telha_queue._clock import GuardedClock
 from telha_queue._green import green_library, wait_for_socket, yielding_library
+from telha_queue._pool import ConnectionBase, PoolBase
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked
 from telha_queue.shared.launch import Launcher
@@ -42,19 +42,15 @@ _TICKET_MASK = 2**63 - 1
 _sockets: set[weakref.ref[socket.socket]] = set()
 
 
-class _Connection:
+class _Connection(ConnectionBase):
     """A channel, and the slot under which the store keeps the receipt of its latest write."""
 
-    __slots__ = ("__weakref__", "channel", "is_waiting", "pid", "probe_time", "sequence", "slot", "thread")
+    __slots__ = ("__weakref__", "is_waiting")
 
     def __init__(self) -> None:
-        self.channel: Channel | None = None
         self.slot = os.urandom(16)
-        self.sequence = 0
         self.pid = os.getpid()
-        self.thread: int | None = None  # None while idle
         self.is_waiting = False
-        self.probe_time = 0.0  # 0 until the current call stalls
 
     def interrupt(self) -> None:
         """End the call in progress. Safe from any thread."""
@@ -70,29 +66,18 @@ class _Connection:
             channel.close()
 
 
-class ConnectionPool:
+class ConnectionPool(PoolBase):
     """Runs calls in the current owner. Thread-safe, and usable in a forked child."""
 
     def __init__(self, launcher: Launcher) -> None:
+        super().__init__(_CLOCK_SYNC_US)
         self.clock = GuardedClock()
         """The system clock, advanced to the owner's time at most once a second while calls are made."""
         self.on_connect: Callable[[], object] = lambda: None
         self._launcher = launcher
         # Weak, so that a connection is freed even if Ctrl-C prevents its release. A WeakSet has no atomic copy.
         self._references: set[weakref.ref[_Connection]] = set()
-        self._idle: list[_Connection] = []
-        self._green_limits: dict[int, threading.Semaphore] = {}  # by OS thread, which also excludes a forked child
-        self._clock_sync_us = 0
         self._ticket_base = 0
-        self._writer_pid = 0
-        self._is_closed = False
-
-    def call(self, method: str, args: tuple[Any, ...] = (), writes: bool = False, source: object = None) -> Any:
-        """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
-        if self._green_limits and yielding_library():
-            with self._green_limit():
-                return self._call(method, args, writes, source)
-        return self._call(method, args, writes, source)
 
     def ticket(self, method: str, key: bytes | None) -> int:
         """Return a wait ticket. Every owner counts from zero, so a random base makes it stale for all the others."""
@@ -144,39 +129,8 @@ class ConnectionPool:
                     connection.interrupt()
             self._discard_idle()
 
-    def _call(self, method: str, args: tuple[Any, ...], writes: bool, source: object, is_final: bool = False) -> Any:
-        connection = self._acquire()
-        try:
-            if self._is_closed and not is_final:
-                raise StoreClosed
-            if writes:
-                self._writer_pid = connection.pid
-            wall_us = time.time_ns() // 1000
-            sequence = connection.sequence = wall_us if wall_us > connection.sequence else connection.sequence + 1
-            sends, may_have_run = 0, False
-            while True:
-                channel = connection.channel or self._connect(connection, may_have_run and writes)
-                is_sent = False
-                try:
-                    if not 0 <= wall_us - self._clock_sync_us < _CLOCK_SYNC_US:
-                        self._clock_sync_us = wall_us
-                        self.clock.advance_to(channel.call("now_us", ()))
-                    channel.source, is_sent = source, True
-                    return channel.call(method, args, (connection.slot, sequence, may_have_run) if writes else None)
-                except (ConnectionError, StoreClosed) as error:  # StoreClosed: the owner is stopping
-                    if _is_from_signal_handler(error):
-                        raise
-                    may_have_run |= is_sent and getattr(error, "errno", None) != errno.EPIPE
-                except InvalidPath as error:  # a snapshot has no receipt, so its resend finds its own directory
-                    if may_have_run:
-                        raise StorageError(f"the owner exited during {method}: {error}", outcome="unknown") from None
-                    raise
-                finally:
-                    channel.source = None  # lets an unreferenced queue be finalized
-                sends += 1
-                self._prepare_resend(connection, method, sends, may_have_run and writes)
-        finally:
-            self._release(connection)
+    def _has_lost_owner(self, error: BaseException) -> bool:
+        return not _is_from_signal_handler(error)
 
     def _prepare_resend(self, connection: _Connection, method: str, sends: int, may_have_written: bool) -> None:
         connection.disconnect()
@@ -191,26 +145,10 @@ class ConnectionPool:
         if sends > 1:
             time.sleep(_PAUSE_SECS * sends)
 
-    def _acquire(self) -> _Connection:
-        while True:
-            try:
-                connection = self._idle.pop()
-            except IndexError:
-                connection = _Connection()
-                self._references.add(weakref.ref(connection, self._references.discard))
-            if connection.pid == os.getpid():  # also covers forks from C that skip Python's fork handlers
-                connection.thread, connection.probe_time = threading.get_ident(), 0.0
-                return connection
-            connection.disconnect()
-
-    def _release(self, connection: _Connection) -> None:
-        connection.thread = None
-        if connection.channel is not None and connection.channel.is_usable:
-            self._idle.append(connection)
-            if self._is_closed:
-                self._discard_idle()
-        else:  # an interrupted call may still be running, so its slot cannot be reused either
-            connection.disconnect()
+    def _new_connection(self) -> _Connection:
+        connection = _Connection()
+        self._references.add(weakref.ref(connection, self._references.discard))
+        return connection
 
     def _connections(self) -> list[_Connection]:
         return [connection for reference in self._references.copy() if (connection := reference())]

@@ -1,4 +1,4 @@
-"""Serves an open queue's engine to other processes of the same user, on a unix socket in the queue directory.
+"""Serves an open queue's engine to other processes of the same user, on a Unix socket in the queue directory.
 
 One thread runs the compiled event loop of ext/_loop.pyx, which executes quick calls itself. A slow or blocking call
 runs in a thread that belongs to its connection, so it delays no other client.

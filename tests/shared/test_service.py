@@ -232,7 +232,7 @@ def test_refusal_gives_its_reason(connect, monkeypatch, target, name, value, err
     assert connect().greeting.pid == os.getpid()
 
 
-def test_connections_above_the_limit_are_told_so(connect):
+def test_greeting_reports_the_connection_limit(connect):
     assert [connect().greeting.is_full for _ in range(5)] == [False] * 4 + [True]
 
 

@@ -28,7 +28,7 @@ TOTALS = {
 KNOWN_GAP = "known gap"
 """The prefix of counters for known, unfixed problems. They qualify a pass instead of failing the harness."""
 SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx"}
-OUTER_LAYERS = {"__init__.py", "_channel.pyx", "_loop.pyx", "_wire.pyx"}
+OUTER_LAYERS = {"__init__.py", "_channel.pyx", "_loop.pyx", "_pool.pyx", "_wire.pyx"}
 OUTER_LAYERS |= {"cli", "client", "server", "shared", "wire", "render", "worker"}
 """Path components of code that the embedded queue does not depend on."""
 Row = dict[str, Any]
@@ -46,7 +46,7 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "why": why,
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
-        "code": source_hash(harness.name in ("server", "failover")),
+        "code": source_hash(harness.name in ("server", "failover", "frames")),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
     with RESULTS_FILE.with_suffix(".lock").open("w") as lock:
@@ -59,7 +59,7 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
 def source_hash(with_outer_layers: bool = False) -> str:
     """Return 12 digits of a SHA-256 over the names and contents of the sources in ext/ and telha_queue/.
 
-    OUTER_LAYERS are included only for the `server` harness, because no other harness runs them.
+    OUTER_LAYERS are included only for the harnesses that run them.
     """
     digest = hashlib.sha256()
     for path in sorted(path for folder in ("ext", "telha_queue") for path in (ROOT / folder).rglob("*")):

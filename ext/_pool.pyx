@@ -1,0 +1,139 @@
+# cython: freethreading_compatible=True
+"""The part of telha_queue/shared/pool.py that runs for every call. Does not link RocksDB."""
+
+cimport cython
+from libc.errno cimport EPIPE
+from libc.stdint cimport int64_t
+from posix.time cimport CLOCK_REALTIME, clock_gettime, timespec
+from posix.unistd cimport getpid
+
+import threading
+
+from telha_queue._green import yielding_library
+from telha_queue.errors import InvalidPath, StorageError, StoreClosed
+
+
+cdef class ConnectionBase:
+    """The attributes of a pooled connection."""
+
+    cdef public object channel
+    cdef public bytes slot
+    cdef public int pid
+    cdef public object thread  # None while idle; other threads read it
+    cdef public double probe_time  # 0 until the current call stalls
+    cdef int64_t sequence
+
+
+cdef class PoolBase:
+    """The compiled base class of `ConnectionPool`, which supplies the methods that are not defined here."""
+
+    cdef readonly list _idle
+    cdef readonly dict _green_limits  # by OS thread, which also excludes a forked child
+    cdef readonly int _writer_pid
+    cdef public bint _is_closed
+    cdef object _pop_idle, _push_idle  # unlike Cython's inlined versions, the methods are atomic without the GIL
+    cdef int64_t _clock_sync_us, _clock_synced_at
+
+    def __init__(self, int64_t clock_sync_us):
+        self._idle, self._green_limits = [], {}
+        self._pop_idle, self._push_idle = self._idle.pop, self._idle.append
+        self._clock_sync_us = clock_sync_us
+
+    def call(self, str method, tuple args=(), bint writes=False, source=None):
+        """Run a method exactly once, even if owners die meanwhile. Returned records load their data from `source`."""
+        return _call_when_admitted(self, method, args, writes, source)
+
+    def _call(self, str method, tuple args, bint writes, source, bint is_final=False):
+        return _call(self, method, args, writes, source, is_final)
+
+    def _acquire(self):
+        return _acquire(self)
+
+    def _release(self, ConnectionBase connection not None):
+        _release(self, connection)
+
+
+def forwarder(str method, bint writes):
+    """Return an engine method that passes its arguments to the `call` of the engine's `_pool`."""
+    def forward(engine, *args):
+        return _call_when_admitted(<PoolBase?>engine._pool, method, args, writes, engine)
+
+    return forward
+
+
+cdef object _call_when_admitted(PoolBase pool, str method, tuple args, bint writes, source):
+    if pool._green_limits and yielding_library():
+        with pool._green_limit():
+            return _call(pool, method, args, writes, source, False)
+    return _call(pool, method, args, writes, source, False)
+
+
+cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bint is_final):
+    cdef ConnectionBase connection = _acquire(pool)
+    cdef int64_t wall_us = _wall_us()
+    cdef int sends = 0
+    cdef bint may_have_run = False
+    cdef bint is_sent
+    try:
+        if pool._is_closed and not is_final:
+            raise StoreClosed
+        if writes:
+            pool._writer_pid = connection.pid
+        connection.sequence = max(wall_us, connection.sequence + 1)
+        while True:
+            channel = connection.channel or pool._connect(connection, may_have_run and writes)
+            is_sent = False
+            try:
+                if not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
+                    pool._clock_synced_at = wall_us
+                    pool.clock.advance_to(channel.call("now_us", ()))
+                channel.source, is_sent = source, True
+                call_id = (connection.slot, connection.sequence, may_have_run) if writes else None
+                return channel.call(method, args, call_id)
+            except (ConnectionError, StoreClosed) as error:  # StoreClosed: the owner is stopping
+                if not pool._has_lost_owner(error):
+                    raise
+                if is_sent and getattr(error, "errno", None) != EPIPE:
+                    may_have_run = True
+            except InvalidPath as error:  # a snapshot has no receipt, so its resend finds its own directory
+                if may_have_run:
+                    raise StorageError(f"the owner exited during {method}: {error}", outcome="unknown") from None
+                raise
+            finally:
+                channel.source = None  # lets an unreferenced queue be finalized
+            sends += 1
+            pool._prepare_resend(connection, method, sends, may_have_run and writes)
+    finally:
+        _release(pool, connection)
+
+
+cdef ConnectionBase _acquire(PoolBase pool):
+    cdef ConnectionBase connection
+    while True:
+        try:
+            connection = pool._pop_idle()
+        except IndexError:
+            connection = pool._new_connection()
+        if connection.pid == getpid():  # also covers forks from C that skip Python's fork handlers
+            thread = threading.get_ident()
+            with cython.critical_section(connection):
+                connection.thread, connection.probe_time = thread, 0
+            return connection
+        connection.disconnect()
+
+
+cdef _release(PoolBase pool, ConnectionBase connection):
+    with cython.critical_section(connection):
+        connection.thread = None
+    if connection.channel is not None and connection.channel.is_usable:
+        pool._push_idle(connection)
+        if pool._is_closed:
+            pool._discard_idle()
+    else:  # an interrupted call may still be running, so its slot cannot be reused either
+        connection.disconnect()
+
+
+cdef inline int64_t _wall_us() noexcept:
+    cdef timespec now
+    clock_gettime(CLOCK_REALTIME, &now)
+    return now.tv_sec * 1_000_000 + now.tv_nsec // 1000
