@@ -8,7 +8,8 @@ import sys
 
 
 def _detach() -> None:
-    os.setsid()
+    if os.getsid(0) != os.getpid():
+        os.setsid()
     os.chdir("/")
     try:
         highest = max(map(int, os.listdir("/proc/self/fd")))  # the limit may be a billion

@@ -7,6 +7,7 @@ import posix
 import signal
 import sys
 from contextlib import suppress
+from functools import partial
 
 from telha_queue.errors import ConfigError, StorageError
 
@@ -40,11 +41,13 @@ def start_detached(module: str, argument: str, stdin: int, output: int) -> int:
     _reap_adopted()
     command, environment = python_command(module, argument, detaches=True)
     streams = [(os.POSIX_SPAWN_DUP2, source, target) for target, source in enumerate((stdin, output, output))]
+    # gevent's versions in `os` and `subprocess` work only in the main thread, and its Popen runs fork handlers.
+    start = partial(posix.posix_spawn, command[0], file_actions=streams, setsigmask=signal.valid_signals())
     try:
-        # gevent's versions in `os` and `subprocess` work only in the main thread, and its Popen runs fork handlers.
-        return posix.posix_spawn(
-            command[0], command, environment, file_actions=streams, setsigmask=signal.valid_signals()
-        )
+        # While it is in the application's process group, stopping that group would block every client.
+        with suppress(NotImplementedError):  # Python built for glibc before 2.26
+            return start(command, environment, setsid=True)
+        return start(command, environment)
     except OSError as error:
         raise StorageError(f"cannot start {command[0]} for {argument}: {error.strerror}") from None
 

@@ -41,6 +41,18 @@ def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monk
         assert not int(status["SigBlk"], 16) & 1 << (signal.SIGQUIT - 1)
 
 
+def test_starting_owner_is_never_in_the_application_process_group(tmp_path, monkeypatch):
+    try:
+        spawn.wait(os.posix_spawnp("true", ["true"], {}, setsid=True))
+    except NotImplementedError:
+        pytest.skip("this Python cannot spawn into a new session")
+    (tmp_path / "group.py").write_text("import os; print(os.getpgrp())")
+    monkeypatch.setattr(spawn, "BOOTSTRAP", str(tmp_path / "group.py"))
+    with (tmp_path / "output").open("w") as output:
+        spawn.wait(pid := spawn.start_detached("unused", "unused", output.fileno(), output.fileno()))
+    assert int((tmp_path / "output").read_text()) == pid
+
+
 def test_signalled_owner_serves_until_its_last_client_has_closed(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         [pid] = owner_pids(shared_path)
