@@ -12,6 +12,9 @@ import threading
 from telha_queue._green import yielding_library
 from telha_queue.errors import InvalidPath, StorageError, StoreClosed
 
+cdef enum:
+    MAX_IDLE = 32  # a burst of threads must not keep its descriptors
+
 
 cdef class ConnectionBase:
     """The attributes of a pooled connection."""
@@ -125,7 +128,7 @@ cdef ConnectionBase _acquire(PoolBase pool):
 cdef _release(PoolBase pool, ConnectionBase connection):
     with cython.critical_section(connection):
         connection.thread = None
-    if connection.channel is not None and connection.channel.is_usable:
+    if connection.channel is not None and connection.channel.is_usable and len(pool._idle) < MAX_IDLE:
         pool._push_idle(connection)
         if pool._is_closed:
             pool._discard_idle()

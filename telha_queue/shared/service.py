@@ -23,6 +23,7 @@ from typing import Any
 
 from telha_queue import __version__
 from telha_queue._arguments import blob
+from telha_queue._directory import DirectoryHandle
 from telha_queue._loop import Connection, Loop, Route
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue._unix_socket import SocketFile
@@ -54,6 +55,7 @@ class Service:
         max_connections: int | None = None,
     ) -> None:
         self._queue = queue
+        self._directory = DirectoryHandle(directory)
         self._file = SocketFile(os.path.join(directory, SOCKET_NAME))
         self._role = role
         self._max_connections = max_connections
@@ -73,12 +75,9 @@ class Service:
             self._loop = Loop(self._queue, self._routes(), self._offload, self._forget, _internal_error)
             resources.enter_context(self._loop.poller)
             self._file.remove()  # the caller holds the directory's lock
-            self._listener = resources.enter_context(self._file.listen())
-            self._listener.listen(socket.SOMAXCONN)
-            self._listener.setblocking(False)
+            self._listener = resources.enter_context(self._listen())
             self._wakeup = os.eventfd(0, os.EFD_CLOEXEC | os.EFD_NONBLOCK)
             resources.callback(self._close_wakeup)
-            self._loop.poller.register(self._listener, select.EPOLLIN)
             self._loop.poller.register(self._wakeup, select.EPOLLIN)
             thread = threading.Thread(target=self._run, name="telha-shared", daemon=True)
             thread.start()
@@ -89,15 +88,24 @@ class Service:
         thread, self._thread = self._thread, None
         if thread is not None:
             with self._resources:
-                with suppress(OSError):
-                    self._file.remove()
                 self._deadline = time.monotonic() + grace_secs
                 self._wake()
                 thread.join()
+                with suppress(OSError):
+                    self._file.remove()
 
     def clients(self) -> list[int]:
         """Return the sorted ids of the connected processes. Those in another PID namespace appear as 0."""
         return sorted(set(self._pids.copy().values()))
+
+    def _listen(self) -> socket.socket:
+        with ExitStack() as on_error:
+            listener = on_error.enter_context(self._file.listen())
+            listener.listen(socket.SOMAXCONN)
+            listener.setblocking(False)
+            self._loop.poller.register(listener, select.EPOLLIN)
+            on_error.pop_all()
+        return listener
 
     # The methods below run on the loop's thread.
 
@@ -119,7 +127,16 @@ class Service:
                 self._loop.poller.modify(self._listener, select.EPOLLIN)
             if time.monotonic() >= sweep_at:
                 self._loop.drop_stalled(STALL_SECS)
-                sweep_at = time.monotonic() + STALL_SECS / 4
+                self._restore_socket()
+                sweep_at = time.monotonic() + _TICK_MS / 2000
+
+    def _restore_socket(self) -> None:
+        """Listen again if the socket file was deleted. A background owner exits instead, and is replaced."""
+        if self._role == "server" and not os.path.lexists(self._directory.join(SOCKET_NAME)):
+            with suppress(OSError):  # tried again at the next tick
+                previous, self._listener = self._listener, self._listen()
+                self._loop.poller.unregister(previous)
+                previous.close()
 
     def _drain(self) -> None:
         self._loop.poller.unregister(self._listener)

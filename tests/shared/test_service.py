@@ -247,3 +247,15 @@ def test_accepting_resumes_after_descriptors_ran_out(connect, monkeypatch):
     monkeypatch.setattr(socket.socket, "accept", failing_accept)
     assert connect().call("clients", ()) == [os.getpid()]
     assert errors == []
+
+
+def test_server_restores_a_deleted_socket(monkeypatch, store, tmpfs_path):
+    monkeypatch.setattr(service_module, "_TICK_MS", 1)
+    path, restored = tmpfs_path / "queue", threading.Event()
+    with serving(store, path, role="server") as service:
+        listen = service._listen
+        service._listen = lambda: (listen(), restored.set())[0]
+        (path / SOCKET_NAME).unlink()
+        assert restored.wait(TIMEOUT_SECS)
+        with closing(dial(path)) as channel:
+            assert channel.call("clients", ()) == [os.getpid()]
