@@ -53,12 +53,12 @@ _INLINE_WRITES = {
 }
 _INLINE_READS = {
     *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
-    *("wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows"),
+    *("next_due_us", "wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows"),
 }
 _REPEATABLE = {
     *_INLINE_READS,
     *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
-    *("wait_ready", "wait_finished", "next_due_us", "archived_estimate"),
+    *("wait_ready", "wait_finished", "archived_estimate"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }
 PROPERTIES = ("failure", "recovered", "corrupt_rows")
