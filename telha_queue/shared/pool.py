@@ -20,7 +20,7 @@ from telha_queue._clock import GuardedClock
 from telha_queue._green import green_library, wait_for_socket, yielding_library
 from telha_queue._pool import ConnectionBase, PoolBase
 from telha_queue._process import reserve_standard_descriptors
-from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked
+from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked, TooBusy
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.protocol import Channel
 
@@ -197,11 +197,19 @@ class ConnectionPool(PoolBase):
         if not connection.probe_time:
             connection.probe_time = time.monotonic() + PROBE_SECS
         elif time.monotonic() > connection.probe_time:
-            self._dial(not connection.is_waiting).close()
+            self._probe(connection)
             connection.probe_time = 0.0
             return
         if green_library() or threading.get_ident() != threading.main_thread().ident:
             wait_for_socket(descriptor, is_writing, _IDLE_POLL_MS)
+
+    def _probe(self, connection: _Connection) -> None:
+        """Wait until the owner accepts a connection. A lack of descriptors at either end does not fail the call."""
+        try:
+            self._dial(not connection.is_waiting).close()
+        except JobError as error:
+            if type(error.__cause__ or error) not in (TooBusy, StorageError):
+                raise
 
 
 def _is_from_signal_handler(error: BaseException) -> bool:
