@@ -21,4 +21,7 @@ class ForkedClock(GuardedClock):
     __slots__ = ()
 
     def __call__(self) -> int:
-        raise StoreForked
+        raise StoreForked(
+            "this process was forked from one that had a queue open; a queue belongs to one process unless it is "
+            "opened with shared=True: open it that way, or run workers as threads"
+        )

@@ -204,7 +204,7 @@ class ServerUnreachable(StorageError):
 
 
 class StoreForked(StoreClosed):
-    """This process was forked from one that had a queue open. Open queues after fork, or start workers with spawn."""
+    """This process was forked from one that had a queue open. Use `shared=True`, or open queues after the fork."""
 
     def __init__(
         self,

@@ -125,9 +125,7 @@ class ChannelPool:
         if greeting.shared_socket and not green_library():  # a channel would block the other green threads
             with suppress(OSError, JobError):  # unreachable, full, another user's or of another protocol version
                 channel = greet(self._transport.connect_beside(os.fsdecode(greeting.shared_socket)))
-                if channel.greeting.instance == greeting.shared_instance and not getattr(
-                    channel.greeting, "is_full", False
-                ):
+                if channel.greeting.instance == greeting.shared_instance and not channel.greeting.is_full:
                     channel.source, channel.max_request_bytes = self._source, greeting.max_message_bytes
                     return _Connection(channel)
                 channel.close()

@@ -28,7 +28,7 @@ from telha_queue.shared.settings import Settings
 
 FILE_NAME = "telha.shared"
 LOG_NAME = "telha.messages"  # not *.log, the suffix of WAL files
-PATIENCE_SECS = 60.0
+TIMEOUT_SECS = 60.0
 FILE_MODE = 0o600
 _FLOCK = struct.Struct("hhqqi0q")  # struct flock: type, whence, start, length, pid
 _MIN_POLL_SECS = 0.002
@@ -181,21 +181,21 @@ class Poller:
         self._has_warned = False
         self._directory = directory
         self._start_time = time.monotonic()
-        self._deadline = self._start_time + PATIENCE_SECS
+        self._deadline = self._start_time + TIMEOUT_SECS
 
     def pause(self, sock: socket.socket | None = None) -> bool:
         """Sleep briefly, or until `sock` is readable, and return whether it is.
 
-        Raises ServerUnreachable after `PATIENCE_SECS` in which the owner was not `Lock.BUSY`.
+        Raises ServerUnreachable after `TIMEOUT_SECS` in which the owner was not `Lock.BUSY`.
         """
         self._check()
         now = time.monotonic()
         with ElectionFile.open(self._directory) as file:
             if file.is_locked(Lock.BUSY):
-                self._deadline = now + PATIENCE_SECS
+                self._deadline = now + TIMEOUT_SECS
         if now > self._deadline:
             raise ServerUnreachable(
-                f"the owner of {self._directory.path} has not responded for {PATIENCE_SECS:g} s; "
+                f"the owner of {self._directory.path} has not responded for {TIMEOUT_SECS:g} s; "
                 f"check whether the process named in {LOCK_NAME} is stopped, and read {LOG_NAME}"
             )
         if now - self._start_time > _WARNING_SECS and not self._has_warned:

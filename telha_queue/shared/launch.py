@@ -107,13 +107,13 @@ class Launcher:
                 try:
                     self._require_open()
                     if self._registration is None or not self._registration.is_current():
-                        self._shielded(self._register, poller)
+                        self._run_off_main_thread(self._register, poller)
                     if channel := _dial(self.directory, poller, new_socket, wait):
                         return self._accept(channel, poller)
-                    if self._shielded(self._start_owner, poller):
+                    if self._run_off_main_thread(self._start_owner, poller):
                         continue
                 except StoreLocked:  # an established client waits for an exclusive opener that came between two owners
-                    if not self._has_connected or time.monotonic() - start_time > election.PATIENCE_SECS:
+                    if not self._has_connected or time.monotonic() - start_time > election.TIMEOUT_SECS:
                         raise
                     time.sleep(_LOCKED_RETRY_SECS)
                 except _OwnerCrashed as crash:
@@ -133,7 +133,7 @@ class Launcher:
             self.close()  # again, in case this thread has registered since
             raise StoreClosed
 
-    def _shielded(self, step: Callable[[Poller], T], poller: Poller) -> T:
+    def _run_off_main_thread(self, step: Callable[[Poller], T], poller: Poller) -> T:
         """Run a locking step outside the main thread, where a signal handler that uses the queue would deadlock."""
         is_main = threading.get_ident() == threading.main_thread().ident
         if not (is_main and self._has_connected) or green_library() or sys.is_finalizing():
@@ -187,7 +187,7 @@ class Launcher:
                 election.stop_background_owner(file, poller)
             return new
         # An idle owner passes on no settings, or the result would depend on whether it had exited yet.
-        new = Record(to_settings(self.config), self._stated, os.geteuid(), _build(), self._has_connected)
+        new = Record(to_settings(self.config), self._stated, os.geteuid(), _installation_id(), self._has_connected)
         is_same = old is not None and (old.settings, old.uid, old.build) == (new.settings, new.uid, new.build)
         if (self._recovers or not is_same) and not file.is_in_use():
             election.stop_background_owner(file, poller)
@@ -197,7 +197,8 @@ class Launcher:
         if text := conflicts(self._stated, settings):
             raise ConfigError(
                 f"{self.directory.path} is already open with {text}; processes that share a queue need the same "
-                "settings: use those, state none to adopt them, or close the queue in every process first"
+                "settings: use those, adopt them by omitting config and the TELHA_JOBS_* variables, "
+                "or close the queue in every process first"
             )
 
     def _accept(self, channel: Channel, poller: Poller) -> Channel:
@@ -228,7 +229,7 @@ class Launcher:
             if file.is_locked(Lock.OWNER) or not file.try_lock(Lock.MUTEX) or not file.try_lock(Lock.OWNER):
                 return False
             record = file.read() or Record(to_settings(self.config), self._stated, os.geteuid(), "", True)
-            file.write(record._replace(build=_build(), had_owner=True))
+            file.write(record._replace(build=_installation_id(), had_owner=True))
             file.unlock(Lock.MUTEX)
             request = encode((record.settings, self._creates, self._recovers, record.had_owner))
             ours, theirs = map(stack.enter_context, socket.socketpair())
@@ -240,7 +241,7 @@ class Launcher:
             stack.callback(spawn.wait, parent)
             theirs.close()
             with suppress(ConnectionError):
-                ours.settimeout(election.PATIENCE_SECS)
+                ours.settimeout(election.TIMEOUT_SECS)
                 ours.sendall(request, socket.MSG_NOSIGNAL)
                 ours.shutdown(socket.SHUT_WR)
             output, _, report = _read_to_end(ours, poller).partition(REPORT_MARK)
@@ -338,7 +339,7 @@ def _read_to_end(sock: socket.socket, poller: Poller) -> bytes:
     return data
 
 
-def _build() -> str:
+def _installation_id() -> str:
     """Identify this installation. The result changes when the package is reinstalled."""
     try:
         return f"{spawn.BOOTSTRAP} {os.stat(spawn.BOOTSTRAP).st_ctime_ns}"

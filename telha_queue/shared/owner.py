@@ -186,7 +186,7 @@ class BackgroundOwner:
         if self._is_deleted():
             return "its files were deleted"
         if self._file.is_locked(Lock.STOP):
-            return "another process is taking over"
+            return "requested by another process"
         if self._has_clients():
             self._used_time = time.monotonic()
         elif time.monotonic() - self._used_time >= self._linger_secs and self._file.try_lock(Lock.MUTEX):

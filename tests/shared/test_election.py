@@ -90,7 +90,7 @@ def test_idle_owner_passes_on_no_settings(shared_path):
 def test_owner_of_another_installation_is_replaced_once_idle(shared_path, monkeypatch):
     with closing(Launcher(shared_path, FAST_CONFIG)) as old:
         pid = owner_of(old)
-        monkeypatch.setattr(launch, "_build", lambda: "upgraded")
+        monkeypatch.setattr(launch, "_installation_id", lambda: "upgraded")
         with closing(Launcher(shared_path, FAST_CONFIG)) as new:
             assert owner_of(new) == pid
     with closing(Launcher(shared_path, FAST_CONFIG)) as new:
@@ -192,7 +192,7 @@ def test_snapshot_contains_no_file_of_shared_mode(shared_path, tmp_path):
 
 
 def test_wait_has_no_limit_while_the_owner_recovers(shared_path, monkeypatch):
-    monkeypatch.setattr(election, "PATIENCE_SECS", 0)
+    monkeypatch.setattr(election, "TIMEOUT_SECS", 0)
     directory = election.open_directory(shared_path, create=True)
     poller = Poller(directory)
     with ElectionFile.open(directory) as file:
@@ -210,7 +210,7 @@ def test_stopped_owner_is_reported_and_close_ends_the_wait(shared_path, monkeypa
         with ElectionFile.open(launcher.directory) as stopped:
             assert stopped.try_lock(Lock.OWNER)
             with monkeypatch.context() as patch:
-                patch.setattr(election, "PATIENCE_SECS", 0)
+                patch.setattr(election, "TIMEOUT_SECS", 0)
                 with pytest.raises(ServerUnreachable, match="has not responded"):
                     launcher.connect()
             waiting = pool.submit(launcher.connect)

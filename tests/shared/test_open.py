@@ -162,7 +162,7 @@ def test_hung_owner_is_reported(queue, shared_path, monkeypatch):
     [pid] = owner_pids(shared_path)
     with monkeypatch.context() as patch:
         patch.setattr(pool, "PROBE_SECS", 0.01)
-        patch.setattr(election, "PATIENCE_SECS", 0.01)
+        patch.setattr(election, "TIMEOUT_SECS", 0.01)
         patch.setattr(launch, "_GREETING_SECS", 0.01)
         os.kill(pid, signal.SIGSTOP)
         with pytest.raises(ServerUnreachable) as caught:  # noqa: PT012

@@ -9,6 +9,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import errors
+from telha_queue._clock import ForkedClock
 from telha_queue.errors import JobError, StorageError, StoreForked, short_repr
 from telha_queue.job import JobSpec, Lease
 from telha_queue.scope import Scope
@@ -99,3 +100,8 @@ def test_short_repr_handles_any_value():
         (BrokenRepr(), "a BrokenRepr"),
     ):
         assert short_repr(value) == text
+
+
+def test_call_in_a_forked_child_suggests_shared_mode():
+    with pytest.raises(StoreForked, match="shared=True"):
+        ForkedClock()()
