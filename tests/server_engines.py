@@ -19,6 +19,7 @@ from typing import Any
 import grpc
 import trustme
 
+from telha_queue._wakeup_queue import WakeupQueue
 from telha_queue.client.address import ServerAddress
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
@@ -32,7 +33,6 @@ from telha_queue.server.grpc.listener import GrpcListener
 from telha_queue.server.session import Session
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.throughput import ThroughputCounter
-from telha_queue.server.wakeup_queue import WakeupQueue
 
 MESSAGE_BYTES = 32 * 1024 * 1024
 SYSTEM_CLOCK_TOLERANCE_US = 3600 * 1_000_000

@@ -46,10 +46,19 @@ class InProcessLauncher:
 
 
 class _ManualClockEngine(SharedEngine):
+    capabilities = SharedEngine.capabilities._replace(wakes_when_due=False)
+    """The owner does not see a manual clock advance until the next call."""
+
     def reap_expired(self, now_us: int) -> Any:
         """As the first call, this would exceed the limit on how far a client may advance the owner's clock."""
         self.launcher.queue._now_us.advance_to(now_us)
         return super().reap_expired(now_us)
+
+    def next_due_us(self, scope: bytes | None, kinds: Any, now_us: int) -> Any:
+        """Start the owner's clock before a wait on the system clock, so that it sees delayed jobs become due."""
+        if abs(now_us / 1_000_000 - time.time()) < 3600:
+            self.launcher.clock = lambda: time.time_ns() // 1000
+        return super().next_due_us(scope, kinds, now_us)
 
     def renewer(self) -> Any:
         """Start the owner's clock: native renewals carry no time, and only tests on the system clock make them."""

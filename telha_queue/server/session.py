@@ -14,6 +14,7 @@ from uuid import UUID
 from telha_queue import Outcomes
 from telha_queue._facade import LeaseToken
 from telha_queue._operations import OPERATIONS, Check, Operations
+from telha_queue._wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport, JobFilter
 from telha_queue.config import QueueConfig
 from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
@@ -26,7 +27,6 @@ from telha_queue.server.address import Exposure
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.throughput import ThroughputCounter
 from telha_queue.server.tokens import Tokens
-from telha_queue.server.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.transaction import Transaction
 
 P = ParamSpec("P")

@@ -32,6 +32,7 @@ from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy
 from telha_queue.queue import Queue
 from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
+from telha_queue.shared.waits import ClientWaits
 
 STALL_SECS = 60.0
 """A client that stops in the middle of a frame for this long is disconnected, which frees the frame's memory."""
@@ -72,6 +73,8 @@ class Service:
         """Start listening, replacing the socket of a previous owner. Raises OSError."""
         reserve_standard_descriptors()
         with ExitStack() as resources:
+            self._waits = ClientWaits(self._queue)
+            self._checks = checks_by_method(self._queue)
             self._loop = Loop(self._queue, self._routes(), self._offload, self._forget, _internal_error)
             resources.enter_context(self._loop.poller)
             self._file.remove()  # the caller holds the directory's lock
@@ -148,7 +151,7 @@ class Service:
                     self._loop.drop(connection)
             if not self._pids or time.monotonic() >= (self._deadline or 0):
                 return
-            self._queue.wake()
+            self._waits.close()
             self._step(_RETRY_MS)
 
     def _step(self, timeout_ms: int) -> list[int]:
@@ -190,16 +193,25 @@ class Service:
         greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
         connection = self._loop.add(sock)
         self._pids[connection] = pid
+        self._waits.add(pid, connection)
         self._loop.reply(connection, (True, tuple(greeting)))
 
     def _forget(self, connection: Connection) -> None:
-        del self._pids[connection]
+        self._waits.remove(self._pids.pop(connection), connection)
         if (inbox := self._inboxes.pop(connection, None)) is not None:
             inbox.put(None)
-        if connection.route is not None and "timeout_us" in METHODS[connection.route.name].parameters:
+        if connection.route is not None and connection.route.name == "wait_finished":
             self._queue.wake()  # ends the abandoned wait
 
-    def _offload(self, connection: Connection, *call: Any) -> None:
+    def _offload(self, connection: Connection, route: Route, *request: Any) -> None:
+        """Run a call in its connection's thread. `wake` comes here only because it must know its caller."""
+        pid, name = self._pids[connection], route.name
+        if name == "wake":
+            route = Route(name, (), partial(self._waits.wake, pid), True)
+            self._loop.reply(connection, self._loop.execute(route, *request))
+            return
+        if name == "wait_ready":
+            route = Route(name, self._checks[name], self._waits.prepare(pid, connection), False)
         inbox = self._inboxes.get(connection)
         if inbox is None:
             inbox = SimpleQueue()
@@ -210,7 +222,7 @@ class Service:
                 self._loop.reply(connection, (False, error))
                 return
             self._inboxes[connection] = inbox
-        inbox.put(call)
+        inbox.put((route, *request))
 
     # The methods below run on other threads.
 
@@ -236,10 +248,11 @@ class Service:
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
             **{name: partial(_call_if_valid, self._queue, name, rule) for name, rule in CALL_CHECKS.items()},
             "now_us": self._queue.now_us,
+            "ready_ticket": self._waits.ticket,
         }
         routes = [
-            Route(name, checks, functions.get(name), METHODS[name].is_inline)
-            for name, checks in checks_by_method(self._queue).items()
+            Route(name, checks, functions.get(name), METHODS[name].is_inline and name != "wake")
+            for name, checks in self._checks.items()
         ]
         routes.append(Route("clients", (), self.clients, True))
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)

@@ -15,3 +15,9 @@ TIME_MASK = (1 << TICKET_BITS - COUNTER_BITS) - 1
 def pack_ticket(counter: int, now_us: int) -> int:
     """Return the ticket for a change counter and the server's time, read in that order."""
     return (now_us // TIME_UNIT_US & TIME_MASK) << COUNTER_BITS | counter & COUNTER_MASK
+
+
+def unpack_time_us(ticket: int, now_us: int) -> int:
+    """Return the time, rounded down, of a ticket that was issued no later than `now_us`."""
+    now = now_us // TIME_UNIT_US
+    return (now - (now - (ticket >> COUNTER_BITS) & TIME_MASK)) * TIME_UNIT_US

@@ -109,7 +109,7 @@ class Poller:
     def on_capacity(self) -> None:
         """Poll again if a freed slot could admit a job that the current wait does not cover.
 
-        A needless wakeup is expensive on a shared queue, where it ends the waits of every process.
+        A needless wakeup is expensive on a shared queue, where it takes several calls to the owner.
         """
         if not self._awaits_any_job:
             self.wake()

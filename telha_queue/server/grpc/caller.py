@@ -7,12 +7,12 @@ from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, nullcontext
 from typing import Any, NamedTuple
 
+from telha_queue._wakeup_queue import always_connected
 from telha_queue.errors import StorageError
 from telha_queue.job import KindArgument
 from telha_queue.scope import Scope
 from telha_queue.server.grpc.requests import arguments
 from telha_queue.server.session import Session
-from telha_queue.server.wakeup_queue import always_connected
 
 MAX_WAIT_SECS = 60
 SHUTDOWN_POLL_SECS = 1

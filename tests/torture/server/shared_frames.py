@@ -7,6 +7,7 @@ jobs are valid afterwards. `snapshot` is left out, because a mutated path could 
 from __future__ import annotations
 
 import random
+import struct
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -52,6 +53,9 @@ def serving(queue: Queue, directory: Path, **options: Any) -> Iterator[Service]:
 
 def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ...]:
     job_id = lease.job_id.bytes
+    if method == "renew":  # two leases in the format of ext/keeper/packed_renewals.hpp, with and without a scope
+        packed = struct.pack("=32s16sQI", SCOPE.key, job_id, lease.lease_generation, len(b"worker")) + b"worker"
+        return (b"\1" + packed + b"\0" + packed,)
     plain = NewJob("kind", b"payload", 7, None, None, None)
     full = NewJob("kind", b"", 7, now_us, job_id.hex(), 3, ("a", "b"), now_us + 10**9, (job_id.hex(), 2, 3), job_id, 1)
     failure = FailureInfo("error", True, 5, Cause.ERROR)
@@ -88,6 +92,8 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
 
 
 def mutate_value(value: Any, rng: random.Random) -> Any:
+    if isinstance(value, bytes) and value and rng.random() < 0.5:  # keeps the frame valid around a packed argument
+        return rng.choice((mutate_bytes(value, rng), value[: rng.randrange(len(value))], value * 500, value * 501))
     if not isinstance(value, (tuple, list)) or not value or rng.random() < 0.1:
         return rng.choice(ODD_VALUES)
     if isinstance(value, list) and rng.random() < 0.3:
@@ -106,7 +112,7 @@ def mutate_bytes(body: bytes, rng: random.Random) -> bytes:
 
 def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
     methods = [name for name in METHODS if name not in ("snapshot", "reopen")]
-    methods += ["enqueue", "enqueue_many", "transact"] * 8
+    methods += ["enqueue", "enqueue_many", "transact", "renew"] * 8
     counters: Counter[str] = Counter()
     failures = []
     with Queue.open(directory, CONFIG) as queue, serving(queue, directory), closing(dial(directory)) as bystander:

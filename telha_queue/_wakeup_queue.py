@@ -19,7 +19,7 @@ from telha_queue._waiting import ticket_time_us
 from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.wire.tickets import COUNTER_BITS, COUNTER_MASK, TIME_MASK, TIME_UNIT_US, pack_ticket
+from telha_queue.wire.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
 
 _ROUND_SECS = 0.02
 """How long woken waiters get to lease the ready jobs before more are woken."""
@@ -35,20 +35,21 @@ def always_connected() -> bool:
 
 def _may_have_missed(ticket: int, queue_ticket: int, since_us: int) -> bool:
     """Return whether the poll made with `ticket` could have missed a job that has been ready since `since_us`."""
-    now = ticket_time_us(queue_ticket) // TIME_UNIT_US
-    poll_time = now - (now - (ticket >> COUNTER_BITS) & TIME_MASK)
-    return bool((ticket ^ queue_ticket) & COUNTER_MASK) or since_us > poll_time * TIME_UNIT_US
+    poll_us = unpack_time_us(ticket, ticket_time_us(queue_ticket))
+    return bool((ticket ^ queue_ticket) & COUNTER_MASK) or since_us > poll_us
 
 
-class _Waiter:
-    """One blocked caller."""
+class Waiter:
+    """One blocked call. Not reusable."""
 
-    def __init__(self, ticket: int, is_connected: Callable[[], bool]) -> None:
-        self.ticket = ticket
+    def __init__(self, is_connected: Callable[[], bool] = always_connected) -> None:
+        self.ticket = 0
+        self.group: _WaitGroup | None = None
+        self.is_cancelled = False
         self.is_connected = is_connected
         self.wakeup = threading.Event()
         self.is_leader = False
-        """True if woken to take over as leader, False if woken to poll."""
+        """Distinguishes a waiter that is woken to take over as leader from one that is woken to poll."""
 
 
 class _WaitGroup:
@@ -57,7 +58,7 @@ class _WaitGroup:
     def __init__(self) -> None:
         self.users = 0
         self.has_leader = False
-        self.followers: deque[_Waiter] = deque()
+        self.followers: deque[Waiter] = deque()
         self.queue_ticket = 0
         """The queue's ticket, taken just before the leader's latest check."""
         self.since_us: int | None = None
@@ -95,19 +96,36 @@ class WakeupQueue:
         A caller is not woken for jobs that were already ready when it took `ticket`. A disconnected caller does not use
         up a wakeup. Raises StoreClosed.
         """
+        return self.wait_as(Waiter(is_connected), scope, kinds, ticket, wait_secs)
+
+    def wait_as(self, waiter: Waiter, scope: Scope | None, kinds: KindArgument, ticket: int, wait_secs: float) -> bool:
+        """Like `wait`, with a waiter that another thread can `cancel`."""
         deadline = time.monotonic() + wait_secs
-        with self._group(scope, kinds) as group:
-            waiter = _Waiter(ticket, is_connected)
+        waiter.ticket = ticket
+        with self._group(waiter, scope, kinds) as group:
             if not self._join(group, waiter):
                 if not waiter.wakeup.wait(wait_secs) and self._leave(group, waiter):
                     return False
                 if not waiter.is_leader:
-                    return is_connected() and not self._is_closed
+                    return waiter.is_connected() and not self._is_ended(waiter)
                 waiter.wakeup.clear()
             try:
-                return self._watch(group, waiter, scope, kinds, deadline) and is_connected()
+                return self._watch(group, waiter, scope, kinds, deadline) and waiter.is_connected()
             finally:
                 self._promote_next(group)
+
+    def cancel(self, waiter: Waiter) -> None:
+        """End one wait, even if it has not begun. No other wait returns as a result."""
+        with self._lock:
+            waiter.is_cancelled = True
+            if waiter.group is None:
+                return
+            if waiter in waiter.group.followers:
+                waiter.group.followers.remove(waiter)
+                waiter.wakeup.set()
+            is_watching = waiter.is_leader and not waiter.wakeup.is_set()
+        if is_watching:
+            self._queue.wake()
 
     def close(self) -> None:
         """Wake all waiters and make later waits return immediately."""
@@ -118,31 +136,38 @@ class WakeupQueue:
                     group.followers.popleft().wakeup.set()
         self._queue.wake()
 
+    def _is_ended(self, waiter: Waiter) -> bool:
+        return self._is_closed or waiter.is_cancelled
+
     @contextmanager
-    def _group(self, scope: Scope | None, kinds: KindArgument) -> Iterator[_WaitGroup]:
+    def _group(self, waiter: Waiter, scope: Scope | None, kinds: KindArgument) -> Iterator[_WaitGroup]:
         """Use the group for this scope and kind filter. A group exists only while it is in use."""
         key = scope and scope.key, check.kind_filter(kinds)  # distinguishes exact kinds from prefixes
         with self._lock:
-            group = self._groups.setdefault(key, _WaitGroup())
+            group = waiter.group = self._groups.setdefault(key, _WaitGroup())
             group.users += 1
         try:
             yield group
         finally:
             with self._lock:
+                waiter.group = None
                 group.users -= 1
                 if not group.users:
                     del self._groups[key]
 
-    def _join(self, group: _WaitGroup, waiter: _Waiter) -> bool:
+    def _join(self, group: _WaitGroup, waiter: Waiter) -> bool:
         """Become the leader and return True, or queue up behind the current leader and return False."""
         with self._lock:
-            if group.has_leader and not self._is_closed:
+            if self._is_ended(waiter):
+                waiter.wakeup.set()
+                return False
+            if group.has_leader:
                 group.followers.append(waiter)
                 return False
-            group.has_leader = True
+            group.has_leader = waiter.is_leader = True
             return True
 
-    def _leave(self, group: _WaitGroup, waiter: _Waiter) -> bool:
+    def _leave(self, group: _WaitGroup, waiter: Waiter) -> bool:
         """Remove a waiter that timed out. Returns False if it was woken in the meantime."""
         with self._lock:
             if waiter.wakeup.is_set():
@@ -151,11 +176,11 @@ class WakeupQueue:
             return True
 
     def _watch(
-        self, group: _WaitGroup, leader: _Waiter, scope: Scope | None, kinds: KindArgument, deadline: float
+        self, group: _WaitGroup, leader: Waiter, scope: Scope | None, kinds: KindArgument, deadline: float
     ) -> bool:
         """Wake waiters as jobs become ready. Returns True when the leader itself is woken, False on timeout."""
         poll_secs = _MIN_POLL_SECS
-        while not self._is_closed and (remaining_secs := deadline - time.monotonic()) > 0:
+        while not self._is_ended(leader) and (remaining_secs := deadline - time.monotonic()) > 0:
             if group.since_us is None:
                 self._queue.wait_ready(scope, kinds, group.queue_ticket, remaining_secs)
             else:  # wait_ready returns immediately while a job is ready, so poll until it is leased
@@ -175,11 +200,11 @@ class WakeupQueue:
                 return True
         return False
 
-    def _wake(self, group: _WaitGroup, leader: _Waiter, count: int) -> None:
+    def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:
         """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""
         group.round_deadline = time.monotonic() + _ROUND_SECS
         with self._lock:
-            skipped: list[_Waiter] = []
+            skipped: list[Waiter] = []
             group.followers.appendleft(leader)
             while count and group.followers:
                 waiter = group.followers.popleft()
