@@ -80,6 +80,8 @@ cdef class GuardedClock:
 
     def advance_to(self, int64_t at_us):
         """Advance the clock to at least `at_us`, a trusted timestamp, and return the current time."""
+        if self._clock is None:
+            self.read_us()  # otherwise the time since the last reading would be added to at_us
         with cython.critical_section(self):
             self._c.advance_time(at_us)
         return self()

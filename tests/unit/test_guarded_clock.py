@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import signal
+import threading
 import time
 
 import pytest
@@ -137,3 +138,12 @@ def test_queue_rejects_wrong_engine_or_config_type(tmp_path):
         with pytest.raises(TypeError, match=f"config must be a QueueConfig, not {type(config).__name__}"):
             Queue.open(directory, config)
         assert not directory.exists()
+
+
+def test_advance_to_does_not_add_idle_time():
+    guarded = GuardedClock()
+    threading.Event().wait(0.02)
+    target_us = time.time_ns() // 1000 + 10**9
+    started_ns = time.monotonic_ns()
+    now_us = guarded.advance_to(target_us)
+    assert target_us <= now_us <= target_us + (time.monotonic_ns() - started_ns) // 1000 + 1
