@@ -319,10 +319,11 @@ class Keeper {
 
   // Returns the current queue time.
   int64_t now() noexcept {
+    const int64_t seen_us = renewer_.seen_us(renewer_.store);
     int64_t wall_us = 0, monotonic_ns = 0;
     read_system_clocks(&wall_us, &monotonic_ns);
-    time_.advance_time(renewer_.seen_us(renewer_.store));
-    return time_.at(wall_us, monotonic_ns);
+    time_.at(wall_us, monotonic_ns);  // first, because the store's time already includes the time that has elapsed
+    return time_.advance_time(seen_us);
   }
 
   // Returns the time until the hold must be renewed or stopped.

@@ -260,3 +260,13 @@ def test_unreferenced_hold_is_renewed_and_reported(queue, lease_jobs):
     queue.release(lease)
     [hold] = keeper.wait(TIMEOUT_SECS)
     assert hold.over == "lost"
+
+
+def test_idle_keeper_does_not_advance_queue_time(queue, lease_jobs):
+    keeper = queue.keeper()
+    threading.Event().wait(0.5)
+    [lease] = lease_jobs(1, ttl_secs=0.05)
+    [hold] = keeper.hold([lease])
+    wait_for_renewal(queue, lease)
+    assert hold.over is None
+    assert queue.find(lease.job_id).lease_deadline - queue.now_us() < 2 * 50_000
