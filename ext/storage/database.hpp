@@ -79,23 +79,6 @@ class BackgroundErrors : public rocksdb::EventListener {
   WriteFailure* failure_ = nullptr;
 };
 
-// Writes a batch, waiting out write stalls. If a background error is pending during a stall, writes nothing and returns
-// that error. A plain DB::Write would block indefinitely once the memtables are full and a flush has no disk space.
-inline rocksdb::Status write_or_fail_on_stall(rocksdb::DB* db, const BackgroundErrors& background, bool sync,
-                                              rocksdb::WriteBatch* batch) noexcept {
-  rocksdb::WriteOptions options;
-  options.sync = sync;
-  options.no_slowdown = true;
-  for (;;) {
-    rocksdb::Status status = db->Write(options, batch);
-    if (status.ok()) return status;
-    if (!status.IsIncomplete()) return background.cause_of(std::move(status));
-    rocksdb::Status error = background.error();
-    if (!error.ok()) return error;
-    std::this_thread::sleep_for(std::chrono::milliseconds(1));
-  }
-}
-
 // The loss that an operator accepted by opening a damaged store for recovery.
 struct DataLoss {
   std::string damage;             // empty if nothing was lost
@@ -195,9 +178,17 @@ class Database {
     return status;
   }
 
-  // See write_or_fail_on_stall().
+  // Writes a batch, waiting out write stalls. If a background error is pending during a stall, writes nothing and
+  // returns that error. A plain DB::Write would block indefinitely once the memtables are full and a flush has no disk
+  // space.
   rocksdb::Status write(bool sync, rocksdb::WriteBatch* batch) const noexcept {
-    return write_or_fail_on_stall(db_.get(), *background_errors_, sync, batch);
+    rocksdb::WriteOptions options;
+    options.sync = sync;
+    options.no_slowdown = true;
+    rocksdb::Status status = db_->Write(options, batch);
+    if (status.IsIncomplete()) status = retry_stalled_write(options, batch);
+    if (status.ok()) return status;
+    return background_errors_->cause_of(std::move(status));
   }
 
   rocksdb::DB* db() const noexcept { return db_.get(); }
@@ -214,6 +205,25 @@ class Database {
 
  private:
   static constexpr int kCacheShardBits = 2;  // few shards: there are few threads, and a shard must fit large blocks
+
+  // While compaction is behind, RocksDB limits the write rate and charges refused writes against that limit too.
+  // Retrying faster than the limit would block every write until compaction caught up. Writers therefore retry one at a
+  // time, after long enough to pay for both the refused attempt and the next.
+  [[gnu::cold, gnu::noinline]] rocksdb::Status retry_stalled_write(const rocksdb::WriteOptions& options,
+                                                                   rocksdb::WriteBatch* batch) const noexcept {
+    using Clock = std::chrono::steady_clock;
+    std::lock_guard lock(stall_mutex_);
+    for (auto refused_at = Clock::now();;) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(1));
+      if (rocksdb::Status error = background_errors_->error(); !error.ok()) return error;
+      uint64_t bytes_per_sec = 0;  // 0: no limit
+      (void)db_->GetIntProperty(rocksdb::DB::Properties::kActualDelayedWriteRate, &bytes_per_sec);
+      const auto waited_ms = static_cast<uint64_t>((Clock::now() - refused_at) / std::chrono::milliseconds(1));
+      if (bytes_per_sec != 0 && waited_ms * bytes_per_sec / 1000 < 2 * batch->GetDataSize()) continue;
+      if (rocksdb::Status status = db_->Write(options, batch); !status.IsIncomplete()) return status;
+      refused_at = Clock::now();
+    }
+  }
 
   // Opens only the metadata column family, read-only. This is fast because WAL replay skips the rows of the others.
   static rocksdb::Status read_format_row(rocksdb::DBOptions options, const Settings& settings,
@@ -291,7 +301,8 @@ class Database {
     // Keep every SST file open. With a limit, RocksDB 7.8 reopens files during a scan, and if descriptors run out it
     // ends the scan early with an OK status, silently skipping rows.
     options.max_open_files = -1;
-    options.wal_bytes_per_sync = 1 << 20;  // start writeback early to keep WAL fsyncs short
+    options.wal_bytes_per_sync = 1 << 20;    // start writeback early to keep WAL fsyncs short
+    options.delayed_write_rate = 128 << 20;  // initial limit in a stall; RocksDB lowers it until compaction keeps up
     options.max_total_wal_size = 4 * settings.memtable_bytes;
     return options;
   }
@@ -327,6 +338,7 @@ class Database {
   OptionsOverride options_override_;
   WalGapFilter gap_filter_;
   std::shared_ptr<BackgroundErrors> background_errors_;  // replaced on every open
+  mutable std::mutex stall_mutex_;
   SyncedFiles synced_files_;
   std::unique_ptr<rocksdb::Env> env_ = rocksdb::NewCompositeEnv(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;
