@@ -256,7 +256,7 @@ cdef class Store:
         cdef NewJobView c_job
         cdef List[Outcome] out
         read_new_job(job, &c_job)
-        _enqueue(self._c, scope, &c_job, 1, True, now_us, &out)
+        _enqueue(self, scope, &c_job, 1, True, now_us, &out)
         return record_of_outcome(out.at(0), self)
 
     def enqueue_many(self, bytes scope not None, jobs not None, bint atomic, int64_t now_us):
@@ -265,7 +265,7 @@ cdef class Store:
         c_jobs.reserve(len(jobs))
         for job in jobs:
             read_new_job(job, c_jobs.add())
-        _enqueue(self._c, scope, c_jobs.at(0), c_jobs.size(), atomic, now_us, &out)
+        _enqueue(self, scope, c_jobs.at(0), c_jobs.size(), atomic, now_us, &out)
         return outcomes_of(&out, None, self)
 
     def lease_next(self, bytes scope, tuple kinds, str worker_id not None, int64_t ttl_us, int64_t now_us):
@@ -562,6 +562,7 @@ cdef class Store:
         transaction.puts, transaction.puts_count = c_puts.data(), c_puts.size()
         transaction.atomic = True
         with nogil:
+            self._retention.throttle.admit(c_jobs.size())
             self._c.acquire_turn()
             status = transact(self._c, &transaction, now_us, &updates_out, &groups_out)
             release_dependents(self._c, now_us)
@@ -835,6 +836,10 @@ cdef class Store:
         raise_for(&markers_status)
         return reap_report_of(&counts, &retention, [record_of(dead.at(i)[0], self) for i in range(dead.size())])
 
+    def is_retention_behind(self):
+        """Whether the last reaper pass stopped at its limits, with finished jobs left to scan."""
+        return self._retention.is_behind()
+
     def check_rows(self, bint is_repairing):
         """Run fsck on everything except scope names. See `Engine.fsck`."""
         from telha_queue.reports import FindingKind, FsckReport
@@ -903,11 +908,13 @@ cdef class Store:
 
 
 cdef inline int _enqueue(
-    CoreStore* store, bytes scope, const NewJobView* jobs, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
+    Store owner, bytes scope, const NewJobView* jobs, size_t n, bint atomic, int64_t now_us, List[Outcome]* out
 ) except -1:
+    cdef CoreStore* store = owner._c
     cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
     cdef Status status
     with nogil:
+        owner._retention.throttle.admit(n)
         store.acquire_turn()
         if any_has_constraints(jobs, n):
             status = enqueue_constrained(store, c_scope, jobs, n, atomic, now_us, out)

@@ -716,7 +716,7 @@ class Queue(QueueBase):
         thread runs only its first pass and those that `run_now` requests.
         """
         # After an owner's death, a client's timer could reclaim leases before their holders have reconnected.
-        reaper = Reaper(self, MAX_SECS if self._is_shared else self._config.reaper_interval_secs)
+        reaper = self._new_reaper(MAX_SECS if self._is_shared else self._config.reaper_interval_secs)
         with self._reaper_lock:
             if self._reaper is not None:
                 return self._reaper
@@ -727,6 +727,10 @@ class Queue(QueueBase):
                 self._reaper = None
                 raise
             return reaper
+
+    def _new_reaper(self, interval_secs: float) -> Reaper:
+        # Only the RocksDB engine can report a backlog.
+        return Reaper(self, interval_secs, is_behind=getattr(self._engine, "is_retention_behind", None))
 
     def reap_expired(self, now_us: int | None = None) -> ReapReport:
         """Run one reaper pass.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 import threading
-import time
 from collections.abc import Callable
 from typing import Protocol
 
@@ -14,6 +13,8 @@ from telha_queue.job import ReapReport
 log = logging.getLogger("telha_queue.reaper")
 BUSY_JOBS = 1_000
 """A pass that archives or purges this many jobs has probably left a backlog."""
+_BACKLOG_PAUSE_SECS = 0.001  # lets another caller of `reap_expired` take the engine's lock
+_BUSY_PAUSE_SECS = 1.0  # after a scan that changed BUSY_JOBS jobs; frequent short scans keep throughput level
 
 
 class Reapable(Protocol):
@@ -25,9 +26,9 @@ class Reapable(Protocol):
 class Reaper:
     """Runs `reap_expired` on all scopes once per interval, until it is stopped or the queue is closed.
 
-    A pass archives and purges a bounded number of jobs. If it probably left a backlog, the reaper pauses only for as
-    long as that pass took. Each job marked dead is logged as a warning. A failed pass is logged, and the next one runs
-    on schedule.
+    A pass archives and purges a bounded number of jobs. While `is_behind` reports a backlog, passes follow each other
+    without waiting for the interval. Without `is_behind`, a pass that changes `BUSY_JOBS` jobs implies a backlog. Each
+    job marked dead is logged as a warning. A failed pass is logged, and the next one runs on schedule.
 
     To avoid sleeping in tests, request a pass with `run_now` and wait for it with `wait_pass`. `on_pass` is called with
     the report or exception of each pass.
@@ -38,10 +39,14 @@ class Reaper:
         queue: Reapable,
         interval_secs: float,
         on_pass: Callable[[ReapReport | Exception], None] | None = None,
+        *,
+        is_behind: Callable[[], bool] | None = None,
     ) -> None:
         self._queue = queue
         self._interval_secs = interval_secs
         self._on_pass = on_pass
+        self._is_behind = is_behind
+        self._changed_in_scan = 0
         # Callers take this lock only if the thread is alive: a forked child may have inherited it locked.
         self._condition = threading.Condition()
         self._passes = 0
@@ -104,13 +109,10 @@ class Reaper:
                     return
                 self._is_requested = False
                 self._is_in_pass = True
-            start_time = time.monotonic()
             outcome = self._reap()
             if isinstance(outcome, StoreClosed):
                 return
-            pause_secs = self._interval_secs
-            if isinstance(outcome, ReapReport) and outcome.archived + outcome.purged >= BUSY_JOBS:
-                pause_secs = min(pause_secs, time.monotonic() - start_time)
+            pause_secs = self._pause_secs_after(outcome)
             if self._on_pass is not None:
                 try:
                     self._on_pass(outcome)
@@ -120,6 +122,18 @@ class Reaper:
                 self._passes += 1
                 self._is_in_pass = False
                 self._condition.notify_all()
+
+    def _pause_secs_after(self, outcome: ReapReport | Exception) -> float:
+        if isinstance(outcome, Exception):
+            return self._interval_secs
+        changed = outcome.archived + outcome.purged
+        if self._is_behind is None:
+            return _BACKLOG_PAUSE_SECS if changed >= BUSY_JOBS else self._interval_secs
+        self._changed_in_scan += changed
+        if self._is_behind():
+            return _BACKLOG_PAUSE_SECS
+        changed, self._changed_in_scan = self._changed_in_scan, 0
+        return min(self._interval_secs, _BUSY_PAUSE_SECS) if changed >= BUSY_JOBS else self._interval_secs
 
     def _reap(self) -> ReapReport | Exception:
         try:

@@ -7,6 +7,7 @@
 #include <limits>
 #include <string>
 
+#include "ops/enqueue_throttle.hpp"
 #include "record/record.hpp"
 
 namespace telha {
@@ -67,6 +68,19 @@ class RetentionScan {
 struct Retention {
   RetentionScan live;
   RetentionScan archived;
+  EnqueueThrottle throttle;
+
+  // Requires the reaper mutex.
+  void end_pass() noexcept {
+    throttle.suspend();
+    is_behind_.store(!live.resume_key.empty() || !archived.resume_key.empty());
+  }
+
+  // Whether the last pass reached its limits before the end of a round. Thread-safe.
+  bool is_behind() const noexcept { return is_behind_.load(); }
+
+ private:
+  std::atomic<bool> is_behind_{false};
 };
 
 // A finished job that was old enough to archive or purge when scanned.

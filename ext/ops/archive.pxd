@@ -3,6 +3,7 @@
 A retention pass stays out of the way of leases: it reads a bounded number of finished jobs, resuming where the last
 pass stopped, and holds job locks for one write at a time. Rows of one state and priority are sorted by created_at, and
 a job finishes after it is created, so the scan leaves each priority at the first job that is too recent.
+Enqueues that outpace a pass are throttled (see enqueue_throttle.hpp).
 """
 
 from libc.stdint cimport int64_t, uint64_t
@@ -47,10 +48,17 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
         void end(int64_t age_us) noexcept
         void reset() noexcept
 
+    cdef cppclass EnqueueThrottle:
+        void grant(int64_t jobs) noexcept
+        void admit(int64_t jobs) noexcept
+
     cdef cppclass Retention:
         Retention() noexcept
         RetentionScan live
         RetentionScan archived
+        EnqueueThrottle throttle
+        void end_pass() noexcept
+        bint is_behind() noexcept
 
     cdef cppclass DueJob:
         string key
@@ -79,6 +87,7 @@ cdef struct RetentionCounts:
 cdef struct RetentionPass:
     ColumnFamily family
     RetentionScan* scan
+    EnqueueThrottle* throttle
     int64_t now_us
     size_t rows_left
     size_t jobs_left
@@ -104,6 +113,7 @@ cdef inline Status apply_retention(
         status = _run_pass(store, retention, JOBS, archive_us if archive_us > 0 else purge_us, now_us, counts)
     if status.ok() and purge_us > 0 and retention.archived.begin_if_due(now_us):
         status = _run_pass(store, retention, ARCHIVE, NEVER, now_us, counts)
+    retention.end_pass()
     lock.unlock()
     return status
 
@@ -121,6 +131,7 @@ cdef inline Status _run_pass(
     cdef Status status
     run.family = family
     run.scan = &retention.live if family == JOBS else &retention.archived
+    run.throttle = &retention.throttle
     run.now_us = now_us
     run.rows_left = MAX_ROWS_READ
     run.jobs_left = MAX_JOBS_CHANGED
@@ -167,7 +178,15 @@ cdef inline Status _scan_prefix(Store* store, RetentionPass* run, const char* pr
         status = _read_due(store, run, prefix, size, &due, &is_exhausted)
         if status.ok() and due.size() > 0:
             status = _process_batch(store, run, &due)
+            run.throttle.grant(_enqueues_allowed(store, due.size()))
     return status
+
+
+cdef inline size_t _enqueues_allowed(Store* store, size_t jobs_changed) noexcept nogil:
+    """Allow two new jobs for every three removed. A job that is archived and later purged is changed twice."""
+    if store.settings.archive_after_us > 0 and store.settings.purge_after_us > 0:
+        return (jobs_changed + 2) // 3
+    return (2 * jobs_changed + 2) // 3
 
 
 cdef inline Status _read_due(
@@ -269,9 +288,7 @@ cdef inline Status _process_batch(Store* store, RetentionPass* run, List[DueJob]
     lock = MutexLock(store.mutex)
     store.locks.acquire_all(lock, ids.items())
     lock.unlock()
-    for i in range(due.size()):
-        if status.ok():
-            status = _process_one(store, run, due.at(i), batch, &batch_counts)
+    status = _process_locked(store, run, due, batch, &batch_counts)
     if batch_counts.purged > 0:
         put_clock(store, batch)
     status = commit_and_unlock(store, batch, &ids, &no_outcomes, status)
@@ -281,19 +298,36 @@ cdef inline Status _process_batch(Store* store, RetentionPass* run, List[DueJob]
     return status
 
 
-cdef inline Status _process_one(
-    Store* store, RetentionPass* run, const DueJob* due, WriteBatch* batch, RetentionCounts* batch_counts
+cdef inline Status _process_locked(
+    Store* store, RetentionPass* run, List[DueJob]* due, WriteBatch* batch, RetentionCounts* batch_counts
 ) noexcept nogil:
-    cdef PinnableSlice value
+    """Reread and stage the jobs. Most are adjacent, so one cursor is much cheaper than a lookup for each."""
+    cdef Cursor cursor
+    cdef size_t i
+    cdef Status status
+    cursor.set_source(run.family, NULL)
+    cursor.open_at(store, NULL, 0, due.at(0).key.data(), KEY_BYTES)
+    for i in range(due.size()):
+        if cursor.valid() and cursor.key().compare(slice_of(due.at(i).key)) < 0:
+            cursor.next()
+        if cursor.valid() and cursor.key().compare(slice_of(due.at(i).key)) < 0:
+            cursor.seek(due.at(i).key.data(), KEY_BYTES)
+        if cursor.valid() and cursor.key().compare(slice_of(due.at(i).key)) == 0:  # else moved or deleted meanwhile
+            status = _process_one(store, run, due.at(i), bytes_of(cursor.value()), batch, batch_counts)
+            if not status.ok():
+                return status
+    return cursor.status()
+
+
+cdef inline Status _process_one(
+    Store* store, RetentionPass* run, const DueJob* due, Bytes value, WriteBatch* batch, RetentionCounts* batch_counts
+) noexcept nogil:
     cdef RecordView job
     cdef Row row
-    cdef Status status = get_value(store, run.family, Slice(due.key.data(), KEY_BYTES), &value)
-    if not status.ok():
-        return Status() if status.code == CODE_NOT_FOUND else status  # moved or deleted since the scan
     if run.family == ARCHIVE:
-        row = archived_row_of(due.key.data(), bytes_of(value))
+        row = archived_row_of(due.key.data(), value)
     else:
-        row = row_of(due.key.data(), bytes_of(value))
+        row = row_of(due.key.data(), value)
     if not decode_row(row.key(), row.value(), &job).ok() or not _is_due(store, run, &job):
         return Status()
     if _should_purge(store, &job, run.now_us):

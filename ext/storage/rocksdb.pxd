@@ -12,6 +12,7 @@ cdef extern from "rocksdb/slice.h" namespace "rocksdb" nogil:
         Slice(const char* data, size_t size) noexcept
         const char* data() noexcept
         size_t size() noexcept
+        int compare(const Slice& other) noexcept
 
     cdef cppclass PinnableSlice(Slice):
         PinnableSlice() noexcept

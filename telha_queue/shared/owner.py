@@ -205,7 +205,7 @@ class BackgroundOwner:
         """Reap only for active clients. A passive one may have started this owner with other retry limits."""
         is_wanted = self._file.is_locked(Lock.CLIENTS) and not self._queue.reap_delay_secs()
         if is_wanted and self._reaper is None:
-            self._reaper = Reaper(self._queue, self._queue.config.reaper_interval_secs)
+            self._reaper = self._queue._new_reaper(self._queue.config.reaper_interval_secs)
             self._reaper.start()
         elif not is_wanted and self._reaper is not None:
             self._reaper.stop()

@@ -113,6 +113,32 @@ def test_retention_pass_is_bounded_and_resumes(path, clock):
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
+def test_reaper_continues_after_pass_that_finds_nothing_due(path, clock):
+    with Queue.open(path, RETENTION_CONFIG.replace(reaper_interval_secs=3600), clock) as queue:
+        first_scope, last_scope = sorted((ACME, GLOBEX), key=lambda scope: scope.key)
+        due_job = make_dead_job(queue, last_scope)
+        for _ in range(41):  # more rows than one pass reads, created long before they finish
+            queue.enqueue_many(first_scope, [JobSpec("x")] * 500)
+        clock.advance(secs=60)
+        while leases := queue.lease_many(first_scope, 500, worker_id="w"):
+            queue.complete_many(leases)
+        assert queue.start_reaper().wait_pass(beyond=1, timeout_secs=20)
+        assert queue.list(archived=True) == [due_job]
+        assert not queue._engine.is_retention_behind()
+
+
+def test_retention_skips_recent_jobs_between_due_ones(path, clock):
+    with Queue.open(path, RETENTION_CONFIG, clock) as queue:
+        queue.enqueue_many(ACME, [JobSpec("x")] * 9)
+        leases = queue.lease_many(ACME, 9, worker_id="w")
+        due_jobs = [queue.complete(leases[i]) for i in (0, 1, 3, 7)]
+        clock.advance(secs=1)
+        recent_jobs = [queue.complete(leases[i]) for i in (2, 4, 5, 6, 8)]
+        clock.advance(secs=59)
+        assert queue.reap_expired().archived == 4
+        assert (queue.list(archived=True), queue.list()) == (due_jobs, recent_jobs)
+
+
 def test_purge_leaves_corrupt_row(path, clock, ldb):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         first, second = make_dead_job(queue), make_dead_job(queue)

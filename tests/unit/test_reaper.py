@@ -113,3 +113,9 @@ def test_archive_backlog_triggers_early_pass(start):
     queue = BackloggedQueue()
     assert start(queue).wait_pass(beyond=3, timeout_secs=TIMEOUT_SECS)
     assert queue.remaining == 0
+
+
+def test_pause_depends_on_backlog_and_on_jobs_changed_in_whole_scan():
+    reaper = Reaper(EmptyQueue(), 30, is_behind=iter([True, True, False, False]).__next__)
+    outcomes = [*(ReapReport(0, 0, purged=jobs) for jobs in (BUSY_JOBS, 0, 0, BUSY_JOBS - 1)), StorageError("full")]
+    assert [reaper._pause_secs_after(outcome) for outcome in outcomes] == [0.001, 0.001, 1, 30, 30]
