@@ -7,27 +7,42 @@ from __future__ import annotations
 
 import asyncio
 import threading
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from contextvars import Context
+from functools import partial
 from typing import Any, Generic, TypeVar
 
 from telha_queue.worker.loop_executor import LoopExecutor
 
 T = TypeVar("T")
+R = TypeVar("R")
 
 CANCEL_TIMEOUT_SECS = 5.0
 """A handler that is still running this long after cancellation is considered hung."""
 
 
-class EventLoop:
-    """An event loop that starts on first use. Thread-safe; may also be called from the loop's own thread."""
+class EventLoop(Generic[T, R]):
+    """Runs `handler` on submitted items in a loop that starts on first use. Thread-safe, also in the loop's thread.
 
-    def __init__(self, concurrency: int) -> None:
+    `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is still
+    running CANCEL_TIMEOUT_SECS after cancellation. Both callbacks run on the loop.
+    """
+
+    def __init__(
+        self,
+        concurrency: int,
+        handler: Callable[[T], Coroutine[Any, Any, R]],
+        on_done: Callable[[T, R | None], None],
+        on_hang: Callable[[T], None],
+    ) -> None:
+        self._handler = handler
+        self._on_done = on_done
+        self._on_hang = on_hang
         self._executor = LoopExecutor(concurrency)
         self._lock = threading.Lock()
         self._loop: asyncio.AbstractEventLoop | None = None
         self._is_stopped = False
-        self._tasks: set[asyncio.Task[Any]] = set()
+        self._tasks: dict[T, asyncio.Task[R]] = {}
         """Strong references; asyncio keeps only weak ones."""
 
     @property
@@ -40,21 +55,14 @@ class EventLoop:
         """True if so many of those calls are hung that no more threads are replaced."""
         return self.hung_threads >= self._executor.max_threads
 
-    def start(
-        self,
-        handler: Callable[[], Coroutine[Any, Any, T]],
-        on_done: Callable[[T | None], None],
-        on_hang: Callable[[], None],
-    ) -> Callable[[], object]:
-        """Schedule a handler and return a thread-safe function that cancels it.
-
-        `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is
-        still running CANCEL_TIMEOUT_SECS after cancellation. Both callbacks run on the loop.
-        """
-        invocation = _Invocation(handler, on_done, on_hang)
+    def submit(self, items: Sequence[T]) -> None:
+        """Schedule one asyncio task per item, waking the loop only once."""
         loop = self._ensure_started()
-        loop.call_soon_threadsafe(self._spawn, loop, invocation)
-        return lambda: loop.call_soon_threadsafe(invocation.cancel)
+        loop.call_soon_threadsafe(self._spawn, loop, items)
+
+    def cancel(self, item: T) -> None:
+        """Cancel the handler of a submitted item, unless it has finished."""
+        self._ensure_started().call_soon_threadsafe(self._cancel, item)
 
     def stop(self) -> None:
         """Cancel all handlers and stop the loop. Does not wait, because a handler may be blocking the loop."""
@@ -63,14 +71,28 @@ class EventLoop:
         if loop is not None:
             loop.call_soon_threadsafe(self._shutdown, loop)
 
-    def _spawn(self, loop: asyncio.AbstractEventLoop, invocation: _Invocation[Any]) -> None:
-        task = invocation.task = loop.create_task(invocation.handler(), context=Context())
-        self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
-        task.add_done_callback(invocation.finish)
+    def _spawn(self, loop: asyncio.AbstractEventLoop, items: Sequence[T]) -> None:
+        for item in items:
+            task = self._tasks[item] = loop.create_task(self._handler(item), context=Context())
+            task.add_done_callback(partial(self._finish, item))
+
+    def _finish(self, item: T, task: asyncio.Task[R]) -> None:
+        """Report the result. As a done callback, this runs even if the task was cancelled before it started."""
+        del self._tasks[item]
+        has_result = not task.cancelled() and task.exception() is None
+        self._on_done(item, task.result() if has_result else None)
+
+    def _cancel(self, item: T) -> None:
+        task = self._tasks.get(item)
+        if task is not None and task.cancel():
+            task.get_loop().call_later(CANCEL_TIMEOUT_SECS, self._check_hung, item, task)
+
+    def _check_hung(self, item: T, task: asyncio.Task[R]) -> None:
+        if not task.done():
+            self._on_hang(item)
 
     def _shutdown(self, loop: asyncio.AbstractEventLoop) -> None:
-        for task in list(self._tasks):
+        for task in list(self._tasks.values()):
             task.cancel()
         loop.call_later(CANCEL_TIMEOUT_SECS if self._tasks else 0, loop.stop)
 
@@ -90,32 +112,3 @@ class EventLoop:
             loop.run_forever()
         finally:
             loop.close()
-
-
-class _Invocation(Generic[T]):
-    """One invocation of a handler. Its methods must be called on the loop."""
-
-    def __init__(
-        self,
-        handler: Callable[[], Coroutine[Any, Any, T]],
-        on_done: Callable[[T | None], None],
-        on_hang: Callable[[], None],
-    ) -> None:
-        self.handler = handler
-        self._on_done = on_done
-        self._on_hang = on_hang
-        self.task: asyncio.Task[T] | None = None
-
-    def finish(self, task: asyncio.Task[T]) -> None:
-        """Report the result. As a done callback, this runs even if the task was cancelled before it started."""
-        has_result = not task.cancelled() and task.exception() is None
-        self._on_done(task.result() if has_result else None)
-
-    def cancel(self) -> None:
-        if self.task is not None and not self.task.done():
-            self.task.cancel()
-            asyncio.get_running_loop().call_later(CANCEL_TIMEOUT_SECS, self._check_hung)
-
-    def _check_hung(self) -> None:
-        if self.task is not None and not self.task.done():
-            self._on_hang()

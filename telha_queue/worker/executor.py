@@ -8,6 +8,7 @@ import secrets
 import threading
 import time
 from collections.abc import Callable, Sequence
+from functools import partial
 
 from telha_queue.config import QueueConfig
 from telha_queue.job import Exact
@@ -30,6 +31,8 @@ log = logging.getLogger("telha_queue.worker")
 
 STARTUP_SECS = 300
 """How long a job with a timeout may wait for its process or the event loop, unless the timeout itself is longer."""
+_MIN_LEASE_BATCH = 6
+"""The number of slots without a running handler at which one batched lease outweighs the handoff to the poller."""
 _CANCELLED = Failed("the handler was cancelled")
 
 
@@ -49,6 +52,7 @@ class Executor:
         rules: ErrorRules,
         jitter: float,
         worker_id: str,
+        batches_leases: bool,
         on_capacity: Callable[[], None],
         lease_one: Callable[[Share, Sequence[Exact]], RunningJob | None],
     ) -> None:
@@ -64,8 +68,11 @@ class Executor:
         self._worker_id = worker_id
         self._on_capacity = on_capacity
         self._lease_one = lease_one
+        self._batches_leases = batches_leases
+        self._leasing: set[RunningJob] = set()
+        """Finished jobs whose thread is leasing the next one."""
         self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
-        self._loop = EventLoop(concurrency)
+        self._loop = EventLoop(concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine)
         self._hung_coroutines = 0
         self._processes = ProcessPool(tasks, rules)
 
@@ -79,12 +86,24 @@ class Executor:
         """True if the limit on abandoned handlers or on hung `asyncio.to_thread` calls has been reached."""
         return self._threads.abandoned + self._hung_coroutines >= self._concurrency or self._loop.is_stuck
 
-    def start(self, job: RunningJob) -> None:
-        """Start a job that already holds a slot."""
-        if job.task.limits.is_async:
-            self._start_on_loop(job)
-        else:
-            self._threads.submit(job)
+    def start(self, jobs: Sequence[RunningJob]) -> None:
+        """Start jobs that already hold a slot."""
+        thread_jobs, async_jobs = [], []
+        for job in jobs:
+            if not job.task.limits.is_async:
+                thread_jobs.append(job)
+            elif (outcome := self._prepare(job)) is not None:
+                self._finish_on_loop(job, outcome)
+            else:
+                async_jobs.append(job)
+        if thread_jobs:
+            self._threads.submit(*thread_jobs)
+        if async_jobs:
+            self._loop.submit(async_jobs)
+        for job in async_jobs:
+            job.stop = partial(self._loop.cancel, job)
+            if job.has_outcome and not job.is_finishing:  # a timeout or shutdown came before `stop` was set
+                job.stop()
 
     def on_lease_ended(self, job: RunningJob, reason: str) -> None:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
@@ -133,7 +152,7 @@ class Executor:
                 outcome = self._call(job)
             next_job = self._finish_in_thread(job, outcome)
             if next_job is not None and next_job.task.limits.is_async:
-                self._start_on_loop(next_job)
+                self.start([next_job])
                 next_job = None
 
     def _call(self, job: RunningJob) -> Outcome:
@@ -153,19 +172,6 @@ class Executor:
         if job.is_starting and not job.has_outcome:
             job.is_starting = False
             self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
-
-    def _start_on_loop(self, job: RunningJob) -> None:
-        outcome = self._prepare(job)
-        if outcome is not None:
-            self._finish_on_loop(job, outcome)
-            return
-        job.stop = self._loop.start(
-            lambda: self._call_async(job),
-            lambda outcome: self._finish_on_loop(job, _CANCELLED if outcome is None else outcome),
-            lambda: self._abandon_coroutine(job),
-        )
-        if job.has_outcome:  # a timeout or shutdown decided the outcome before `stop` was set
-            job.stop()
 
     def _prepare(self, job: RunningJob) -> Outcome | None:
         """Start the job's timers. Returns an outcome if the handler must be skipped, otherwise None."""
@@ -189,22 +195,31 @@ class Executor:
             return Failed(format_error(error))
         return None
 
-    def _finish_on_loop(self, job: RunningJob, outcome: Outcome) -> None:
+    def _finish_on_loop(self, job: RunningJob, outcome: Outcome | None) -> None:
         job.is_finishing = True
         if job.is_hung:
             job.is_hung = False
             self._hung_coroutines -= 1
-        self._submit_outcome(job, outcome)
+        self._submit_outcome(job, _CANCELLED if outcome is None else outcome)
         next_job = self._release_slot(job)
         if next_job is not None:
-            self.start(next_job)
+            self.start([next_job])
 
     def _finish_in_thread(self, job: RunningJob, outcome: Outcome) -> RunningJob | None:
-        """Finish a job and return the next one for this thread, leasing it directly to avoid a thread handoff."""
+        """Finish a job and return the next one for this thread, if any.
+
+        The thread leases that job itself to avoid a handoff, unless the poller can fill many slots in one write.
+        """
         job.is_finishing = True
-        kinds = self._slots.direct_lease_kinds(job)
+        # An estimate, read without a lock: either choice is correct.
+        idle_slots = job.share.free + self._threads.queued() + len(self._leasing)
+        kinds = () if self._batches_leases and idle_slots >= _MIN_LEASE_BATCH else self._slots.direct_lease_kinds(job)
         self._submit_outcome(job, outcome)
-        next_job = self._lease_one(job.share, kinds) if kinds else None
+        if not kinds:
+            return self._release_slot(job)
+        self._leasing.add(job)
+        next_job = self._lease_one(job.share, kinds)
+        self._leasing.discard(job)
         if next_job is not None:
             if self._slots.replace(job, next_job):
                 return next_job
@@ -218,7 +233,9 @@ class Executor:
             outcome = Done()
         if self._slots.claim_outcome(job):
             job.flush_progress()
-            self._writer.put(job, self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes)))
+            if outcome is not handler.DONE:
+                outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
+            self._writer.put(job, outcome)
 
     def _release_slot(self, job: RunningJob) -> RunningJob | None:
         """Free the job's slot. Returns the prefetched job that takes it over, if any."""
@@ -252,7 +269,7 @@ class Executor:
         if next_job is None:
             self._on_capacity()
         else:
-            self.start(next_job)
+            self.start([next_job])
 
     def _abandon_thread(self, job: RunningJob) -> None:
         """Replace a hung thread, which cannot be killed. At most `concurrency` threads can be abandoned at a time."""

@@ -15,7 +15,8 @@ from telha_queue.worker.outcome import Done, Failed, Outcome, format_error, limi
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
-_DONE = Done()
+DONE = Done()
+"""The outcome of a handler that returned and keeps no result."""
 
 
 def job_context() -> Context:
@@ -38,6 +39,8 @@ def _call(task: AnyTask, job: Job, rules: ErrorRules, worker_id: str | None) -> 
             result = task.run(job)
     except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
         return classify_exception(error, rules)
+    if result is None and not task.keeps_result:
+        return DONE
     if inspect.iscoroutine(result):
         result.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
@@ -62,7 +65,7 @@ async def call_async(task: AnyTask, job: Job, rules: ErrorRules, worker_id: str)
 def _outcome_from_value(task: AnyTask, value: object) -> Outcome:
     """Build the outcome of a handler that returned, encoding the value if the task has `keeps_result`."""
     if not task.keeps_result:
-        return _DONE
+        return DONE
     try:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code

@@ -119,6 +119,8 @@ class OutcomeWriter:
         if failed:
             self._write(failed, self._fail)
         for entry in batch:
+            if type(entry.result) is JobRecord:
+                continue
             if entry.job.handle.is_completed:
                 entry.outcome = Done()  # `Job.completing` has committed; ignore any later error or timeout
                 entry.result = self._read_back(entry)

@@ -44,7 +44,7 @@ class Poller:
         worker_id: str,
         lease_ttl_secs: float | None,
         reaps: bool,
-        start: Callable[[RunningJob], None],
+        start: Callable[[Sequence[RunningJob]], None],
         on_error: Callable[[StorageError | None], None],
     ) -> None:
         self._queue = queue
@@ -58,7 +58,7 @@ class Poller:
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = float("-inf")
-        self._start_job = start
+        self._start_jobs = start
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_asleep = False
@@ -67,6 +67,8 @@ class Poller:
         self._polls_started = 0
         self._polls_finished = 0
         self._found_jobs = False
+        self._is_saturated = False
+        """True if the last poll got all the jobs that it asked for."""
         self._poll_requested = False
         self._is_store_up = True
         self.rejection: JobError | None = None
@@ -144,23 +146,25 @@ class Poller:
                 self._stopping.wait(_ERROR_RETRY_SECS)
 
     def _poll(self) -> None:
-        """Fill the free slots. If nothing was leased, sleep until a job or a slot may be available."""
+        """Fill the free slots. If none remain or nothing was leased, sleep until a slot or a job may be available."""
         with self._poll_finished:
             self._polls_started += 1
             self._poll_requested = False
-        ticket = self._queue.ready_ticket(self._scope)
+        # A ticket can cost a round trip, and is needed only to wait for jobs.
+        ticket = None if self._is_saturated and self._is_store_up else self._queue.ready_ticket(self._scope)
         version = self._slots.version
-        found_jobs, unfilled_kinds = self._fill_slots()
+        found_jobs, unfilled_kinds = self._fill_slots(version)
+        self._is_saturated = not unfilled_kinds
         if not self._is_store_up:
             self._is_store_up = True
             self._on_error(None)
         with self._poll_finished:
             self._polls_finished, self._found_jobs = self._polls_started, found_jobs
             self._poll_finished.notify_all()
-        if not found_jobs:
+        if not found_jobs or self._is_saturated:
             self._sleep(unfilled_kinds, ticket, version)
 
-    def _fill_slots(self) -> tuple[bool, list[Exact]]:
+    def _fill_slots(self, version: int) -> tuple[bool, list[Exact]]:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._reaps:
             self._queue.reap_expired()
@@ -172,6 +176,7 @@ class Poller:
         for share in self._slots.shares:
             self._admit(share, [])  # start prefetched jobs first
             limit, kinds = self._slots.lease_capacity(share)
+            leased = 0
             while limit and not self._stopping.is_set():
                 jobs = self._lease(share, limit, kinds)
                 self._admit(share, jobs)
@@ -179,14 +184,19 @@ class Poller:
                 if len(jobs) < limit:
                     unfilled_kinds += [kind for kind in kinds if kind not in unfilled_kinds]
                     break
+                leased += limit
+                if leased >= share.total and self._slots.version != version:
+                    break  # short jobs must not starve other shares or the scheduler; the next poll follows at once
                 limit, kinds = self._slots.lease_capacity(share)
         return found_jobs, unfilled_kinds
 
-    def _sleep(self, unfilled_kinds: list[Exact], ticket: int, version: int) -> None:
+    def _sleep(self, unfilled_kinds: list[Exact], ticket: int | None, version: int) -> None:
         if not unfilled_kinds:
             if not self._must_stay_awake():
                 self._slots.wait_for_capacity(version, POLL_INTERVAL_SECS)
             return
+        if ticket is None:
+            return  # the next poll gets one
         # With lanes, a freed slot may also be due to another share's prefetched job.
         self._awaits_any_job = len(unfilled_kinds) == len(self._tasks) and len(self._slots.shares) == 1
         self._is_asleep = True
@@ -210,8 +220,8 @@ class Poller:
         return jobs[0] if jobs else None
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
-        for job in self._slots.add(share, jobs):
-            self._start_job(job)
+        if started := self._slots.add(share, jobs):
+            self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
         records = self._queue.lease_many(

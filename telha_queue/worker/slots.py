@@ -50,6 +50,7 @@ class Slots:
         self._pending_outcomes = 0
         self._is_stopping = False
         self._changed = threading.Condition(self._lock)
+        self._drained = threading.Condition(self._lock)
         self._version = 0
         self.jobs_added = 0
         self.shares: Sequence[Share] = self._permits.shares
@@ -73,15 +74,17 @@ class Slots:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
         with self._lock:
             self.jobs_added += len(jobs)
-            for job in jobs:
-                for limit in self._limits.get(job.task.kind, ()):
-                    limit.free -= 1
+            if self._limits:
+                for job in jobs:
+                    for limit in self._limits.get(job.task.kind, ()):
+                        limit.free -= 1
             backlog = self._backlogs[share.name]
             backlog.extend(jobs)
             started: list[RunningJob] = []
-            while backlog and self._permits.available(share) > 0 and not self._is_stopping:
-                self._permits.acquire(share)
-                started.append(backlog.popleft())
+            if backlog and not self._is_stopping:
+                for _ in range(min(len(backlog), self._permits.available(share))):
+                    self._permits.acquire(share)
+                    started.append(backlog.popleft())
             self._running.update(started)
             return started
 
@@ -134,8 +137,11 @@ class Slots:
     def finish_outcomes(self, count: int) -> None:
         """Record that `count` outcomes were written or dropped."""
         with self._lock:
+            if self._pending_outcomes >= MAX_PENDING_OUTCOMES:
+                self._notify_locked()
             self._pending_outcomes -= count
-            self._notify_locked()
+            if not self._running and not self._pending_outcomes:
+                self._drained.notify_all()
 
     def stop(self) -> list[RunningJob]:
         """Stop assigning slots. Returns the prefetched jobs, which the caller must release to the queue."""
@@ -161,7 +167,7 @@ class Slots:
         return self._version
 
     def notify(self) -> None:
-        """Increase `version` and wake all waiters."""
+        """Increase `version` and wake the waiters for capacity."""
         with self._lock:
             self._notify_locked()
 
@@ -180,7 +186,7 @@ class Slots:
                 remaining_secs = deadline - time.monotonic()
                 if remaining_secs <= 0 or should_abort():
                     return False
-                self._changed.wait(min(remaining_secs, 0.1))
+                self._drained.wait(min(remaining_secs, 0.1))
             return True
 
     def wait_for_finishing(self, timeout_secs: float) -> bool:
@@ -198,8 +204,9 @@ class Slots:
 
     def _release_locked(self, job: RunningJob) -> RunningJob | None:
         self._running.discard(job)
-        for limit in self._limits.get(job.task.kind, ()):
-            limit.free += 1
+        if self._limits:
+            for limit in self._limits.get(job.task.kind, ()):
+                limit.free += 1
         share = self._permits.release(job.share)
         backlog = self._backlogs[share.name]
         if backlog and not self._is_stopping:
@@ -215,6 +222,8 @@ class Slots:
     def _notify_locked(self) -> None:
         self._version += 1
         self._changed.notify_all()
+        if not self._running and not self._pending_outcomes:
+            self._drained.notify_all()
 
 
 class _KindLimit:

@@ -31,13 +31,18 @@ class ThreadPool(Generic[T]):
         self._busy_ids: set[int] = set()
         self._abandoned_ids: set[int] = set()
 
-    def submit(self, item: T) -> None:
-        """Run the item in an idle or new thread, or queue it if the pool is full."""
+    def submit(self, *items: T) -> None:
+        """Run each item in an idle or new thread, or queue it if the pool is full."""
         with self._lock:
-            if self._spare <= 0 and self._count < self._max_threads:
-                self._add_thread_locked()
-            self._spare -= 1
-        self._work.put(item)
+            for item in items:
+                if self._spare <= 0 and self._count < self._max_threads:
+                    self._add_thread_locked()
+                self._spare -= 1
+                self._work.put(item)
+
+    def queued(self) -> int:
+        """Return the number of submitted items that no thread has taken yet."""
+        return self._work.qsize()
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""

@@ -16,6 +16,7 @@ from telha_queue.job import JobRecord
 from telha_queue.worker.outcome import Failed, Outcome
 
 SYSTEM = "telha_queue"
+_NO_SPAN = nullcontext()
 
 
 def current_headers() -> dict[str, str] | None:
@@ -34,7 +35,7 @@ def current_headers() -> dict[str, str] | None:
 
 def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[None]:
     """Return a span to wrap a handler in, or a no-op if tracing is inactive or `worker_id` is None."""
-    return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else nullcontext()
+    return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else _NO_SPAN
 
 
 def record_outcome(outcome: Outcome) -> Outcome:

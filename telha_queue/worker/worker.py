@@ -134,6 +134,11 @@ class Worker:
         self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
         scheduler = PeriodicScheduler(queue, tasks, scope)
+        reaps = self._reaper and queue.config.lease_grace_secs > 0
+        # Leases from many threads overlap their waits for a server or an fsync, which batches from one poller do not.
+        # A poll is also too expensive if it reaps, or if it interrupts the wait for another lane's jobs.
+        is_served = getattr(queue, "is_reaped", False) and not queue._is_shared
+        batches_leases = not (is_served or queue.config.durability == "sync" or reaps or len(self._slots.shares) > 1)
         self._executor = Executor(
             tasks,
             queue.config,
@@ -145,6 +150,7 @@ class Worker:
             rules=ErrorRules() if rules is None else rules,
             jitter=jitter,
             worker_id=self.worker_id,
+            batches_leases=batches_leases,
             on_capacity=lambda: self._poller.on_capacity(),
             lease_one=lambda share, kinds: self._poller.lease_one(share, kinds),
         )
@@ -158,7 +164,7 @@ class Worker:
             scope=scope,
             worker_id=self.worker_id,
             lease_ttl_secs=lease_ttl_secs,
-            reaps=self._reaper and queue.config.lease_grace_secs > 0,
+            reaps=reaps,
             start=self._executor.start,
             on_error=self._set_store_error,
         )
@@ -372,12 +378,13 @@ class Worker:
     # Callbacks from the components
 
     def _on_batch_done(self, batch: Sequence[OutcomeEntry]) -> None:
-        self._monitor.unregister(entry.job for entry in batch)
+        self._monitor.unregister([entry.job for entry in batch])
         for entry in batch:
-            if isinstance(entry.result, StorageError) and not isinstance(entry.result, StoreClosed):
+            if isinstance(entry.result, JobRecord):
+                if isinstance(entry.outcome, Failed):
+                    _log_failure(entry.result, entry.outcome)
+            elif isinstance(entry.result, StorageError) and not isinstance(entry.result, StoreClosed):
                 log.error("job %s: could not write outcome: %s", entry.job.record.job_id, entry.result)
-            elif isinstance(entry.outcome, Failed) and isinstance(entry.result, JobRecord):
-                _log_failure(entry.result, entry.outcome)
             elif isinstance(entry.result, Exception):
                 _report_rejection(entry.job, entry.result)
         self.counters.add(batch)
