@@ -98,7 +98,7 @@ bench-peers: rocksdb build .venv/.peers ## Compare with other queues (9 minutes)
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
-bench: rocksdb build ## Run benchmarks and write docs/reference/performance.md: make bench [ARGS="--only flat --quick"]
+bench: rocksdb build .venv/.bench ## Run benchmarks and write the performance page: make bench [ARGS="--only flat --quick"]
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
@@ -108,7 +108,7 @@ bench-check: rocksdb build ## Compare instruction counts with bench/counts.json:
 bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write docs/internals/rocksdb-options.md
 	@$(PY) -m bench.options $(ARGS)
 
-bench-pytest: rocksdb build .venv/.bench ## Benchmark individual operations with pytest-benchmark
+bench-pytest: rocksdb build .venv/.bench ## Run `pytest bench`: make bench-pytest [ARGS=--benchmark-compare]
 	@$(PY) -m pytest bench $(ARGS)
 
 # Two parallel jobs: checks that need no compiled module run during compilation.

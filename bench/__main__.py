@@ -1,33 +1,50 @@
 """Run the benchmarks and compare the results with their targets.
 
-A full run writes docs/reference/performance.md and its plot; benchmarks that are not selected keep their cached
-results. A quick run uses about a tenth of the jobs and only prints its results.
+A full run writes docs/reference/performance.md and its plot; benchmarks that are not selected keep their published
+results. A quick run uses far fewer jobs and only prints its results.
 """
 
 from __future__ import annotations
 
 import argparse
+import json
+import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
-from bench import backlog, contention, lifecycle, payloads, report, scale, served, wakeup, worker
+from bench import backlog, payloads, report, scale, served, sustained, wakeup
 from bench.load import Measurement, Options
 from telha_queue.engines.rocks import build_info
 
+
+def _run_pytest(file: str, options: Options) -> list[Measurement]:
+    """Run one file of `pytest bench` and return the measurements that it recorded."""
+    output = options.folder / f"{file}.json"
+    command = [sys.executable, "-m", "pytest", f"bench/{file}", f"--benchmark-json={output}"]
+    command += [f"--bench-folder={options.folder}", *(["--bench-quick"] if options.quick else [])]
+    process = subprocess.run(command, cwd=report.ROOT, text=True, stdout=subprocess.PIPE, check=False)
+    if process.returncode != 0:
+        sys.exit(f'{process.stdout}bench: {file} failed; if pytest-benchmark is missing, "make bench" installs it')
+    return [Measurement(**entry["extra_info"]["measurement"]) for entry in json.loads(output.read_text())["benchmarks"]]
+
+
 BENCHMARKS: dict[str, Callable[[Options], list[Measurement]]] = {
-    "lifecycle": lifecycle.run,
-    "threads": contention.run,
+    "lifecycle": partial(_run_pytest, "test_lifecycle.py"),
+    "latency": partial(_run_pytest, "test_latency.py"),
+    "threads": partial(_run_pytest, "test_threads.py"),
     "flat": scale.flat,
     "poll": scale.empty_poll,
     "payload": payloads.run,
     "heartbeats": scale.heartbeats,
     "backlog": backlog.run,
     "wakeup": wakeup.run,
-    "worker": worker.run,
+    "worker": partial(_run_pytest, "test_worker.py"),
     "served": served.run,
+    "sustained": sustained.run,
 }
 
 
@@ -40,23 +57,26 @@ def main() -> int:
             f"bench: this build links the system RocksDB {info['rocksdb']}, but benchmarks need the bundled one; "
             'run "make bench", or pass --any-rocksdb to measure without updating the docs'
         )
+    publish = not arguments.quick and info["rocksdb_mode"] == "bundled"
+    if publish:
+        report.read()  # fail before measuring
     arguments.folder.mkdir(parents=True, exist_ok=True)
-    names = arguments.only or list(BENCHMARKS)
+    sustained_secs = arguments.sustained_secs or (10 if arguments.quick else 600)
     results: dict[str, list[Measurement]] = {}
-    with tempfile.TemporaryDirectory(prefix="telha-bench-", dir=arguments.folder) as folder:
-        options = Options(arguments.quick, Path(folder))
-        for name in names:
-            started = time.perf_counter()
-            results[name] = BENCHMARKS[name](options)
-            for measurement in results[name]:
-                print(report.format_line(measurement), flush=True)
-            print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
-    if not arguments.quick and info["rocksdb_mode"] == "bundled":
-        report.write(results, list(BENCHMARKS), str(info["rocksdb"]))
-    missed = sum(not measurement.passes for measurements in results.values() for measurement in measurements)
-    total = sum(map(len, results.values()))
-    print(f"{total - missed} of {total} targets met; {report.describe_machine()}")
-    return 1 if missed else 0
+    try:
+        with tempfile.TemporaryDirectory(prefix="telha-bench-", dir=arguments.folder.resolve()) as folder:
+            for name in arguments.only or BENCHMARKS:
+                started = time.perf_counter()
+                results[name] = BENCHMARKS[name](Options(arguments.quick, Path(folder), sustained_secs))
+                for measurement in results[name]:
+                    print(report.format_line(measurement), flush=True)
+                print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
+    finally:  # an interrupted run keeps the benchmarks that finished
+        if publish and results:
+            report.write(results, list(BENCHMARKS), str(info["rocksdb"]))
+    met = [result.passes for measurements in results.values() for result in measurements if result.target is not None]
+    print(f"{sum(met)} of {len(met)} targets met; {report.describe_machine()}")
+    return 0 if all(met) else 1
 
 
 def _parse_arguments() -> argparse.Namespace:
@@ -65,9 +85,18 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--quick", action="store_true", help="use fewer jobs and rounds; do not update the docs")
     parser.add_argument("--any-rocksdb", action="store_true", help="allow the system RocksDB; its results aren't saved")
     parser.add_argument(
-        "--folder", type=Path, default=Path("build/bench"), help="directory for the stores, on the disk to measure"
+        "--folder", type=Path, default=report.FOLDER, help="directory for the stores, on the disk to measure"
+    )
+    parser.add_argument(
+        "--sustained-secs", type=_parse_secs, help="duration of the sustained load (default: 600, or 10 with --quick)"
     )
     return parser.parse_args()
+
+
+def _parse_secs(text: str) -> int:
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"invalid duration {text!r}; give a whole number of seconds, at least 1")
+    return int(text)
 
 
 def _parse_names(text: str) -> list[str]:

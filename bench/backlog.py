@@ -12,7 +12,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from bench.load import SCOPE, WORKER, Measurement, Options, fill, format_secs
+from bench.load import SCOPE, WORKER, Measurement, Options, fill, format_secs, memory_bytes
 from telha_queue import Queue, QueueConfig
 
 LEASES = 1000
@@ -69,13 +69,8 @@ def _open(path: str) -> dict[str, float]:
             "open_secs": opened - started,
             "first_lease_secs": leased - started,
             "cpu_secs": cpu_secs,
-            "rss_bytes": _rss_bytes(),
+            "rss_bytes": memory_bytes("VmRSS"),
         }
-
-
-def _rss_bytes() -> int:
-    status = Path("/proc/self/status").read_text()
-    return 1024 * next(int(line.split()[1]) for line in status.splitlines() if line.startswith("VmRSS:"))
 
 
 if __name__ == "__main__":

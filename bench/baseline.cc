@@ -5,13 +5,15 @@
 // from the queue's own Database class. tests/bench/test_baseline.py checks that the rows match the queue's.
 //
 // Every command prints JSON:
-//   baseline run PATH JOBS BATCH THREADS DURABILITY ORDER BYTES BYTES BYTES   time one run in a new directory
+//   baseline run PATH JOBS BATCH THREADS DURABILITY ORDER BYTES BYTES BYTES [BACKLOG]
+//                                                                             time one run in a new directory
 //   baseline trial PATH JOBS BATCH DB JOBS_FAMILY BYTES BYTES BYTES           time a cycle run with option overrides
 //   baseline rows PATH                                                        list the rows of a closed store
 //
 //   DURABILITY   os or sync
 //   ORDER        phases: enqueue all jobs, then lease all, then complete all; cycle: finish each batch before the next
 //   BYTES        record size after enqueue, lease and complete, respectively
+//   BACKLOG      jobs enqueued before timing starts; leases take the oldest job, so this many stay pending
 //   DB           RocksDB option string for the database
 //   JOBS_FAMILY  RocksDB option string for the jobs column family, or "deletions" to enable compaction of files that
 //                contain many tombstones
@@ -48,6 +50,7 @@ constexpr size_t kJobIdOffset = 42;
 constexpr size_t kJobIdBytes = 16;
 constexpr size_t kKeyBytes = 58;
 constexpr size_t kIdRowBytes = 41;
+constexpr size_t kFillBatch = 1000;
 constexpr size_t kRandomBytes = 1 << 16;
 constexpr size_t kOffsets = kRandomBytes / 2;
 enum State : char { kPending = 0, kLeased = 1, kCompleted = 2 };
@@ -76,7 +79,7 @@ struct Job {
 
 struct Plan {
   std::string path;
-  size_t jobs = 0, batch = 1, threads = 1;
+  size_t jobs = 0, batch = 1, threads = 1, backlog = 0;
   bool sync = false, is_cycle = false;
   size_t stride = 1;  // offset between consecutive values in the random buffer; 1 models a payload shared by all jobs
   std::array<size_t, kOperationCount> bytes{};
@@ -176,9 +179,11 @@ Phase run_phase(const Database& database, const Plan& plan, const std::vector<Jo
       Worker worker(database, plan, jobs);
       barrier.arrive_and_wait();
       const double started = thread_cpu_s();
-      for (size_t first = t * plan.batch; first < jobs.size(); first += plan.threads * plan.batch) {
-        for (const Operation operation : operations)
-          worker.write(operation, first, std::min(plan.batch, jobs.size() - first));
+      for (size_t first = t * plan.batch; first < plan.jobs; first += plan.threads * plan.batch) {
+        for (const Operation operation : operations) {
+          const size_t offset = operation == kEnqueue ? plan.backlog : 0;
+          worker.write(operation, first + offset, std::min(plan.batch, plan.jobs - first));
+        }
       }
       cpu_s[t] = thread_cpu_s() - started;
       barrier.arrive_and_wait();
@@ -210,7 +215,9 @@ int run(const Plan& plan) {
   std::filesystem::create_directories(plan.path);
   telha::DataLoss dropped;
   check(database.open(make_settings(plan.path), false, &dropped));
-  const std::vector<Job> jobs = make_jobs(plan.jobs);
+  const std::vector<Job> jobs = make_jobs(plan.backlog + plan.jobs);
+  for (size_t first = 0; first < plan.backlog; first += kFillBatch)
+    Worker(database, plan, jobs).write(kEnqueue, first, std::min(kFillBatch, plan.backlog - first));
   std::printf("{\"rocksdb\": \"%d.%d.%d\", ", ROCKSDB_MAJOR, ROCKSDB_MINOR, ROCKSDB_PATCH);
   if (plan.is_cycle) {
     print_phase("cycle", run_phase(database, plan, jobs, {kEnqueue, kLease, kComplete}), plan.jobs, "}\n");
@@ -303,7 +310,7 @@ int main(int argc, char** argv) {
     for (size_t i = 0; i < kOperationCount; ++i) plan.bytes[i] = parse_size(argv[7 + i]);
     return trial(plan, argv[5], argv[6]);
   }
-  if (command != "run" || argc != 11) fail("invalid arguments; see the usage at the top of bench/baseline.cc");
+  if (command != "run" || argc < 11 || argc > 12) fail("invalid arguments; see the usage in bench/baseline.cc");
   Plan plan;
   plan.path = argv[2];
   plan.jobs = parse_size(argv[3]);
@@ -312,5 +319,6 @@ int main(int argc, char** argv) {
   plan.sync = std::strcmp(argv[6], "sync") == 0;
   plan.is_cycle = std::strcmp(argv[7], "cycle") == 0;
   for (size_t i = 0; i < kOperationCount; ++i) plan.bytes[i] = parse_size(argv[8 + i]);
+  if (argc == 12) plan.backlog = parse_size(argv[11]);
   return run(plan);
 }

@@ -8,6 +8,7 @@ import shlex
 import subprocess
 import sys
 import sysconfig
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -52,11 +53,18 @@ def _link_flags(mode: str) -> list[str]:
 
 def run(
     path: Path, jobs: int, sizes: tuple[int, int, int], *, batch: int = 1, threads: int = 1, durability: str = "os",
-    order: str = "phases",
+    order: str = "phases", backlog: int = 0,
 ) -> dict[str, dict[str, float]]:  # fmt: skip
     """Run the baseline in `path`, which must not exist. Return wall-clock and CPU seconds per phase."""
-    arguments = [path, jobs, batch, threads, durability, order, *sizes]
+    arguments = [path, jobs, batch, threads, durability, order, *sizes, backlog]
     return _invoke("run", *arguments)
+
+
+def wall_secs(folder: Path, jobs: int, sizes: tuple[int, int, int], **plan: Any) -> float:
+    """Call `run` on a temporary store in `folder` and return the total duration of its phases."""
+    with tempfile.TemporaryDirectory(dir=folder) as path:
+        result = run(Path(path) / "baseline", jobs, sizes, **plan)
+    return sum(phase["wall_s"] for name, phase in result.items() if name != "rocksdb")
 
 
 def trial(

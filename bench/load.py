@@ -7,7 +7,10 @@ import gc
 import tempfile
 import threading
 import time
+from bisect import bisect_left
+from collections import Counter
 from collections.abc import Callable, Iterator
+from itertools import accumulate
 from pathlib import Path
 from statistics import median
 from typing import NamedTuple
@@ -17,24 +20,27 @@ from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope
 SCOPE = Scope.named("bench")
 KIND = "embed"
 WORKER = "worker-1"
+BATCH = 50
 FILL_BATCH = 1000
 RECORD_BYTES = 300
 """Mean size of a record over enqueue, lease and complete."""
 
 
 class Measurement(NamedTuple):
-    """A measured value and its target, which is an upper bound unless `at_least` is set."""
+    """A measured value and its target, if any, which is an upper bound unless `at_least` is set."""
 
     label: str
     value: float
-    target: float
+    target: float | None
     at_least: bool = False
     unit: str = "x"
     detail: str = ""
 
     @property
     def passes(self) -> bool:
-        """Whether the target is met."""
+        """False if there is a target and it is missed."""
+        if self.target is None:
+            return True
         return self.value >= self.target if self.at_least else self.value <= self.target
 
 
@@ -43,6 +49,7 @@ class Options(NamedTuple):
 
     quick: bool
     folder: Path
+    sustained_secs: int = 600
 
     def size(self, full: int, quick: int) -> int:
         """Return the workload size for this run."""
@@ -121,6 +128,27 @@ def time_call(call: Callable[[], object]) -> float:
     return time.perf_counter() - started
 
 
+def time_workload(workload: contextlib.AbstractContextManager[Callable[[], object]]) -> float:
+    """Return the duration in seconds of the call that a workload yields, without its setup and cleanup."""
+    with workload as call:
+        return time_call(call)
+
+
+def latency(label: str, histogram: Counter[float]) -> Measurement:
+    """Summarize durations in seconds as nearest-rank percentiles."""
+    durations = sorted(histogram)
+    ranks = list(accumulate(histogram[secs] for secs in durations))
+    p50, p99, p999 = (durations[bisect_left(ranks, ranks[-1] * per_mille / 1000)] for per_mille in (500, 990, 999))
+    detail = f"p99 {format_secs(p99)}, p99.9 {format_secs(p999)}, max {format_secs(durations[-1])}"
+    return Measurement(label, p50 * 1e6, None, unit="us (p50)", detail=f"{detail}; {ranks[-1]:,} samples")
+
+
+def memory_bytes(field: str) -> int:
+    """Return this process's current ("VmRSS") or peak ("VmHWM") resident memory."""
+    status = Path("/proc/self/status").read_text()
+    return 1024 * next(int(line.split()[1]) for line in status.splitlines() if line.startswith(f"{field}:"))
+
+
 def lease(queue: Queue, kinds: str | None = None) -> JobRecord:
     """Lease one job, asserting that one is ready."""
     job = queue.lease_next(SCOPE, kinds, worker_id=WORKER)
@@ -153,10 +181,11 @@ class PairedTimings(NamedTuple):
         """The ratio of total times, which includes rare slow calls."""
         return sum(self.subject) / sum(self.base)
 
-    @property
-    def median_ratio(self) -> float:
-        """The ratio of median times."""
-        return median(self.subject) / median(self.base)
+    def throughput(self, label: str, jobs: int, target: float, unit: str) -> Measurement:
+        """Return the subject's rate relative to the reference's, as the median over rounds of `jobs` jobs."""
+        ratio = median(base / subject for subject, base in zip(self.subject, self.base, strict=True))
+        detail = f"{jobs / median(self.subject):,.0f} vs {jobs / median(self.base):,.0f} jobs/s"
+        return Measurement(label, ratio, target, True, unit, detail)
 
 
 def format_secs(secs: float) -> str:

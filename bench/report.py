@@ -6,6 +6,7 @@ import json
 import os
 import platform
 import subprocess
+import sys
 from pathlib import Path
 from typing import Any
 from xml.sax.saxutils import escape
@@ -15,32 +16,11 @@ from bench.load import Measurement
 ROOT = Path(__file__).resolve().parent.parent
 PAGE = ROOT / "docs" / "reference" / "performance.md"
 PLOT = ROOT / "docs" / "images" / "performance.svg"
-CACHE_FILE = ROOT / "build" / "bench" / "measurements.json"
-"""The latest results of each benchmark, so that a partial run keeps the other rows of the table."""
+FOLDER = ROOT / "build" / "bench"
+RESULTS = ROOT / "bench" / "results.json"
+"""The published results. They are committed with the page, so that a partial run keeps the other rows."""
 BEGIN, END = "<!-- written by make bench: begin -->", "<!-- written by make bench: end -->"
 TITLE = "# Performance\n\n"
-METHOD = """\
-## Method
-
-`make bench` generates the table and the plot; `make bench ARGS="--only lifecycle,threads"` reruns selected benchmarks.
-Timings depend on the machine, so most results are ratios between two workloads that alternate in the same run. A
-result is the median ratio of 7 rounds, or the ratio of total times where rare slow calls matter. A life-cycle round
-has 100,000 jobs. Durability is `os` unless stated otherwise.
-
-- **The baseline** (`bench/baseline.cc`) is a C++ program that issues the writes of enqueue, lease and complete directly
-  to RocksDB, with the same column families, options, keys and record sizes, and one write batch per call. It prepares
-  its data in advance and reads nothing. `tests/bench/test_baseline.py` checks that its rows match the queue's. The
-  queue is called from Python, with 300-byte records.
-- **In phases** enqueues all jobs, then leases all, then completes all. **Interleaved** finishes each job or batch
-  before starting the next. The **CPU time ratio** counts only the calling thread, excluding time lost to other
-  processes.
-- **Lease behind** puts jobs that cannot be leased at a higher priority than the ready ones. *Drained* jobs were
-  completed by the same `Queue`; *completed* jobs were completed before the store was reopened. Timing starts once
-  RocksDB's background threads are idle.
-- **Wake-up** is compared with passing a value between threads through `threading.Condition`.
-- **Server clients** are concurrent processes on the server's machine, each running interleaved batches. They are
-  compared with one thread that processes the same number of jobs on an embedded queue.
-"""
 
 
 def describe_machine() -> str:
@@ -55,30 +35,35 @@ def describe_machine() -> str:
 
 def format_line(result: Measurement) -> str:
     """Format one measurement for the terminal."""
-    status = "meets" if result.passes else "MISSES"
+    status = "" if result.target is None else f" {'meets' if result.passes else 'MISSES'} {_target(result)}"
     detail = f"  [{result.detail}]" if result.detail else ""
-    return f"{result.label}: {_value(result)} {status} {_target(result)}{detail}"
+    return f"{result.label}: {_value(result)}{status}{detail}"
+
+
+def read() -> dict[str, dict[str, Any]]:
+    """Return the published results by benchmark name, or exit if they are unreadable."""
+    try:
+        return json.loads(RESULTS.read_text())
+    except (OSError, ValueError) as error:
+        sys.exit(f'bench: cannot read the published results in {RESULTS}: {error}; restore the file with "git restore"')
 
 
 def write(new_results: dict[str, list[Measurement]], order: list[str], rocksdb: str) -> None:
-    """Merge new results into the cache, then regenerate the page and the plot from the cache."""
-    cache = json.loads(CACHE_FILE.read_text()) if CACHE_FILE.exists() else {}
+    """Merge new results into the published ones, then regenerate the page and the plot."""
+    published = read()
+    run = f"commit {_commit()}, RocksDB {rocksdb} bundled, {describe_machine()}"
     for name, results in new_results.items():
-        cache[name] = {
-            "measurements": [result._asdict() for result in results],
-            "run": f"commit {_commit()}, RocksDB {rocksdb} bundled, {describe_machine()}",
-        }
-    CACHE_FILE.parent.mkdir(parents=True, exist_ok=True)
-    CACHE_FILE.write_text(json.dumps(cache, indent=1))
-    rows = {name: cache[name] for name in order if name in cache}
+        published[name] = {"measurements": [result._asdict() for result in results], "run": run}
+    rows = {name: published[name] for name in order if name in published}
+    RESULTS.write_text(json.dumps(rows, indent=1) + "\n")
     results = [Measurement(**fields) for row in rows.values() for fields in row["measurements"]]
     text = PAGE.read_text() if PAGE.exists() else f"{TITLE}{BEGIN}\n{END}\n"
     before, _, rest = text.partition(BEGIN)
-    PAGE.write_text(f"{before}{BEGIN}\n\n{_section(rows)}\n{END}{rest.partition(END)[2]}")
-    PLOT.write_text(_plot(results))
+    PAGE.write_text(f"{before}{BEGIN}\n\n{_section(rows, order)}\n{END}{rest.partition(END)[2]}")
+    PLOT.write_text(_plot([result for result in results if result.target is not None]))
 
 
-def _section(rows: dict[str, dict[str, Any]]) -> str:
+def _section(rows: dict[str, dict[str, Any]], order: list[str]) -> str:
     lines = [
         "![Each result relative to its target](../images/performance.svg)",
         "",
@@ -90,11 +75,13 @@ def _section(rows: dict[str, dict[str, Any]]) -> str:
         runs.setdefault(row["run"], []).append(name)
         for fields in row["measurements"]:
             result = Measurement(**fields)
-            status = "met" if result.passes else "**missed**"
+            status = "" if result.target is None else "met" if result.passes else "**missed**"
             cells = (result.label, _value(result), _target(result), status, result.detail)
             lines.append(f"| {' | '.join(cells)} |")
-    lines += ["", *(f"- {', '.join(names)}: {run}" for run, names in runs.items()), "", METHOD]
-    return "\n".join(lines)
+    lines += ["", *(f"- {', '.join(names)}: {run}" for run, names in runs.items())]
+    if missing := [name for name in order if name not in rows]:
+        lines.append(f"- {', '.join(missing)}: no published results")
+    return "\n".join(lines) + "\n"
 
 
 def _value(result: Measurement) -> str:
@@ -103,6 +90,8 @@ def _value(result: Measurement) -> str:
 
 
 def _target(result: Measurement) -> str:
+    if result.target is None:
+        return "none"
     return f"{'at least' if result.at_least else 'at most'} {result.target:g}"
 
 

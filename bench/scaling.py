@@ -12,14 +12,13 @@ from pathlib import Path
 from statistics import median
 
 from bench import report
-from bench.contention import cycle_rate
-from bench.load import KIND, SCOPE, Options, fill, payload_for_records, temporary_queue, time_call
+from bench.load import KIND, SCOPE, Options, fill, payload_for_records, temporary_queue, time_call, time_workload
+from bench.workloads import threaded
 from telha_queue.engines.rocks import build_info
 from telha_queue.worker import Job, Worker, task
 
 THREADS = (1, 2, 4, 8)
 ROUNDS = 3
-FOLDER = report.ROOT / "build" / "bench"
 
 
 @task(KIND)
@@ -31,13 +30,13 @@ def compute(job: Job) -> None:
 def main() -> None:
     """Print one row of jobs per second for each workload."""
     gil = "on" if getattr(sys, "_is_gil_enabled", lambda: True)() else "off"
-    FOLDER.mkdir(parents=True, exist_ok=True)
-    with tempfile.TemporaryDirectory(dir=FOLDER) as folder:
+    report.FOLDER.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=report.FOLDER) as folder:
         options = Options(quick=False, folder=Path(folder))
         payload, _ = payload_for_records(options)
         workloads: dict[str, Callable[[int], float]] = {
-            "life cycle, `os`": lambda threads: cycle_rate(options, "os", threads, 16_000, payload),
-            "life cycle, `sync`": lambda threads: cycle_rate(options, "sync", threads, 400, payload),
+            "life cycle, `os`": lambda threads: _cycle_rate(options, "os", threads, 16_000, payload),
+            "life cycle, `sync`": lambda threads: _cycle_rate(options, "sync", threads, 400, payload),
             "CPU-bound handlers": lambda threads: _worker_rate(options, threads, 400),
         }
         print(f"| Workload | GIL | {' | '.join(map(str, THREADS))} |\n|---|---|{'---|' * len(THREADS)}")
@@ -47,6 +46,10 @@ def main() -> None:
             print(f"| {label} | {gil} | {cells} |", flush=True)
     rocksdb = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
     print(f"\n{rocksdb}, {report.describe_machine()}\n")
+
+
+def _cycle_rate(options: Options, durability: str, threads: int, n: int, payload: bytes) -> float:
+    return n / time_workload(threaded(options, durability, threads, n, payload))
 
 
 def _worker_rate(options: Options, threads: int, n: int) -> float:

@@ -16,8 +16,8 @@ from pathlib import Path
 from statistics import median
 from typing import NamedTuple
 
-from bench.lifecycle import BATCH
 from bench.load import (
+    BATCH,
     KIND,
     SCOPE,
     WORKER,

@@ -1,10 +1,10 @@
-"""Microbenchmarks of single and batched operations, without fsync. `make bench` compares them with bare RocksDB."""
+"""Microbenchmarks of single and batched operations, without fsync."""
 
 from __future__ import annotations
 
 import pytest
 
-from telha_queue import JobSpec, Queue, QueueConfig, Scope
+from telha_queue import JobSpec, Scope
 
 pytest_benchmark = pytest.importorskip("pytest_benchmark", reason="the bench extra is not installed")
 
@@ -12,12 +12,6 @@ SCOPE = Scope.named("bench")
 PAYLOAD = b"x" * 150
 SPECS = [JobSpec("embed", PAYLOAD)] * 50
 ROUNDS = 2000
-
-
-@pytest.fixture
-def queue(tmp_path):
-    with Queue.open(tmp_path / "queue", QueueConfig(durability="os")) as queue:
-        yield queue
 
 
 def lease(queue):

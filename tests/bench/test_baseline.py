@@ -48,3 +48,12 @@ def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
     assert base == queue
     assert queue["jobs"] == [[2, 58, sizes[2]]] * JOBS
     assert queue["ids"] == [[-1, 16, 41]] * JOBS
+
+
+@pytest.mark.parametrize("batch", [1, 3])
+@pytest.mark.matrix
+def test_baseline_keeps_backlog_pending(tmpfs_path, batch):
+    baseline.run(tmpfs_path / "baseline", JOBS, (10, 20, 30), batch=batch, order="cycle", backlog=4)
+    rows = baseline.rows(tmpfs_path / "baseline")
+    assert rows["jobs"] == [[0, 58, 10]] * 4 + [[2, 58, 30]] * JOBS
+    assert rows["writes"] == 4 * 2 + JOBS * 6
