@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+from telha_queue.worker.process_pool import _pidfd_open
+
 _MODULE = b"telha_queue.shared.owner"
 _EXIT_TIMEOUT_MS = 20_000
 
@@ -29,9 +31,9 @@ def owner_pids(directory: str | os.PathLike[str]) -> list[int]:
 def wait_exit(pid: int, signal_number: int = 0) -> None:
     """Optionally signal a process, then wait until it has exited. It need not be a child."""
     with suppress(ProcessLookupError):
-        pidfd = os.pidfd_open(pid)
+        pidfd = _pidfd_open(pid)
         try:
-            signal.pidfd_send_signal(pidfd, signal_number)
+            os.kill(pid, signal_number)
             poll = select.poll()
             poll.register(pidfd, select.POLLIN)
             assert poll.poll(_EXIT_TIMEOUT_MS), f"process {pid} did not exit"
