@@ -83,3 +83,7 @@ def test_keeper_reports_each_hold_once_and_closes_cleanly(program, sanitizer, sc
 
 def test_blocked_checkpoint_is_woken(program):
     run(program(NATIVE / "wakeup.cc", "thread"))
+
+
+def test_enqueue_beyond_retention_grant_is_delayed(program):
+    run(program(NATIVE / "throttle.cc", "thread"))
