@@ -207,6 +207,7 @@ def test_second_server_names_first_without_default_socket(telha_process: Start, 
 
 
 def test_worker_outwaits_connection_timeouts(telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    pytest.importorskip("grpc")
     connect, attempts = connection._connect, []
 
     def start_server_late(address: str) -> Queue:
@@ -226,5 +227,6 @@ def test_worker_outwaits_connection_timeouts(telha: Telha, path: Path, monkeypat
 
 
 def test_worker_does_not_wait_for_http_address(telha: Telha, path: Path) -> None:
+    pytest.importorskip("grpc")
     with Queue.open(path, FAST_CONFIG) as queue, Server(queue, path, ServerSettings(grpc=None, http="unix:http.sock")):
         assert telha("worker", "--server", f"unix:{path}/http.sock", "mail_tasks").exit_code == exits.NO_QUEUE
