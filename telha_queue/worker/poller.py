@@ -216,7 +216,9 @@ class Poller:
         try:
             jobs = self._lease(share, 1, kinds)
         except JobError:
-            return None  # the next poll hits the same error and reports it
+            self._slots.notify()
+            self.wake()  # the next poll hits the same error and reports it
+            return None
         return jobs[0] if jobs else None
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:

@@ -3,6 +3,7 @@
 import threading
 
 from telha_queue import Queue, Scope
+from telha_queue.errors import Unauthenticated
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, poller, task
 
@@ -31,3 +32,19 @@ def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_unti
         assert worker.stop(grace_secs=0)
         resume.set()
         wait_until(lambda: not worker._poller.is_alive)
+
+
+def test_failed_lease_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until):
+    finish, revoked = threading.Event(), Unauthenticated("revoked")
+
+    def reject(*args, **kwargs):
+        raise revoked
+
+    monkeypatch.setattr(poller, "POLL_INTERVAL_SECS", 3600)
+    with memory_queue() as queue:
+        queue.enqueue(Scope.SYSTEM, "x")
+        with Worker(queue, tasks=[task("x")(lambda job: finish.wait())], concurrency=2) as worker:
+            wait_until(lambda: worker._poller._is_asleep)
+            monkeypatch.setattr(Queue, "lease_many", reject)
+            finish.set()
+            wait_until(lambda: worker._poller.rejection is revoked)
