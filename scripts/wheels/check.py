@@ -59,7 +59,8 @@ def main() -> None:
     with TemporaryDirectory(prefix="telha-wheel-") as name:
         directory = Path(name)
         python = directory / "venv/bin/python"
-        install = [sys.executable, "-m", "pip", "--python", str(python), "install", "--no-compile"]
+        # Use the pip of the target interpreter: an older one may not know its ABI tag.
+        install = [arguments.python, "-m", "pip", "--python", str(python), "install", "--no-compile"]
         run(directory, arguments.python, "-m", "venv", "--without-pip", "venv")
         run(directory, *install, "--no-index", arguments.wheel)
         check_examples(directory, python)
