@@ -211,3 +211,14 @@ os.kill(os.getpid(), signal.SIGKILL)
     wal.write_bytes(data)
     with Queue.open(path) as queue:
         assert queue.counts()[JobState.PENDING] == 201
+
+
+def test_manifest_record_with_recycled_type_is_corruption(path, run_child):
+    populate_and_close(path, run_child)
+    manifest = path / (path / "CURRENT").read_text().strip()
+    data = bytearray(manifest.read_bytes())
+    second_record = 7 + int.from_bytes(data[4:6], "little")
+    data[second_record + 6] = 5
+    manifest.write_bytes(data)
+    with pytest.raises(CorruptionError, match=f"damaged at byte {second_record}"):
+        Queue.open(path, SMALL_MEMTABLE_CONFIG)
