@@ -14,6 +14,7 @@
 
 #include "storage/owner_lock.hpp"
 #include "storage/process.hpp"
+#include "storage/record_type_guard.hpp"
 #include "storage/sst_check.hpp"
 #include "storage/synced_files.hpp"
 
@@ -217,6 +218,13 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     uint64_t bytes = 0;
     status = target()->GetFileSize(path, options.io_options, &bytes, debug);
     if (status.ok()) status = SstCheck::of(path, out->get(), bytes);
+    return status;
+  }
+  IOStatus NewSequentialFile(const std::string& path, const Options& options,
+                             std::unique_ptr<rocksdb::FSSequentialFile>* out, Debug* debug) override {
+    IOStatus status = target()->NewSequentialFile(path, options, out, debug);
+    const bool has_records = FileName::parse(path.substr(path.rfind('/') + 1)).has_value();
+    if (status.ok() && has_records) *out = std::make_unique<RecordTypeGuard>(std::move(*out));
     return status;
   }
   IOStatus RenameFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,

@@ -15,8 +15,6 @@
 
 #include "storage/column_families.hpp"
 #include "storage/sst_check.hpp"
-#include "storage/synced_files.hpp"
-#include "storage/wal_check.hpp"
 
 namespace telha {
 
@@ -75,25 +73,7 @@ inline rocksdb::Status sst_files(const std::string& directory) noexcept {
   return status;
 }
 
-// RocksDB 9.11 loops forever on a MANIFEST record whose damaged type looks like that of a recycled WAL.
-inline rocksdb::Status manifest_record_types(const std::string& directory) noexcept {
-  constexpr size_t kTypeOffset = 6;
-  constexpr uint8_t kMaxManifestType = 4;
-  std::string current, contents;
-  rocksdb::Status status = rocksdb::ReadFileToString(rocksdb::Env::Default(), directory + "/CURRENT", &current);
-  if (!status.ok() || !current.starts_with("MANIFEST-") || !current.ends_with('\n')) return status;
-  const std::string path = directory + '/' + current.substr(0, current.find('\n'));
-  const WalCheck check = WalCheck::of(path, 0, FileKind::kManifest);
-  if (check.error != 0 && check.error != ENOENT) return SyncedFiles::status_of(check.error, path);
-  const uint64_t offset = check.valid_bytes + kTypeOffset;
-  if (offset >= check.size) return status;
-  status = rocksdb::ReadFileToString(rocksdb::Env::Default(), path, &contents);
-  if (offset >= contents.size() || static_cast<uint8_t>(contents[offset]) <= kMaxManifestType) return status;
-  return rocksdb::Status::Corruption("the MANIFEST is damaged");
-}
-
 inline rocksdb::Status column_families(const rocksdb::DBOptions& options, const std::string& directory) noexcept {
-  if (rocksdb::Status types = manifest_record_types(directory); !types.ok()) return types;
   std::vector<std::string> names;
   rocksdb::Status status = rocksdb::DB::ListColumnFamilies(options, directory, &names);
   for (const std::string& name : names) {

@@ -213,12 +213,28 @@ os.kill(os.getpid(), signal.SIGKILL)
         assert queue.counts()[JobState.PENDING] == 201
 
 
+def set_second_record_type(file, record_type):
+    data = bytearray(file.read_bytes())
+    offset = 7 + int.from_bytes(data[4:6], "little")
+    data[offset + 6] = record_type
+    file.write_bytes(data)
+    return offset
+
+
 def test_manifest_record_with_recycled_type_is_corruption(path, run_child):
     populate_and_close(path, run_child)
-    manifest = path / (path / "CURRENT").read_text().strip()
-    data = bytearray(manifest.read_bytes())
-    second_record = 7 + int.from_bytes(data[4:6], "little")
-    data[second_record + 6] = 5
-    manifest.write_bytes(data)
-    with pytest.raises(CorruptionError, match=f"damaged at byte {second_record}"):
+    offset = set_second_record_type(path / (path / "CURRENT").read_text().strip(), 5)
+    with pytest.raises(CorruptionError, match=f"damaged at byte {offset}"):
         Queue.open(path, SMALL_MEMTABLE_CONFIG)
+    with pytest.raises(CorruptionError, match="checksum mismatch"):
+        Queue.open(path, SMALL_MEMTABLE_CONFIG, recover="point_in_time")
+
+
+@pytest.mark.parametrize("record_type", [5, 11, 131])
+def test_recovery_stops_at_wal_record_with_recycled_type(path, run_child, record_type):
+    populate_and_close(path, run_child)
+    offset = set_second_record_type(max(path.glob("*.log")), record_type)
+    with pytest.raises(CorruptionError, match=f"damaged at byte {offset}"):
+        Queue.open(path, SMALL_MEMTABLE_CONFIG)
+    with Queue.open(path, SMALL_MEMTABLE_CONFIG, recover="point_in_time") as queue:
+        assert queue.counts()[JobState.PENDING] in (400, 401)  # the first record may hold metadata or a job
