@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue.worker.process_pool import _pidfd_open
+from telha_queue._pidfd import pidfd_open
 
 _MODULE = b"telha_queue.shared.owner"
 _EXIT_TIMEOUT_MS = 20_000
@@ -31,7 +31,7 @@ def owner_pids(directory: str | os.PathLike[str]) -> list[int]:
 def wait_exit(pid: int, signal_number: int = 0) -> None:
     """Optionally signal a process, then wait until it has exited. It need not be a child."""
     with suppress(ProcessLookupError):
-        pidfd = _pidfd_open(pid)
+        pidfd = pidfd_open(pid)
         try:
             os.kill(pid, signal_number)
             poll = select.poll()

@@ -9,11 +9,13 @@ import sys
 from contextlib import suppress
 from functools import partial
 
+from telha_queue._pidfd import pidfd_open
 from telha_queue.errors import ConfigError, StorageError
 
 # Resolved now, because a deployment may later point a symbolic link at another release.
 BOOTSTRAP = os.path.join(os.path.realpath(os.path.dirname(__file__)), "_bootstrap.py")
 _KEPT_PYTHON_VARIABLES = ("PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX", "PYTHONMALLOC")
+_P_PIDFD = 3  # like `os.pidfd_open`, `os.P_PIDFD` may be missing
 
 _adopted: list[int] = []  # pidfds
 
@@ -60,9 +62,9 @@ def wait(pid: int) -> None:
 
 def reap_later(pid: int) -> None:
     """Have a later `start_detached` reap a detached process, if this process adopted it as a container's PID 1 does."""
-    with suppress(OSError, AttributeError):  # not a child, or no pidfd support
+    with suppress(OSError, ImportError):  # not a child, or no pidfd support
         if os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
-            _adopted.append(os.pidfd_open(pid))
+            _adopted.append(pidfd_open(pid))
 
 
 def _reap_adopted() -> None:
@@ -72,7 +74,7 @@ def _reap_adopted() -> None:
         except IndexError:  # another thread took it
             return
         with suppress(OSError):  # the application has reaped it
-            if os.waitid(os.P_PIDFD, pidfd, os.WEXITED | os.WNOHANG) is None:
+            if os.waitid(_P_PIDFD, pidfd, os.WEXITED | os.WNOHANG) is None:
                 _adopted.append(pidfd)
                 continue
         os.close(pidfd)

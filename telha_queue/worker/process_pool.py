@@ -23,6 +23,7 @@ from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from weakref import WeakSet
 
+from telha_queue._pidfd import pidfd_open
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
@@ -298,22 +299,9 @@ def _open_exit_fd(process: BaseProcess) -> int:
     """Return a descriptor that becomes readable on exit. Prefers a pidfd: forks of the child keep the sentinel open."""
     assert process.pid is not None
     try:
-        return _pidfd_open(process.pid)
+        return pidfd_open(process.pid)
     except (ImportError, OSError):  # no pidfd support, or the process has already exited
         return process.sentinel
-
-
-def _pidfd_open(pid: int) -> int:
-    """Like `os.pidfd_open`, which is missing from a Python built against old kernel headers, such as conda-forge's."""
-    if hasattr(os, "pidfd_open"):
-        return os.pidfd_open(pid)
-    import ctypes
-
-    number = 434  # SYS_pidfd_open on x86-64 and AArch64
-    descriptor: int = ctypes.CDLL(None, use_errno=True).syscall(*map(ctypes.c_long, (number, pid, 0)))
-    if descriptor < 0:
-        raise OSError(ctypes.get_errno(), "pidfd_open failed")
-    return descriptor
 
 
 def _shutdown(connection: Connection) -> None:

@@ -14,8 +14,8 @@ from typing import Any
 import pytest
 
 from telha_queue import JobState, Queue, Scope
+from telha_queue._pidfd import pidfd_open
 from telha_queue.server import Server, ServerSettings
-from telha_queue.worker.process_pool import _pidfd_open
 from telha_queue.worker.status_client import fetch_status
 from tests.conftest import FAST_CONFIG
 
@@ -140,7 +140,7 @@ def test_killed_supervisor_leaves_no_process(queue, start):
     group = start("app")
     assert queue.wait(ACME, job.job_id, timeout_secs=60).state is JobState.COMPLETED
     queue.enqueue(ACME, "hang")
-    exits = [_pidfd_open(pid) for pid in group.pids("child ") + group.pids("held by")]
+    exits = [pidfd_open(pid) for pid in group.pids("child ") + group.pids("held by")]
     group.process.kill()
     for descriptor in exits:
         assert select.select([descriptor], [], [], 60)[0]

@@ -15,6 +15,7 @@ from bench.peers.adapters.telha import Telha, TelhaClient
 from bench.peers.protocol import LEASE_SECS, Client, Durability, expect, worker_name
 from bench.peers.server import STOP_SECS, accepts, running
 from telha_queue import Queue, QueueConfig, connect
+from telha_queue._pidfd import pidfd_open
 from telha_queue.shared.launch import describe
 
 
@@ -51,10 +52,10 @@ def background_owner(path: Path, config: QueueConfig | None = None) -> Iterator[
     """Keep a background owner running and yield its pid. Stops it on exit, so that it cannot disturb later timings."""
     queue = Queue.open(path, config, shared=True)
     pid = describe(path).pid
-    with open(os.pidfd_open(pid), "rb") as process:
+    with open(pidfd_open(pid), "rb") as process:
         try:
             yield pid
         finally:
             queue.close()
-            signal.pidfd_send_signal(process.fileno(), signal.SIGTERM)
+            os.kill(pid, signal.SIGTERM)
             expect(bool(select.select([process], [], [], STOP_SECS)[0]), f"the owner, process {pid}, did not stop")
