@@ -26,6 +26,7 @@
 #include "storage/version_check.hpp"
 #include "storage/wal_check.hpp"
 #include "storage/write_failure.hpp"
+#include "storage/write_pacer.hpp"
 
 namespace telha {
 
@@ -206,23 +207,15 @@ class Database {
  private:
   static constexpr int kCacheShardBits = 2;  // few shards: there are few threads, and a shard must fit large blocks
 
-  // While compaction is behind, RocksDB limits the write rate and charges refused writes against that limit too.
-  // Retrying faster than the limit would block every write until compaction caught up. Writers therefore retry one at a
-  // time, after long enough to pay for both the refused attempt and the next.
   [[gnu::cold, gnu::noinline]] rocksdb::Status retry_stalled_write(const rocksdb::WriteOptions& options,
                                                                    rocksdb::WriteBatch* batch) const noexcept {
-    using Clock = std::chrono::steady_clock;
-    std::lock_guard lock(stall_mutex_);
-    for (auto refused_at = Clock::now();;) {
-      std::this_thread::sleep_for(std::chrono::milliseconds(1));
-      if (rocksdb::Status error = background_errors_->error(); !error.ok()) return error;
-      uint64_t bytes_per_sec = 0;  // 0: no limit
+    const auto write_batch = [&] { return db_->Write(options, batch); };
+    const auto rate_limit = [&] {
+      uint64_t bytes_per_sec = 0;
       (void)db_->GetIntProperty(rocksdb::DB::Properties::kActualDelayedWriteRate, &bytes_per_sec);
-      const auto waited_ms = static_cast<uint64_t>((Clock::now() - refused_at) / std::chrono::milliseconds(1));
-      if (bytes_per_sec != 0 && waited_ms * bytes_per_sec / 1000 < 2 * batch->GetDataSize()) continue;
-      if (rocksdb::Status status = db_->Write(options, batch); !status.IsIncomplete()) return status;
-      refused_at = Clock::now();
-    }
+      return bytes_per_sec;
+    };
+    return pacer_.retry(batch->GetDataSize(), write_batch, rate_limit, [&] { return background_errors_->error(); });
   }
 
   // Opens only the metadata column family, read-only. This is fast because WAL replay skips the rows of the others.
@@ -338,7 +331,7 @@ class Database {
   OptionsOverride options_override_;
   WalGapFilter gap_filter_;
   std::shared_ptr<BackgroundErrors> background_errors_;  // replaced on every open
-  mutable std::mutex stall_mutex_;
+  mutable WritePacer<> pacer_;
   SyncedFiles synced_files_;
   std::unique_ptr<rocksdb::Env> env_ = rocksdb::NewCompositeEnv(std::make_shared<TrackingFileSystem>(&synced_files_));
   std::unique_ptr<rocksdb::DB> db_;

@@ -87,3 +87,30 @@ def test_blocked_checkpoint_is_woken(program):
 
 def test_enqueue_beyond_retention_grant_is_delayed(program):
     run(program(NATIVE / "throttle.cc", "thread"))
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected"),
+    [
+        pytest.param({}, "20 ok at 20", id="pays-for-two-attempts"),
+        pytest.param({"refusals": 2}, "20 40 60 ok at 60", id="pays-for-each-refusal"),
+        pytest.param({"writers": 3}, "20 40 60 ok at 60", id="writers-share-the-rate"),
+        pytest.param({"bytes": 10}, "1 ok at 1", id="small-batch"),
+        pytest.param({"bytes_per_sec": 0, "refusals": 2}, "1 2 3 ok at 3", id="stopped-without-limit"),
+        pytest.param({"limit_ends_ms": 7}, "7 ok at 7", id="limit-lifted"),
+        pytest.param({"error_ms": 5}, "disk-full at 5", id="background-error"),
+        pytest.param({"result": "io-error"}, "20 io-error at 20", id="failed-write-is-not-retried"),
+    ],
+)
+def test_stalled_write_is_retried_at_rate_limit(program, changes, expected):
+    stall = {
+        "writers": 1,
+        "bytes": 10_000,
+        "bytes_per_sec": 1_000_000,
+        "refusals": 0,
+        "limit_ends_ms": 1000,
+        "error_ms": 1000,
+        "result": "ok",
+    }
+    result = execute(program(NATIVE / "pacing.cc", "thread"), *(stall | changes).values())
+    assert (result.returncode, result.stdout) == (0, expected), result.stderr
