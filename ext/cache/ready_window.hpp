@@ -107,7 +107,12 @@ class ReadyWindow {
     const auto position = comparison == 0 ? ready_.begin() : find(order);
     if (position == ready_.end() || compare_order(position->order(), order) != 0) return;
     row_bytes_ -= position->row_bytes();
-    ready_.erase(position);
+    if (comparison != 0) {
+      ready_.erase(position);
+      return;
+    }
+    ready_.pop_front();
+    if (ready_.size() > 1) ready_[1].row.prefetch();  // with a backlog, rows leave the CPU cache before their lease
   }
 
   // When a delayed job may next become ready, or TimerHeap::kNever if there is none.

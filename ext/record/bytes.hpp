@@ -82,7 +82,7 @@ inline bool is_printable_ascii(const Bytes& text) noexcept {
 }
 
 // Validates UTF-8 like Python's strict decoder: rejects surrogates, overlong forms and code points above U+10FFFF.
-inline bool is_utf8(const Bytes& text) noexcept {
+[[gnu::noinline]] inline bool is_utf8(const Bytes& text) noexcept {
   if (is_ascii(text)) return true;
   const auto* pos = reinterpret_cast<const unsigned char*>(text.data);
   const auto* const end = pos + text.size;

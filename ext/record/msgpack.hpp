@@ -36,7 +36,7 @@ class Reader {
   bool read(Value* out) noexcept;
 
   // Skips one value that is nested in `depth` arrays.
-  bool skip(int depth) noexcept {
+  [[gnu::noinline]] bool skip(int depth) noexcept {
     Value value;
     if (!read(&value)) return false;
     if (value.type != kArray) return true;
@@ -100,7 +100,7 @@ class Reader {
       if (size > left()) return false;
       *out = {at(), size};
       pos_ += size;
-      return is_utf8(*out);
+      return is_ascii(*out) || is_utf8(*out);
     }
     return span(kStr, out);
   }
@@ -130,7 +130,7 @@ class Reader {
     return nil();
   }
 
-  bool span(Type type, Bytes* out) noexcept {
+  [[gnu::noinline]] bool span(Type type, Bytes* out) noexcept {
     Value value;
     if (!read(&value) || value.type != type) return false;
     *out = value.bytes;
@@ -195,7 +195,7 @@ class Reader {
   const unsigned char* end_;
 };
 
-inline bool Reader::read(Value* out) noexcept {
+[[gnu::noinline]] inline bool Reader::read(Value* out) noexcept {
   if (pos_ == end_) return false;
   const unsigned char tag = *pos_++;
   *out = {};

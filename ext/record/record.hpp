@@ -96,8 +96,9 @@ inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
          fields.depends_on.size + fields.waits_for.size;
 }
 
-[[gnu::cold, gnu::noinline]] inline void write_optional_fields(Writer& writer, uint32_t count,
-                                                               const OptionalFields& fields) noexcept {
+// Takes and returns the writer by value, so that the caller can keep it in a register.
+[[gnu::cold, gnu::noinline]] inline Writer write_optional_fields(Writer writer, uint32_t count,
+                                                                 const OptionalFields& fields) noexcept {
   if (count > 0) writer.optional_uint(fields.expires_at);
   if (count > 1) writer.optional_uint(fields.progress);
   if (count > 2) writer.optional_text(fields.progress_text);
@@ -111,6 +112,7 @@ inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   if (count > 10) writer.optional_binary(fields.waits_for);
   if (count > 11) writer.optional_uint(fields.held_not_before);
   if (count > 12) writer.optional_uint(fields.has_dependents);
+  return writer;
 }
 
 // Versioning: a newer release may append fields to a record or an event. Unknown fields are skipped when reading and
@@ -179,7 +181,7 @@ inline bool read_headers(Reader& in, Bytes* out) noexcept {
 }
 
 // Returns null on success, or a static string that names the invalid field.
-inline const char* read_fields(Reader& in, RecordView* out) noexcept {
+[[gnu::flatten]] inline const char* read_fields(Reader& in, RecordView* out) noexcept {
   uint32_t count = 0;
   if (!in.array(&count)) return "not an array";
   if (count < kRequiredFields) return "too few fields";
@@ -306,7 +308,7 @@ inline size_t max_encoded_bytes(const RecordView& view, const NewEvent* appended
 
 // Encodes the record into `out`, adding the event `appended` unless it is null, and returns the length. `out` must hold
 // max_encoded_bytes() and must not overlap any span of `view`. Every span must be shorter than 4 GiB.
-inline size_t encode(const RecordView& view, const NewEvent* appended, char* out) noexcept {
+[[gnu::flatten]] inline size_t encode(const RecordView& view, const NewEvent* appended, char* out) noexcept {
   *out = kVersion;
   Writer writer(out + 1);
   const uint32_t optional_count = view.extra_count > 0 ? kOptionalFields : optional_field_count(view);
@@ -334,7 +336,7 @@ inline size_t encode(const RecordView& view, const NewEvent* appended, char* out
   writer.uint(view.crashes);
   writer.optional_uint(view.lease_ttl_us);
   is_nil(view.headers) ? writer.nil() : writer.raw(view.headers);
-  if (optional_count > 0) write_optional_fields(writer, optional_count, view);
+  if (optional_count > 0) writer = write_optional_fields(writer, optional_count, view);
   writer.raw(view.extra);
   return static_cast<size_t>(writer.at() - out);
 }

@@ -191,6 +191,16 @@ cdef inline Status _load_next_scopes(Store* store) noexcept nogil:
     return status
 
 
+cdef inline bint _is_draining(Store* store, ReadyWindow* window) noexcept nogil:
+    """Whether a scan continues through many blocks of a backlog, whose rows will be leased and not read again."""
+    return (
+        window.cursor_size() > 0
+        and window.kinds.count == 0
+        and (window.scope() != NULL or store.scopes.size() == 1)
+        and store.settings.window_jobs // FILL_DIVISOR >= MIN_SCAN_ROWS
+    )
+
+
 cdef inline Status _scan_scope(
     Store* store, ReadyWindow* window, const char* scope, int64_t now_us, size_t rows_left, size_t* rows
 ) noexcept nogil:
@@ -204,6 +214,8 @@ cdef inline Status _scan_scope(
         return Status()  # resuming the scope restarts the window
     state_prefix(start, scope, PENDING)
     memcpy(start + STATE_PREFIX_BYTES, window.cursor(), window.cursor_size())
+    if _is_draining(store, window):
+        cursor.set_source(JOBS, NULL)  # caching these blocks would only evict useful ones
     cursor.open_at(store, start, STATE_PREFIX_BYTES, start, STATE_PREFIX_BYTES + window.cursor_size())
     while cursor.valid():
         if has_job_key(store, cursor.key()):

@@ -85,6 +85,10 @@ def test_blocked_checkpoint_is_woken(program):
     run(program(NATIVE / "wakeup.cc", "thread"))
 
 
+def test_row_pools_are_bounded_and_thread_safe(program):
+    run(program(NATIVE / "rows.cc", "thread"))
+
+
 def test_enqueue_beyond_retention_grant_is_delayed(program):
     run(program(NATIVE / "throttle.cc", "thread"))
 
