@@ -71,6 +71,13 @@ def test_worker(alternate, record, options, label, consume, target):
     record(timings.throughput(label, n, target, "of bare loop"))
 
 
+def test_sync_worker(alternate, record, options):
+    n = options.size(5000, 200)
+    workload = partial(draining, options, n, open_queue=partial(temporary_queue, durability="sync"))
+    timings = alternate(lambda: workload(run_worker), lambda: time_workload(workload(bare_loop)))
+    record(timings.throughput("default worker, threads, sync", n, 2, "of bare loop"))
+
+
 @pytest.mark.parametrize(("prefetch", "target"), [(0, 0.4), (PREFETCH, 0.5)], ids=["default", "prefetch"])
 def test_shared_worker(alternate, record, options, prefetch, target):
     n = options.size(*JOBS)

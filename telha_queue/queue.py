@@ -168,7 +168,7 @@ class Queue(QueueBase):
         except BaseException:
             engine.close()
             raise
-        queue._is_shared = queue.is_reaped = True  # type: ignore[attr-defined]  # workers leave reaping to the owner
+        queue._is_shared = True
         queue._now_us = engine.clock
         engine.follow_config(queue._configure)
         return queue

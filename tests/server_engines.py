@@ -95,8 +95,8 @@ class ClientDrivenClock:
 class ServedEngine(ServerEngine):
     """A client engine that is the only user of its server-side queue."""
 
-    capabilities = ServerEngine.capabilities._replace(wakes_when_due=False)
-    """The server does not see a manual clock advance until the next call."""
+    capabilities = ServerEngine.capabilities._replace(wakes_when_due=False, remote=False)
+    """The server does not see a manual clock advance until the next call, so it cannot wake or reap on time."""
 
     def __init__(self, transport: Transport, queue: Queue, clock: ClientDrivenClock) -> None:
         super().__init__(transport)

@@ -46,8 +46,8 @@ class InProcessLauncher:
 
 
 class _ManualClockEngine(SharedEngine):
-    capabilities = SharedEngine.capabilities._replace(wakes_when_due=False)
-    """The owner does not see a manual clock advance until the next call."""
+    capabilities = SharedEngine.capabilities._replace(wakes_when_due=False, remote=False)
+    """The owner does not see a manual clock advance until the next call, so it cannot wake or reap on time."""
 
     def reap_expired(self, now_us: int) -> Any:
         """As the first call, this would exceed the limit on how far a client may advance the owner's clock."""

@@ -62,7 +62,7 @@ def _scope_message(scope: bytes | None) -> Any:
 class ServerEngine:
     """An engine whose jobs are stored by a server."""
 
-    capabilities = Capabilities(durable=True, single_owner=False, wakes_when_due=True)
+    capabilities = Capabilities(durable=True, single_owner=False, wakes_when_due=True, remote=True, networked=True)
     recovered = None
 
     def __init__(self, transport: Transport) -> None:

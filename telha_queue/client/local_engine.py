@@ -30,6 +30,8 @@ def _forwarded(name: str) -> Callable[..., Any]:
 class LocalEngine(ServerEngine):
     """A `ServerEngine` with the same results and less overhead per call."""
 
+    capabilities = ServerEngine.capabilities._replace(networked=False)
+
     def __init__(self, transport: LocalTransport) -> None:
         super().__init__(transport)
         self._channels = ChannelPool(transport, self)

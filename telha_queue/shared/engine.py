@@ -30,7 +30,7 @@ _NAME_UUID_VERSION = 5
 class SharedEngine:
     """An engine whose store is open in another process. Methods that are not defined here come from `METHODS`."""
 
-    capabilities = Capabilities(durable=True, single_owner=False, native_keeper=True, wakes_when_due=True)
+    capabilities = Capabilities(durable=True, single_owner=False, native_keeper=True, wakes_when_due=True, remote=True)
 
     def __init__(self, launcher: Launcher) -> None:
         """Connect through `launcher`, which is closed with the engine or if connecting fails."""

@@ -61,8 +61,9 @@ class EventLoop(Generic[T, R]):
         loop.call_soon_threadsafe(self._spawn, loop, items)
 
     def cancel(self, item: T) -> None:
-        """Cancel the handler of a submitted item, unless it has finished."""
-        self._ensure_started().call_soon_threadsafe(self._cancel, item)
+        """Cancel the handler of an item, unless it has finished or was not submitted."""
+        if self._loop is not None:
+            self._loop.call_soon_threadsafe(self._cancel, item)
 
     def stop(self) -> None:
         """Cancel all handlers and stop the loop. Does not wait, because a handler may be blocking the loop."""

@@ -8,7 +8,6 @@ import secrets
 import threading
 import time
 from collections.abc import Callable, Sequence
-from functools import partial
 
 from telha_queue.config import QueueConfig
 from telha_queue.job import Exact
@@ -33,6 +32,8 @@ STARTUP_SECS = 300
 """How long a job with a timeout may wait for its process or the event loop, unless the timeout itself is longer."""
 _MIN_LEASE_BATCH = 6
 """The number of slots without a running handler at which one batched lease outweighs the handoff to the poller."""
+_HANDOFF_SECS = 0.005
+"""The longest that the poller waits for threads to take a batch."""
 _CANCELLED = Failed("the handler was cancelled")
 
 
@@ -100,10 +101,15 @@ class Executor:
             self._threads.submit(*thread_jobs)
         if async_jobs:
             self._loop.submit(async_jobs)
-        for job in async_jobs:
-            job.stop = partial(self._loop.cancel, job)
-            if job.has_outcome and not job.is_finishing:  # a timeout or shutdown came before `stop` was set
-                job.stop()
+
+    def start_batch(self, jobs: Sequence[RunningJob]) -> None:
+        """Start jobs for the poller, and wait briefly until threads have taken them.
+
+        By then short jobs have freed their slots, so that the next lease fills them all in one write.
+        """
+        self.start(jobs)
+        if self._batches_leases:
+            self._threads.wait_until_taken(_HANDOFF_SECS)
 
     def on_lease_ended(self, job: RunningJob, reason: str) -> None:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
@@ -123,9 +129,7 @@ class Executor:
         failed = Failed(f"timeout: the handler {detail}", retryable=limits.retries_timeout, cause="timeout")
         self._writer.put(job, self._add_jitter(job, failed))
         job.handle.lost.set(reason)
-        if job.stop is not None:
-            job.stop()
-        elif job.thread_id:
+        if not self._stop_handler(job) and job.thread_id:
             self._abandon_thread(job)
 
     def requeue(self, job: RunningJob) -> None:
@@ -133,14 +137,23 @@ class Executor:
         if self._slots.claim_outcome(job):
             job.handle.lost.set("stopped")
             self._writer.put(job, Requeued())
-            if job.stop is not None:
-                job.stop()
+            self._stop_handler(job)
 
     def stop(self) -> None:
         """Shut down the threads, the event loop and the child processes without waiting for handlers."""
         self._threads.stop()
         self._loop.stop()
         self._processes.stop()
+
+    def _stop_handler(self, job: RunningJob) -> bool:
+        """Cancel the coroutine or kill the process of a job that has an outcome. Returns False if it has neither."""
+        if job.task.limits.is_async:
+            self._loop.cancel(job)  # if it is not submitted yet, `_call_async` will skip the handler
+        elif job.stop is not None:
+            job.stop()
+        else:
+            return False
+        return True
 
     def _run_in_thread(self, job: RunningJob) -> None:
         next_job: RunningJob | None = job
@@ -178,7 +191,7 @@ class Executor:
         if job.has_outcome:  # shutdown released it before its thread started
             return _CANCELLED
         job.started_ns = time.monotonic_ns()
-        if job.held.over is not None:  # the lease was lost while the job waited for a slot
+        if job.backend.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
             return Requeued()  # the queue rejects the release, so the job is counted as lost
         try:
@@ -232,7 +245,7 @@ class Executor:
                       job.record.job_id, job.task.kind, getattr(outcome, "error", "Released"))  # fmt: skip
             outcome = Done()
         if self._slots.claim_outcome(job):
-            job.flush_progress()
+            job.backend.flush_progress()
             if outcome is not handler.DONE:
                 outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
             self._writer.put(job, outcome)

@@ -36,14 +36,14 @@ class LeaseMonitor:
         """Start monitoring jobs. Must be called before their handlers start."""
         with self._lock:
             for job in jobs:
-                self._jobs[job.held] = job
+                self._jobs[job.backend.held] = job
 
     def set_timeouts(self, job: RunningJob, timeout_secs: float | None, progress_secs: float | None) -> None:
         """Replace the job's unbounded lease renewal with one whose timeouts count from now."""
         limit_secs = UNBOUNDED_SECS if timeout_secs is None else timeout_secs
         [held] = self._keeper.hold([job.record], timeout_secs=limit_secs, progress_secs=progress_secs)
         with self._lock:
-            previous, job.held = job.held, held
+            previous, job.backend.held = job.backend.held, held
             self._jobs.pop(previous, None)
             self._jobs[held] = job
             ended_early = held in self._ended_early
@@ -56,8 +56,8 @@ class LeaseMonitor:
         """Stop monitoring jobs whose outcomes have been processed."""
         with self._lock:
             for job in jobs:
-                self._jobs.pop(job.held, None)
-                self._ended_early.discard(job.held)
+                self._jobs.pop(job.backend.held, None)
+                self._ended_early.discard(job.backend.held)
 
     def _run(self) -> None:
         while True:

@@ -131,7 +131,7 @@ class OutcomeWriter:
             if type(entry.result) is not JobRecord and isinstance(entry.result, REJECTIONS):
                 entry.outcome = rejection_failure(entry.outcome, entry.result)
                 self._write([entry], self._fail)
-        self._keeper.end([entry.job.held for entry in batch])
+        self._keeper.end([entry.job.backend.held for entry in batch])
         self._on_batch_done(batch)
 
     def _fail(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
@@ -192,7 +192,7 @@ class OutcomeWriter:
         """Set the result of entries whose lease is known to be lost, and return the others."""
         held = []
         for entry in entries:
-            if entry.job.held.over == "lost":
+            if entry.job.backend.held.over == "lost":
                 entry.result = self._read_back(entry)
             else:
                 held.append(entry)

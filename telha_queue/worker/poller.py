@@ -62,7 +62,7 @@ class Poller:
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_asleep = False
-        self._awaits_any_job = False
+        self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
         self._polls_started = 0
         self._polls_finished = 0
@@ -113,8 +113,9 @@ class Poller:
 
         A needless wakeup is expensive on a shared queue, where it takes several calls to the owner.
         """
-        if not self._awaits_any_job:
-            self.wake()
+        if self._wakes_on_capacity:
+            self._wakes_on_capacity = False  # one poll serves all the slots that are freed until then
+            self._queue.wake()
 
     def poll_now(self, timeout_secs: float) -> bool:
         """Request a new poll and wait for it. Returns True if it leased a job or did not finish in time."""
@@ -198,13 +199,13 @@ class Poller:
         if ticket is None:
             return  # the next poll gets one
         # With lanes, a freed slot may also be due to another share's prefetched job.
-        self._awaits_any_job = len(unfilled_kinds) == len(self._tasks) and len(self._slots.shares) == 1
+        self._wakes_on_capacity = len(unfilled_kinds) < len(self._tasks) or len(self._slots.shares) > 1
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():
                 self._queue.wait_ready(self._scope, unfilled_kinds, ticket, POLL_INTERVAL_SECS)
         finally:
-            self._is_asleep = False
+            self._is_asleep = self._wakes_on_capacity = False
 
     def _must_stay_awake(self) -> bool:
         return self._stopping.is_set() or self._poll_requested

@@ -15,10 +15,10 @@ from telha_queue.worker.task import AnyTask
 
 
 class RunningJob:
-    """A leased job with its task and execution state. Also implements `JobBackend` for the handler's `Job`."""
+    """A leased job with its task and execution state."""
 
     __slots__ = (
-        "_throttle", "handle", "has_outcome", "held", "is_finishing", "is_hung", "is_starting", "leased_ns", "queue",
+        "backend", "handle", "has_outcome", "is_finishing", "is_hung", "is_starting", "leased_ns", "queue",
         "record", "share", "started_ns", "stop", "task", "thread_id", "wait_us",
     )  # fmt: skip
 
@@ -28,7 +28,6 @@ class RunningJob:
         self.queue = queue
         self.record = record
         self.task = task
-        self.held = held
         self.share = share
         self.leased_ns = now_ns
         """Monotonic clock, like `started_ns`."""
@@ -38,7 +37,7 @@ class RunningJob:
         self.has_outcome = False
         """True once the handler, a timeout or shutdown has decided the outcome."""
         self.stop: Callable[[], object] | None = None
-        """Cancels the coroutine or kills the process. None for thread handlers, which cannot be stopped."""
+        """Kills the handler's child process, if it has one."""
         self.is_finishing = False
         """True once the handler has returned."""
         self.is_hung = False
@@ -47,8 +46,8 @@ class RunningJob:
         """True while a job with a timeout waits for its child process or for the event loop."""
         self.thread_id = 0
         """ID of the thread that runs the handler, or 0."""
-        self._throttle: ProgressThrottle | None = None
-        self.handle = Job(record, self)
+        self.backend = QueueBackend(queue, record, held)
+        self.handle = Job(record, self.backend)
         """The public object passed to the handler."""
 
     def mark_lost(self) -> None:
@@ -60,6 +59,32 @@ class RunningJob:
         else:
             is_cancelled = stored.dead_reason == "cancelled" and stored.lease_generation == self.record.lease_generation
         self.handle.lost.set("cancelled" if is_cancelled else "lost")
+
+    # Requests from a child process
+
+    def checkpoint(self, continuation: bytes, durable: bool) -> None:
+        self.backend.checkpoint(continuation, durable)
+
+    def stats(self, detail: str) -> None:
+        self.backend.stats(detail)
+
+    def progress(self, update: tuple[float, str | None] | None) -> None:
+        self.backend.progress(update)
+
+
+class QueueBackend:
+    """The `JobBackend` in the worker's process.
+
+    It must not refer to the `RunningJob`: a cycle would keep each payload in memory until the next garbage collection.
+    """
+
+    __slots__ = ("_throttle", "held", "queue", "record")
+
+    def __init__(self, queue: Queue, record: JobRecord, held: Held) -> None:
+        self.queue = queue
+        self.record = record
+        self.held = held
+        self._throttle: ProgressThrottle | None = None
 
     def checkpoint(self, continuation: bytes, durable: bool) -> None:
         self.queue.checkpoint(self.record, continuation, durable=durable)

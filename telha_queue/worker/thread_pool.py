@@ -24,6 +24,7 @@ class ThreadPool(Generic[T]):
         self._run = run
         self._work: SimpleQueue[T | None] = SimpleQueue()
         self._lock = threading.Lock()
+        self._all_taken = threading.Condition(self._lock)
         self._spare = 0
         """Idle threads minus queued items. Negative while items wait for a thread."""
         self._count = 0
@@ -43,6 +44,12 @@ class ThreadPool(Generic[T]):
     def queued(self) -> int:
         """Return the number of submitted items that no thread has taken yet."""
         return self._work.qsize()
+
+    def wait_until_taken(self, timeout_secs: float) -> None:
+        """Block until threads have taken all submitted items, or the timeout expires."""
+        with self._lock:
+            if not self._work.empty():
+                self._all_taken.wait(timeout_secs)
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""
@@ -82,6 +89,9 @@ class ThreadPool(Generic[T]):
         ident = threading.get_ident()
         while (item := self._work.get()) is not None:
             self._busy_ids.add(ident)
+            if self._work.empty():
+                with self._lock:
+                    self._all_taken.notify_all()
             self._run(item)
             del item  # an idle thread must not keep a payload or result alive
             with self._lock:

@@ -125,7 +125,8 @@ class Worker:
         self.queue = queue
         self._scope = scope
         self.grace_secs = grace_secs
-        self._reaper = reaper and not getattr(queue, "is_reaped", False)  # a server runs its own reaper
+        capabilities = queue._engine.capabilities
+        self._reaper = reaper and not capabilities.remote
         self.counters = Counters([task.kind for task in tasks])
         cores = math.ceil((os.cpu_count() or 1) / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
@@ -135,10 +136,9 @@ class Worker:
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
         scheduler = PeriodicScheduler(queue, tasks, scope)
         reaps = self._reaper and queue.config.lease_grace_secs > 0
-        # Leases from many threads overlap their waits for a server or an fsync, which batches from one poller do not.
-        # A poll is also too expensive if it reaps, or if it interrupts the wait for another lane's jobs.
-        is_served = getattr(queue, "is_reaped", False) and not queue._is_shared
-        batches_leases = not (is_served or queue.config.durability == "sync" or reaps or len(self._slots.shares) > 1)
+        # Leases from many threads overlap their network round trips, which batches from one poller do not.
+        # A poll is also too expensive if it reaps.
+        batches_leases = not (capabilities.networked or reaps)
         self._executor = Executor(
             tasks,
             queue.config,
@@ -165,7 +165,7 @@ class Worker:
             worker_id=self.worker_id,
             lease_ttl_secs=lease_ttl_secs,
             reaps=reaps,
-            start=self._executor.start,
+            start=self._executor.start_batch,
             on_error=self._set_store_error,
         )
         self._state_lock = threading.Lock()

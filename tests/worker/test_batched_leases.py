@@ -3,6 +3,8 @@
 import threading
 from itertools import count
 
+import pytest
+
 from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Job, Lane, Worker, task
@@ -10,20 +12,25 @@ from telha_queue.worker import Job, Lane, Worker, task
 ACME = Scope.named("acme")
 
 
-def test_slots_freed_during_a_lease_are_filled_by_one_call(monkeypatch, wait_until):
+@pytest.mark.parametrize("durability", ["os", "sync"])
+@pytest.mark.parametrize("lanes", [[], [Lane("lane", ["other"], 1)]], ids=["no_lanes", "idle_lane"])
+def test_slots_freed_during_a_lease_are_filled_by_one_call(monkeypatch, wait_until, durability, lanes):
+    other = task("other")(lambda job: None)
     quick, limits, proceed = task("quick")(lambda job: None), [], threading.Event()
-    with memory_queue(QueueConfig(durability="os")) as queue:
+    with memory_queue(QueueConfig(durability=durability)) as queue:
         queue.enqueue_many(ACME, [quick.spec()] * 100)
         lease_many = queue.lease_many
 
-        def block_after_first_call(scope, limit, *args, **kwargs):
+        def block_after_first_call(scope, limit, kinds, **kwargs):
+            if "quick" not in kinds:
+                return []
             limits.append(limit)
             if len(limits) > 1:
                 proceed.wait(20)
-            return lease_many(scope, limit, *args, **kwargs)
+            return lease_many(scope, limit, kinds, **kwargs)
 
         monkeypatch.setattr(queue, "lease_many", block_after_first_call)
-        with Worker(queue, tasks=[quick], concurrency=32) as worker:
+        with Worker(queue, tasks=[quick, other], concurrency=32 + len(lanes), lanes=lanes) as worker:
             wait_until(lambda: worker.counters.total("completed") == 32 and worker.load()["general"].used < 30)
             proceed.set()
             assert worker.wait_idle()

@@ -1,0 +1,50 @@
+"""The worker avoids needless reaping and garbage."""
+
+import gc
+import weakref
+
+import pytest
+
+from telha_queue import QueueConfig, Scope
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Job, Worker, task
+
+ACME = Scope.named("acme")
+
+
+@pytest.mark.parametrize("remote", [False, True])
+def test_worker_reaps_unless_the_engine_is_remote(monkeypatch, remote):
+    calls = set()
+    with memory_queue(QueueConfig(lease_grace_secs=1)) as queue:
+        monkeypatch.setattr(queue._engine, "capabilities", queue._engine.capabilities._replace(remote=remote))
+        monkeypatch.setattr(queue, "start_reaper", lambda: calls.add("start"))
+        monkeypatch.setattr(queue, "reap_expired", lambda: calls.add("reap"))
+        with Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
+            assert worker.wait_idle()
+    assert calls == (set() if remote else {"start", "reap"})
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_finished_jobs_are_freed_without_garbage_collection(wait_until, is_async):
+    callbacks = []
+
+    def handler(job: Job) -> None:
+        def callback() -> None:
+            """Lives as long as the job."""
+
+        job.lost.on_set(callback)
+        callbacks.append(weakref.ref(callback))
+
+    async def async_handler(job: Job) -> None:
+        handler(job)
+
+    x = task("x")(async_handler if is_async else handler)
+    gc.disable()
+    try:
+        with memory_queue() as queue:
+            queue.enqueue_many(ACME, [x.spec()] * 20)
+            with Worker(queue, tasks=[x]) as worker:
+                assert worker.wait_idle()
+        wait_until(lambda: [callback() for callback in callbacks] == [None] * 20)
+    finally:
+        gc.enable()
