@@ -207,6 +207,7 @@ void print_phase(const char* name, const Phase& phase, size_t jobs, const char* 
 telha::Settings make_settings(const std::string& path) {
   telha::Settings settings;
   settings.path = path;
+  settings.uses_stock_wal = true;
   return settings;
 }
 

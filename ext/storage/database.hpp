@@ -111,8 +111,7 @@ class Database {
   // Opens or creates the database. Returns Corruption if data recorded in the sync mark is missing or damaged. With
   // `accept_loss`, opens anyway and describes the damage in `loss`.
   rocksdb::Status open(const Settings& settings, bool accept_loss, DataLoss* loss) noexcept {
-    rocksdb::Status status =
-        SyncedFiles::status_of(synced_files_.open(settings.path, settings.durability == Durability::kSync));
+    rocksdb::Status status = SyncedFiles::status_of(synced_files_.open(settings));
     if (!status.ok() && !(accept_loss && status.IsCorruption())) return status;
     const SyncMark mark = synced_files_.last_mark();
     OpenCheck check = OpenCheck::run(settings.path, mark);

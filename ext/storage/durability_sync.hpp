@@ -20,6 +20,7 @@
 #include <utility>
 
 #include "storage/database.hpp"
+#include "storage/prefilled_wal.hpp"
 
 namespace telha {
 
@@ -177,6 +178,7 @@ class GroupCommit {
 
   // Requires `io_mutex_`. A batch that follows an unsynced one is flagged for WalCheck.
   rocksdb::Status write_group(const Database& database, Writer* group, bool sync, bool follows_unsynced) noexcept {
+    PrefilledWal::is_sync_next = sync && !follows_unsynced;
     if (group->next == nullptr && !follows_unsynced) return database.write(sync, group->batch);
     if (merged_batch_.GetDataSize() > 2 * kMaxGroupBytes) merged_batch_ = rocksdb::WriteBatch();
     merged_batch_.Clear();

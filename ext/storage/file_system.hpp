@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <memory>
 #include <string>
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "storage/owner_lock.hpp"
+#include "storage/prefilled_wal.hpp"
 #include "storage/process.hpp"
 #include "storage/record_type_guard.hpp"
 #include "storage/sst_check.hpp"
@@ -199,6 +201,7 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     rocksdb::Status sync_status = synced_files_->before_create(path);
     if (!sync_status.ok()) return rocksdb::status_to_io_status(std::move(sync_status));
     create_private_file(path);
+    if (synced_files_->is_prefilled_wal(path)) return track(path, 0, PrefilledWal::create(path, out), out);
     return track(path, 0, map_quota_error([&] { return target()->NewWritableFile(path, options, out, debug); }), out);
   }
   IOStatus ReopenWritableFile(const std::string& path, const Options& options, WritableFile* out,
@@ -225,6 +228,15 @@ class TrackingFileSystem final : public rocksdb::FileSystemWrapper {
     IOStatus status = target()->NewSequentialFile(path, options, out, debug);
     const bool has_records = FileName::parse(path.substr(path.rfind('/') + 1)).has_value();
     if (status.ok() && has_records) *out = std::make_unique<RecordTypeGuard>(std::move(*out));
+    return status;
+  }
+  // Excludes a WAL's zero tail, which may be overwritten or truncated while a checkpoint copies the file.
+  IOStatus GetFileSize(const std::string& path, const rocksdb::IOOptions& options, uint64_t* bytes,
+                       Debug* debug) override {
+    IOStatus status = target()->GetFileSize(path, options, bytes, debug);
+    if (status.ok() && synced_files_->is_prefilled_wal(path)) {
+      *bytes = std::min(*bytes, synced_files_->written_bytes(path).value_or(*bytes));
+    }
     return status;
   }
   IOStatus RenameFile(const std::string& from, const std::string& to, const rocksdb::IOOptions& options,

@@ -28,6 +28,7 @@ struct Settings {
   int64_t archive_after_us = 0;  // 0: never
   int64_t purge_after_us = 0;    // 0: never
   int64_t idempotency_us = 0;    // 0: for as long as the job is stored
+  bool uses_stock_wal = false;   // for bench/baseline.cc: RocksDB's own WAL file instead of PrefilledWal
 
   void set_path(const char* data, size_t size) noexcept { path.assign(data, size); }
 

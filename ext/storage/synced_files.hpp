@@ -20,6 +20,7 @@
 #include <utility>
 #include <vector>
 
+#include "storage/settings.hpp"
 #include "storage/sync_mark.hpp"
 
 namespace telha {
@@ -108,14 +109,14 @@ class SyncedFiles {
   // The error from opening CURRENT for reading. RocksDB tries that first, and misreports a failure as InvalidArgument.
   rocksdb::Status current_file_error;
 
-  // Loads the sync mark, whose files remain listed until finish_open(). `syncs_every_write` means that each write is
-  // durable before the next begins. Returns 0 or an errno.
-  int open(const std::string& directory, bool syncs_every_write) noexcept {
-    directory_ = directory;
-    syncs_every_write_ = syncs_every_write;
+  // Loads the sync mark, whose files remain listed until finish_open(). Returns 0 or an errno.
+  int open(const Settings& settings) noexcept {
+    directory_ = settings.path;
+    syncs_every_write_ = settings.durability == Durability::kSync;
+    prefills_wals_ = syncs_every_write_ && !settings.uses_stock_wal;
     files_.clear();
     last_mark_ = SyncMark();
-    const int error = file_.open(directory, &last_mark_);
+    const int error = file_.open(directory_, &last_mark_);
     sequence_ = last_mark_.sequence;
     has_wal_failed_ = false;
     for (const MarkedFile& file : last_mark_.files) {
@@ -166,6 +167,19 @@ class SyncedFiles {
     }
     for (const auto& [wal, bytes] : unsynced) wal->advance_synced(bytes);
     return rocksdb::Status::OK();
+  }
+
+  bool is_prefilled_wal(const std::string& path) const noexcept {
+    const auto name = name_of(path);
+    return prefills_wals_ && name && name->is_wal;
+  }
+
+  // Returns the length of the records in a file, or nullopt unless it was opened for writing since open().
+  std::optional<uint64_t> written_bytes(const std::string& path) noexcept {
+    std::lock_guard lock(files_mutex_);
+    const auto file = files_.find(path.substr(path.rfind('/') + 1));
+    if (file == files_.end() || file->second.is_from_last_open) return std::nullopt;
+    return file->second.tracked->written_bytes.load();
   }
 
   bool is_store_directory(const std::string& path) const noexcept {
@@ -311,6 +325,7 @@ class SyncedFiles {
 
   std::string directory_;
   bool syncs_every_write_ = false;
+  bool prefills_wals_ = false;
   std::atomic<bool> has_wal_failed_{false};
   std::mutex files_mutex_;  // guards files_ and sequence_
   std::map<std::string, File> files_;

@@ -201,10 +201,11 @@ os.kill(os.getpid(), signal.SIGKILL)
     [wal] = (file for file in path.glob("*.log") if file.stat().st_size)
     synced_bytes = read_sync_mark(path).files[wal.name]
     data = wal.read_bytes()
-    assert 0 < synced_bytes < len(data) // 2
+    end = len(data.rstrip(b"\0"))
+    assert 0 < synced_bytes < end // 2
     for _ in range(CASES):
         flipped = bytearray(data)
-        flipped[rng.randrange(synced_bytes, len(data) - 40_000)] ^= 4  # a later WAL block still has a valid batch
+        flipped[rng.randrange(synced_bytes, end - 40_000)] ^= 4  # a later WAL block still has a valid batch
         wal.write_bytes(flipped)
         with pytest.raises(CorruptionError, match=wal.name):
             Queue.open(path)

@@ -8,6 +8,7 @@
  *                   the workload prints acknowledgements, are diverted to the trace so that both share one order.
  * TELHA_SHIM_AT     "<number> <action> <times>". EIO or ENOSPC fails `times` calls from `number` on (0: all of them).
  *                   before, torn or after kills the process at that call; torn does so halfway through a write.
+ * TELHA_SHIM_DIRECT "flag" or "write": setting O_DIRECT, or writing with it, fails with EINVAL.
  *
  * One mutex is held for the duration of each call, so the trace order is the execution order.
  */
@@ -42,6 +43,7 @@ struct __attribute__((packed)) header {
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static const char *root;
 static size_t root_bytes;
+static const char *refused_direct;
 static int trace_fd = -1;
 static long call_number; /* of the most recent call */
 static long fault_at;
@@ -55,6 +57,7 @@ __attribute__((constructor)) static void init(void) {
   const char *fault_spec = getenv("TELHA_SHIM_AT");
   char action[16] = "";
   root = getenv("TELHA_SHIM_ROOT");
+  refused_direct = getenv("TELHA_SHIM_DIRECT");
   root_bytes = root ? strlen(root) : 0;
   if (trace_path) {
     trace_fd = (int)syscall(SYS_openat, AT_FDCWD, trace_path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
@@ -209,7 +212,14 @@ void *opendir(const char *path) {
 
 /* Reading and writing */
 
+static int refuses_direct(const char *step, long flags) {
+  if (!refused_direct || strcmp(refused_direct, step) || !(flags & O_DIRECT)) return 0;
+  errno = EINVAL;
+  return 1;
+}
+
 static ssize_t do_write(int fd, const void *data, size_t size, int64_t offset) {
+  if (refused_direct && refuses_direct("write", syscall(SYS_fcntl, fd, F_GETFL))) return -1;
   const int fail = begin_call("write", fd_paths[fd]);
   const int64_t from = offset >= 0 ? offset : (int64_t)syscall(SYS_lseek, fd, 0, SEEK_CUR);
   const size_t write_bytes = is_torn() ? size / 2 : fail ? 0 : size;
@@ -279,6 +289,7 @@ int fcntl(int fd, int operation, ...) {
   va_start(args, operation);
   void *arg = va_arg(args, void *);
   va_end(args);
+  if (operation == F_SETFL && refuses_direct("flag", (long)arg)) return -1;
   return operation == F_SETLK ? lock_range(fd, operation, arg) : (int)syscall(SYS_fcntl, fd, operation, arg);
 }
 int fcntl64(int fd, int operation, ...) {
@@ -286,6 +297,7 @@ int fcntl64(int fd, int operation, ...) {
   va_start(args, operation);
   void *arg = va_arg(args, void *);
   va_end(args);
+  if (operation == F_SETFL && refuses_direct("flag", (long)arg)) return -1;
   return operation == F_SETLK ? lock_range(fd, operation, arg) : (int)syscall(SYS_fcntl, fd, operation, arg);
 }
 

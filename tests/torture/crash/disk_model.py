@@ -3,6 +3,7 @@
 Only synced state is durable: a file's bytes up to its last fsync, a directory's entries up to its last fsync, and the
 entry that created a file once the file itself is synced (as on ext4, XFS and Btrfs). Anything else may be present,
 partial or absent. Unsynced data and entries are lost independently, because POSIX guarantees no order between them.
+A direct write is no exception: it may stay in the device's cache until the next fsync.
 """
 
 from __future__ import annotations
@@ -13,9 +14,9 @@ from random import Random
 
 from tests.torture.trace import Call
 
-PAGE_BYTES = 4096
+PAGE_BYTES, SECTOR_BYTES = 4096, 512
 TAIL_MODES = ("dropped", "cut", "zeroed", "kept", "mixed")
-"""What survives of unsynced bytes: nothing; a random prefix; random pages, the rest zeroed; all; a choice per file."""
+"""What survives of unsynced bytes: nothing; a random prefix; random pages or sectors; all; a choice per file."""
 ENTRY_MODES = ("none", "first", "any", "all")
 """Which unsynced creations, renames and deletions survive: none; a random prefix; a random subset; all."""
 
@@ -64,12 +65,13 @@ class File:
         if tail == "dropped" or self._is_truncated:
             return bytes(self.synced)
         if tail == "cut":
-            size = rng.randint(len(self.synced), max(len(self.synced), len(self.bytes)))
-            return bytes(self.synced + self.bytes[len(self.synced) : size])
+            size = rng.randint(*rng.choice(self._dirty))
+            return bytes(self.bytes[:size] + self.synced[size:])
         image = bytearray(self.synced.ljust(len(self.bytes), b"\0"))
-        for page in range(0, len(image), PAGE_BYTES):
+        unit = rng.choice((PAGE_BYTES, SECTOR_BYTES))
+        for start in range(0, len(image), unit):
             if rng.random() < 0.5:
-                image[page : page + PAGE_BYTES] = self.bytes[page : page + PAGE_BYTES]
+                image[start : start + unit] = self.bytes[start : start + unit]
         return bytes(image)
 
 

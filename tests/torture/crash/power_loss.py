@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from tests.torture import children, trace
-from tests.torture.crash.disk_model import ENTRY_MODES, TAIL_MODES, Disk, write_image
+from tests.torture.crash.disk_model import ENTRY_MODES, SECTOR_BYTES, TAIL_MODES, Disk, write_image
 from tests.torture.crash.history import History
 from tests.torture.crash.inspector import Inspector
 from tests.torture.harness import Harness, Request, Result, total
@@ -26,6 +26,8 @@ MODES = ("sync", "group", "os")
 THREADS = (1, 4)
 MEMTABLES = (64 * 1024, 1024 * 1024)
 STEPS, SESSIONS = 60, 2
+SYNC_STEPS = 200
+"""Enough for a WAL in mode `sync` to be prefilled with zeros, given the larger memtable."""
 
 
 class Guarantee(NamedTuple):
@@ -62,7 +64,7 @@ class _Recording:
         self._rng = request.rng("run", number)
         self._mode = MODES[number % 3]
         self._threads = THREADS[number // 3 % 2]
-        self._memtable = self._rng.choice(MEMTABLES)
+        self._memtable = self._rng.choice(MEMTABLES) if number else max(MEMTABLES)
         self._name = f"run {number} ({self._mode}, {self._threads} threads, memtable {self._memtable})"
         self._seed = f"{request.seed}.{number}"
         self._folder = folder
@@ -105,7 +107,8 @@ class _Recording:
     def _record(self) -> list[trace.Call]:
         root, file = self._queue.parent, self._folder / "trace"
         root.mkdir(parents=True)
-        args = [self._queue, self._mode, self._memtable, self._seed, self._threads, STEPS, SESSIONS]
+        steps = max(STEPS, SYNC_STEPS // self._threads) if self._mode == "sync" else STEPS
+        args = [self._queue, self._mode, self._memtable, self._seed, self._threads, steps, SESSIONS]
         environment = Shim(self._folder, root).environment(trace=file)
         child = children.run("crash.workload", args, self._folder / "errors", environment)
         assert child.code == 0, f"the traced workload failed: {child.errors}"
@@ -128,6 +131,9 @@ class _Recording:
         inspection = self._inspector.inspect(image)
         children.remove(image)
         counters[f"cuts in mode {self._mode}"] += 1
+        counters["cuts with a prefilled WAL"] += any(
+            path.endswith(".log") and file.bytes.endswith(bytes(SECTOR_BYTES)) for path, file in disk.names.items()
+        )
         if inspection.error in ("died", "hung"):
             counters[inspection.error] += 1
         if inspection.error:

@@ -68,6 +68,11 @@ def test_unsynced_tail_follows_mode(tail: str, is_expected: Callable[[bytes], bo
     assert len(set(found)) > 1 or tail in ("dropped", "kept")
 
 
+def test_overwrite_may_be_torn_in_any_order() -> None:
+    disk = replay(*SYNCED, call("W", FD, 0, data=b"b" * 1024))
+    assert {image["/q/log"][511:513] for image in images(disk)} == {b"aa", b"ab", b"ba", b"bb"}
+
+
 def test_unsynced_unlink_and_rename_may_be_lost() -> None:
     disk = replay(*SYNCED, call("U", path="/q/log"))
     assert {len(image) for image in images(disk)} == {0, 1}
