@@ -5,6 +5,7 @@ TELHA_ROCKSDB=auto|system|bundled which RocksDB to link. The default, auto, uses
 TELHA_ROCKSDB_PREFIX=DIR          use the system RocksDB in DIR/include and DIR/lib, such as a conda environment;
                                   if DIR has a newer libstdc++ than the system, run with LD_LIBRARY_PATH=DIR/lib
 TELHA_SANITIZE=address,undefined  instrument the extensions
+TELHA_PROFILE=generate|use        record or apply a GCC profile of the engine, kept in the build directory
 TELHA_WERROR=1                    C++ and Cython warnings are errors
 TELHA_BUILD=build                 build directory; use a separate one to avoid invalidating other builds
 TELHA_COMPILE=0                   skip the extensions, for an editable install where they are already built in place
@@ -26,6 +27,7 @@ from setuptools.command.build_ext import build_ext
 MODE = os.environ.get("TELHA_ROCKSDB") or "auto"
 PREFIX = os.environ.get("TELHA_ROCKSDB_PREFIX")
 SANITIZE = os.environ.get("TELHA_SANITIZE", "")
+PROFILE = os.environ.get("TELHA_PROFILE", "")
 WERROR = os.environ.get("TELHA_WERROR") == "1"
 ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
@@ -51,6 +53,12 @@ LINK_FLAGS = ["-pthread"]
 if SANITIZE:
     LINK_FLAGS.append(f"-fsanitize={SANITIZE}")
     FLAGS += [LINK_FLAGS[-1], "-fno-omit-frame-pointer", "-g1", "-O1"]  # higher levels take ten minutes to compile
+PROFILE_FLAGS = {
+    "": [],
+    "generate": ["-fprofile-generate"],
+    # Correction: threads race on the counters. Partial training: functions that never ran are not optimized for size.
+    "use": ["-fprofile-use", "-fprofile-correction", "-fprofile-partial-training", "-Werror=missing-profile"],
+}
 CXX = shlex.split(os.environ.get("CXX") or sysconfig.get_config_var("CXX") or "c++")
 
 
@@ -140,6 +148,8 @@ class BuildExt(build_ext):
     def run(self) -> None:
         if MODE not in ("auto", "system", "bundled"):
             sys.exit(f"telha-queue: TELHA_ROCKSDB is {MODE!r}; it must be auto, system or bundled")
+        if PROFILE not in PROFILE_FLAGS:
+            sys.exit(f"telha-queue: TELHA_PROFILE is {PROFILE!r}; it must be generate, use or unset")
         if not CXX or not shutil.which(CXX[0]):
             sys.exit(f"telha-queue: C++ compiler {shlex.join(CXX)} not found\n{missing_packages(MODE)}")
         if SANITIZE and not compiles(""):
@@ -149,6 +159,8 @@ class BuildExt(build_ext):
         if not compiles("#include <Python.h>\n"):
             sys.exit(f"telha-queue: Python.h not found\n{missing_packages(MODE)}")
         rocks = rocksdb_options()
+        for arguments in ("extra_compile_args", "extra_link_args"):
+            rocks.setdefault(arguments, []).extend(PROFILE_FLAGS[PROFILE])
         from Cython.Build import cythonize
         from Cython.Compiler import Options
 

@@ -59,8 +59,12 @@ for version; do
         create_environment "$environment" "python=${version%t}" "python_abi=${version%t}=*_cp${version/./}" pip
         touch "$environment/.installed"
     fi
-    rm -rf $TELHA_BUILD/{lib*,bdist*,raw,repaired} # otherwise setuptools packages stale files from earlier builds
-    "$environment/bin/python" -I -m pip --disable-pip-version-check -q wheel --no-deps --wheel-dir $TELHA_BUILD/raw .
+    rm -rf $TELHA_BUILD/{lib*,temp*,bdist*,raw,repaired} # otherwise stale files and profiles are reused
+    build=("$environment/bin/python" -I -m pip --disable-pip-version-check -q wheel --no-deps -w $TELHA_BUILD/raw .)
+    TELHA_PROFILE=generate "${build[@]}"
+    PYTHONPATH=$(echo $TELHA_BUILD/lib.*) "$environment/bin/python" -B scripts/wheels/train.py
+    rm $TELHA_BUILD/raw/*.whl $TELHA_BUILD/lib.*/telha_queue/_rocks.*.so # never ship the instrumented engine
+    TELHA_PROFILE=use "${build[@]}"
     wheel=$(AUDITWHEEL_PLAT=manylinux_2_28_x86_64 TELHA_LICENSES=$toolchain/licenses \
         scripts/wheels/repair.sh $TELHA_BUILD/raw/*.whl $TELHA_BUILD/repaired)
     python -m scripts.wheels.check "$wheel" "$environment/bin/python"

@@ -1,4 +1,4 @@
-"""How setup.py chooses a RocksDB, with a stand-in for the script that builds the bundled one."""
+"""How setup.py chooses a RocksDB and a profile, with a stand-in for the script that builds the bundled RocksDB."""
 
 from __future__ import annotations
 
@@ -10,6 +10,9 @@ from pathlib import Path
 
 import pytest
 from setuptools import Distribution
+
+from scripts.wheels import train
+from telha_queue import JobState, Queue, QueueConfig
 
 SETUP = Path(__file__).resolve().parents[2] / "setup.py"
 
@@ -92,3 +95,18 @@ def test_output_of_an_interrupted_link_is_discarded(build, monkeypatch) -> None:
     for _ in range(2):
         command.build_extension(build.extension("_wire"))
     assert existed == [False, False, True]
+
+
+def test_unknown_profile_mode_is_rejected(build) -> None:
+    build.PROFILE = "yes"
+    with pytest.raises(SystemExit, match="TELHA_PROFILE is 'yes'; it must be generate, use or unset"):
+        build.BuildExt(Distribution()).run()
+
+
+@pytest.mark.parametrize("kinds", [None, [train.KIND]])
+def test_training_workload_finishes_its_jobs(tmp_path: Path, kinds) -> None:
+    with Queue.open(tmp_path / "queue", QueueConfig(durability="os")) as queue:
+        train.run_life_cycles(queue, kinds)
+        train.run_other_operations(queue, "key")
+        counts = {state: n for state, n in queue.counts().items() if n}
+    assert counts == {JobState.COMPLETED: 100, JobState.DEAD: 1}
