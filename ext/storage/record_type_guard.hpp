@@ -32,11 +32,13 @@ class RecordTypeGuard final : public rocksdb::FSSequentialFileOwnerWrapper {
   static constexpr size_t kLengthOffset = 4, kTypeOffset = 6, kHeaderBytes = 7;
   static constexpr char kUnusedType = 127;
 
+  // The kRecycl* values in RocksDB's db/log_format.h, which is not a public header.
+  static bool is_recycled(uint8_t type) noexcept { return (type >= 5 && type <= 8) || type == 11 || type == 131; }
+
   static void replace_recycled_types(char* block, size_t size) noexcept {
     for (size_t offset = 0; offset + kHeaderBytes <= size;) {
       char* header = block + offset;
-      const auto type = static_cast<uint8_t>(header[kTypeOffset]);
-      if ((type >= 5 && type <= 8) || type == 11 || type == 131) header[kTypeOffset] = kUnusedType;
+      if (is_recycled(static_cast<uint8_t>(header[kTypeOffset]))) header[kTypeOffset] = kUnusedType;
       offset += kHeaderBytes + load_little_endian<uint16_t>(header + kLengthOffset);
     }
   }

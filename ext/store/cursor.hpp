@@ -25,8 +25,11 @@ class Cursor {
   void set_source(ColumnFamily family, const rocksdb::Snapshot* snapshot) noexcept {
     family_ = family;
     options_.snapshot = snapshot;
-    options_.fill_cache = false;
+    skip_block_cache();
   }
+
+  // Keeps the blocks that this cursor reads out of the block cache. Call before open().
+  void skip_block_cache() noexcept { options_.fill_cache = false; }
 
   // Seeks past long runs of tombstones that earlier scans found, and records new ones (see cache/empty_ranges.hpp).
   // Recording waits for in-flight writes, so do not move the cursor under the store mutex. Call before open(), and only

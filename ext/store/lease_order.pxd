@@ -215,7 +215,7 @@ cdef inline Status _scan_scope(
     state_prefix(start, scope, PENDING)
     memcpy(start + STATE_PREFIX_BYTES, window.cursor(), window.cursor_size())
     if _is_draining(store, window):
-        cursor.set_source(JOBS, NULL)  # caching these blocks would only evict useful ones
+        cursor.skip_block_cache()  # caching these blocks would only evict useful ones
     cursor.open_at(store, start, STATE_PREFIX_BYTES, start, STATE_PREFIX_BYTES + window.cursor_size())
     while cursor.valid():
         if has_job_key(store, cursor.key()):

@@ -97,6 +97,7 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
     cdef cppclass Cursor:
         Cursor() noexcept
         void set_source(ColumnFamily family, const Snapshot* snapshot) noexcept
+        void skip_block_cache() noexcept
         void use_empty_ranges() noexcept
         void open(Store* store, const char* prefix, size_t size) noexcept
         void open_at(Store* store, const char* prefix, size_t size, const char* start, size_t start_size) noexcept

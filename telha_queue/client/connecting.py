@@ -31,6 +31,9 @@ _ADDRESS = re.compile(r"unix:.+|[^/\s]+:[0-9]{1,5}", re.ASCII)
 class RemoteQueue(Queue):
     """A queue owned by a server."""
 
+    is_reaped = True
+    """The server runs the reaper."""
+
 
 def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
     """Connect to a server. See `telha_queue.connect`."""
