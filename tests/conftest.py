@@ -23,6 +23,7 @@ from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import selection
 from tests.owners import shared_path as shared_path
+from tests.postgres.fixtures import make_postgres_url, postgres, postgres_schema, postgres_url  # noqa: F401
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
@@ -139,14 +140,14 @@ class Engines:
         return engine
 
 
-def _tmpfs_has_room() -> bool:
+def tmpfs_has_room() -> bool:
     return TMPFS.is_dir() and shutil.disk_usage(TMPFS).free > TMPFS_BYTES
 
 
 @pytest.fixture
 def tmpfs_path(tmp_path: Path) -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
-    with TemporaryDirectory(prefix="telha-", dir=TMPFS if _tmpfs_has_room() else tmp_path) as path:
+    with TemporaryDirectory(prefix="telha-", dir=TMPFS if tmpfs_has_room() else tmp_path) as path:
         yield Path(path)
 
 
@@ -159,7 +160,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     """Register the `matrix` marker. With `--quick`, put `tmp_path` on tmpfs too; the full suite uses the disk."""
     config.addinivalue_line("markers", selection.MARKER)
-    can_use_tmpfs = _tmpfs_has_room() and not os.statvfs(TMPFS).f_flag & os.ST_NOEXEC  # tests compile programs
+    can_use_tmpfs = tmpfs_has_room() and not os.statvfs(TMPFS).f_flag & os.ST_NOEXEC  # tests compile programs
     if config.getoption("quick") and config.option.basetemp is None and can_use_tmpfs:
         directory = TemporaryDirectory(prefix="telha-", dir=TMPFS, ignore_cleanup_errors=True)
         config.add_cleanup(directory.cleanup)

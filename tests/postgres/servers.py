@@ -1,0 +1,192 @@
+"""Temporary PostgreSQL servers for tests and benchmarks. They listen only on unix sockets and never run as root.
+
+TELHA_POSTGRES_BIN names the directory of the PostgreSQL programs. The default is the newest installed version.
+"""
+
+from __future__ import annotations
+
+import os
+import pwd
+import shutil
+import signal
+import subprocess
+import tempfile
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
+from functools import cache
+from itertools import count
+from pathlib import Path
+from typing import Any, Self
+from urllib.parse import quote, urlencode
+
+import psycopg
+from psycopg import sql
+
+SUPERUSER = "telha"
+TIMEOUT_SECS = 90
+POLL_SECS = 0.02
+HBA = [f"local all {SUPERUSER} trust", f"local replication {SUPERUSER} trust", "local all all scram-sha-256"]
+FAST_SETTINGS = {"fsync": "off", "full_page_writes": "off", "wal_init_zero": "off", "max_wal_size": "64MB"}
+"""Commits still survive a killed server, but not a power cut."""
+
+
+@cache
+def bin_directory() -> Path:
+    """Find the PostgreSQL server programs, which Debian keeps off the PATH."""
+    if chosen := os.environ.get("TELHA_POSTGRES_BIN"):
+        return Path(chosen)
+    installed = Path("/usr/lib/postgresql").glob("*/bin/initdb")
+    if initdb := max(installed, key=lambda path: float(path.parts[-3]), default=shutil.which("initdb")):
+        return Path(initdb).resolve().parent
+    raise FileNotFoundError("PostgreSQL is not installed; run scripts/system-packages.sh auto postgresql")
+
+
+def url_of(*hosts: Path, user: str = SUPERUSER, password: str = "", database: str = "postgres", **options: Any) -> str:
+    """Build a URL for one or more socket directories."""
+    login = quote(user, safe="") + (f":{quote(password, safe='')}" if password else "")
+    query = urlencode({"host": ",".join(map(str, hosts)), **options}, safe="/,", quote_via=quote)
+    return f"postgresql://{login}@/{database}?{query}"
+
+
+class Daemon:
+    """A server process with a private directory. Use it as a context manager.
+
+    The kernel stops the process when the thread that started it ends, so a killed test run leaves no server behind.
+    """
+
+    stop_signal = signal.SIGQUIT
+
+    def __init__(self, parent: Path | None = None) -> None:
+        self.directory = Path(tempfile.mkdtemp(prefix="telha-pg-", dir=parent))
+        self.log = self.directory / "log"
+        self.process: subprocess.Popen[bytes] | None = None
+        self._launcher = ["setpriv", f"--pdeathsig={self.stop_signal.name}"]
+        if os.geteuid() == 0:
+            user = pwd.getpwnam("nobody")
+            os.chown(self.directory, user.pw_uid, user.pw_gid)
+            self._launcher += [f"--reuid={user.pw_uid}", f"--regid={user.pw_gid}", "--clear-groups"]
+
+    def __enter__(self) -> Self:
+        try:
+            self.start()
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop(self.stop_signal)
+        shutil.rmtree(self.directory, ignore_errors=True)
+
+    def start(self) -> None:
+        """Start the server and wait until it is ready."""
+        raise NotImplementedError
+
+    def stop(self, how: int = signal.SIGINT) -> None:
+        """Shut the server down, keeping its files."""
+        if self.process:
+            self.process.send_signal(how)
+            self.process.wait(TIMEOUT_SECS)
+
+    def wait_until(self, condition: Callable[[], object]) -> None:
+        """Poll a condition, ignoring connection failures. Fail with the server's log if it exits or time runs out."""
+        for _ in range(int(TIMEOUT_SECS / POLL_SECS)):
+            with suppress(psycopg.OperationalError, ConnectionError):
+                if condition():
+                    return
+            with suppress(subprocess.TimeoutExpired):
+                raise self._failure(f"exited with status {self.process.wait(POLL_SECS)}")
+        raise self._failure("timed out")
+
+    def _spawn(self, *command: object) -> subprocess.Popen[bytes]:
+        with self.log.open("ab") as log:
+            return subprocess.Popen(
+                [*self._launcher, *map(str, command)],
+                cwd=self.directory,
+                env={"PATH": f"{os.environ['PATH']}:/usr/sbin", "HOME": str(self.directory), "TZ": "UTC"},
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                start_new_session=True,
+            )
+
+    def _write(self, name: str, lines: Sequence[str]) -> Path:
+        path = self.directory / name
+        path.write_text("\n".join(lines) + "\n")
+        path.chmod(0o644)
+        return path
+
+    def _failure(self, problem: str) -> RuntimeError:
+        return RuntimeError(f"{type(self).__name__} {problem}:\n{self.log.read_text(errors='replace')[-3000:]}")
+
+
+class Endpoint(Daemon):
+    """A daemon that accepts PostgreSQL clients on a socket in its directory."""
+
+    _schema_numbers = count()
+
+    @property
+    def dsn(self) -> str:
+        """The superuser's URL for psycopg and the PostgreSQL tools."""
+        return self.url()
+
+    def url(self, **options: Any) -> str:
+        """Build a URL. The options are `user`, `password`, `database`, `schema` and libpq's parameters."""
+        return url_of(self.directory, **options)
+
+    def connect(self, *, autocommit: bool = True) -> psycopg.Connection[Any]:
+        """Connect as the superuser."""
+        return psycopg.connect(self.dsn, autocommit=autocommit)
+
+    def execute(self, statement: Any, parameters: Sequence[Any] | None = None) -> list[tuple[Any, ...]]:
+        """Run a statement as the superuser and return its rows, if any."""
+        with self.connect() as connection:
+            cursor = connection.execute(statement, parameters)
+            return cursor.fetchall() if cursor.description else []
+
+    @contextmanager
+    def schema(self) -> Iterator[str]:
+        """Provide an unused schema name, and drop that schema afterwards."""
+        name = f"queue_{next(self._schema_numbers)}"
+        try:
+            yield name
+        finally:
+            self.execute(sql.SQL("DROP SCHEMA IF EXISTS {} CASCADE").format(sql.Identifier(name)))
+
+
+class Server(Endpoint):
+    """A PostgreSQL server, or a streaming standby of another one. Every role but the superuser needs a password."""
+
+    def __init__(
+        self,
+        settings: Mapping[str, str] = FAST_SETTINGS,
+        *,
+        parent: Path | None = None,
+        standby_of: Server | None = None,
+    ) -> None:
+        super().__init__(parent)
+        self.data = self.directory / "data"
+        self.standby_of = standby_of
+        self._settings = {
+            "listen_addresses": "",
+            "port": "5432",
+            "unix_socket_directories": self.directory,
+            "hba_file": self._write("hba.conf", HBA),
+            "max_connections": "200",
+            **settings,
+        }
+
+    def start(self) -> None:
+        if not self.data.exists():
+            self._create()
+        options = [f"--{name}={value}" for name, value in self._settings.items()]
+        self.process = self._spawn(bin_directory() / "postgres", "-D", self.data, *options)
+        self.wait_until(lambda: self.execute("SELECT 1"))
+
+    def _create(self) -> None:
+        if self.standby_of:
+            program, *options = "pg_basebackup", "-d", self.standby_of.dsn, "--write-recovery-conf", "--checkpoint=fast"
+        else:
+            program, *options = "initdb", "-U", SUPERUSER, "-A", "trust", "-E", "UTF8", "--no-locale", "--wal-segsize=4"
+        if self._spawn(bin_directory() / program, "-D", self.data, "--no-sync", *options).wait(TIMEOUT_SECS):
+            raise self._failure(f"could not run {program}")
