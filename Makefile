@@ -67,18 +67,21 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
 	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal)
 
 .PHONY: test-matrix
-test-matrix: .venv/.browser ## Run every test with the lowest declared dependencies and the newest RocksDB (needs micromamba)
+test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
+	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer faketime
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
-# Results are saved and the report is updated after each harness. One harness is skipped if clang is missing.
+# Results are saved and the report is updated after each harness. A harness is skipped if its programs are missing.
 # The default is the system's RocksDB, whose assertions detect misuse.
 .PHONY: torture
 torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd faketime || true
 	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
 
 .venv/.peers: .venv/.installed

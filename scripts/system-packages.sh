@@ -6,7 +6,7 @@
 #
 #   --check               install nothing; if compilation needs a package, print the command for it and exit 1
 #   auto|system|bundled   the RocksDB that the build will link, as in setup.py; default: auto
-#   PROGRAM               an additional program: ldb, or one provided by the package of the same name
+#   PROGRAM               an additional program: ldb, postgresql, etcd, or one provided by the package of the same name
 #   LIBRARY               an additional Debian library package; its name must start with "lib"
 #   --python              print the interpreter to use
 #
@@ -88,6 +88,7 @@ rocksdb-tools            rocksdb-tools  rocksdb-tools  rocksdb   rocksdb
 liblz4-dev               lz4-devel      liblz4-devel   lz4       lz4-dev
 libzstd-dev              libzstd-devel  libzstd-devel  zstd      zstd-dev
 chromium-headless-shell  chromium       chromium       chromium  chromium
+postgresql               postgresql-server  postgresql-server  postgresql  postgresql
 TABLE
 }
 
@@ -161,6 +162,17 @@ need_browser() {
     fi
 }
 
+# Debian keeps the server programs off the PATH.
+need_postgresql() {
+    if [ -n "${TELHA_POSTGRES_BIN:-}" ] || has initdb; then return; fi
+    if has pg_ctlcluster && compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; then return; fi
+    if has apt-get && ! apt_offers postgresql 15; then
+        say "apt has no PostgreSQL 15 or newer; its tests are skipped until TELHA_POSTGRES_BIN names its bin directory"
+    else
+        missing+=(postgresql)
+    fi
+}
+
 need make make
 need "${cxx[0]}" g++
 need_python
@@ -168,6 +180,10 @@ need_rocksdb
 for name in "${@:2}"; do
     case "$name" in
         ldb) need ldb rocksdb-tools ;;
+        postgresql) need_postgresql ;;
+        pgbouncer) PATH=$PATH:/usr/sbin need pgbouncer pgbouncer ;;
+        patroni) has patroni || missing+=(patroni python3-etcd) ;;
+        etcd) need etcd etcd-server ;;
         chromium-headless-shell) need_browser "$name" ;;
         lib*) if has apt-get; then need_package "$name"; fi ;; # elsewhere the compiler reports a missing library
         *) need "$name" "$name" ;;

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the tests with the lowest declared version of each Python dependency and the newest RocksDB on conda-forge.
+# Runs the tests with the lowest declared Python dependencies and conda-forge's newest RocksDB and PostgreSQL.
 # Works on a copy of the checkout in build/versions/, so .venv and the in-place build are untouched.
 #
 #   scripts/test-versions.sh [PYTEST-ARGUMENT...]
@@ -10,6 +10,13 @@ command -v micromamba >/dev/null || { echo "telha-queue: micromamba not found; i
 work=$PWD/build/versions
 export TELHA_ROCKSDB=system TELHA_ROCKSDB_PREFIX=$work/rocksdb
 micromamba create --quiet --yes --prefix "$TELHA_ROCKSDB_PREFIX" --override-channels --channel conda-forge rocksdb
+
+# Outside the checkout, which the unprivileged user that runs the servers may be unable to read.
+postgres=$(mktemp -d)
+trap 'rm -rf "$postgres"' EXIT
+chmod 755 "$postgres"
+micromamba create --quiet --yes --prefix "$postgres/prefix" --override-channels --channel conda-forge postgresql
+export TELHA_POSTGRES_BIN=$postgres/prefix/bin TELHA_NEEDS_POSTGRES=1
 
 mkdir -p "$work/source"
 find "$work/source" -mindepth 1 -maxdepth 1 ! -name build -exec rm -rf {} +
@@ -26,4 +33,5 @@ python setup.py --quiet build_ext --inplace
 # conda-forge's RocksDB needs its own libstdc++, which must be found before another module loads the system's.
 export LD_LIBRARY_PATH=$TELHA_ROCKSDB_PREFIX/lib
 python -c 'import telha_queue; print(telha_queue.build_info())'
+"$TELHA_POSTGRES_BIN/postgres" --version
 python -m pytest "$@"

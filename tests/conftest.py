@@ -9,7 +9,7 @@ import signal
 import threading
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
@@ -23,7 +23,8 @@ from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import selection
 from tests.owners import shared_path as shared_path
-from tests.postgres.fixtures import make_postgres_url, postgres, postgres_schema, postgres_url  # noqa: F401
+from tests.postgres.fixtures import make_postgres_url, pgbouncer, postgres, postgres_schema, postgres_url  # noqa: F401
+from tests.postgres.programs import NotInstalled
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
@@ -72,6 +73,13 @@ def _open_tls(path: Path, config: QueueConfig) -> Engine:
     return open_served(path, config, is_tls=True)
 
 
+def _open_postgres(url: str, config: QueueConfig) -> Engine:
+    from telha_queue.engines.postgres.database import Database
+    from telha_queue.engines.postgres.engine import PostgresEngine
+
+    return PostgresEngine(Database(url, checks_clock=False), config)
+
+
 # A background shell job may ignore SIGINT, and every subprocess would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 # The suite starts thousands of subprocesses; without cached bytecode each would recompile the package.
@@ -79,13 +87,15 @@ os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 # Parallel workers collect tests independently and must agree on the order, including set iteration order.
 os.environ.setdefault("PYTHONHASHSEED", str(SEED))
 
-ENGINES: dict[str, Callable[[Path, QueueConfig], Engine]] = {
+ENGINES: dict[str, Callable[[Any, QueueConfig], Engine]] = {
     "memory": _open_memory,
     "rocks": _open_rocks,
     "shared": _open_shared,
     "served": _open_served,
     "tls": _open_tls,
     "async": _open_looped,
+    "postgres": _open_postgres,
+    "pgbouncer": _open_postgres,
 }
 """Register a new engine here. Every engine must pass tests/engine/."""
 SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served").split(",")
@@ -95,23 +105,25 @@ SMOKE_TEST_FILES = {
 }
 """Engines that differ from "served" only in transport run just these files, unless TELHA_ENGINES is set."""
 
-SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24}
+SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24, "postgres": 24, "pgbouncer": 24}
 """Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""
 
 
 class Engines:
-    """Opens engines of one type, each in its own directory, and closes them after the test."""
+    """Opens engines of one type, each in its own directory or schema, and closes them after the test."""
 
-    def __init__(self, name: str, root: Path) -> None:
+    def __init__(self, name: str, root: Path, new_url: Callable[[], str] | None = None) -> None:
         self._opener = ENGINES[name]
         self.slowdown = SLOWDOWN.get(name, 1)
         self._name = name
         self._root = root
-        self._opened: list[tuple[Engine, Path, QueueConfig]] = []
+        self._new_url = new_url
+        self._opened: list[tuple[Engine, Path | str, QueueConfig]] = []
 
     def open(self, config: QueueConfig | None = None) -> Engine:
         """Open an empty engine."""
-        return self._open(self._root / f"queue{len(self._opened)}", config or FAST_CONFIG)
+        location = self._new_url() if self._new_url else self._root / f"queue{len(self._opened)}"
+        return self._open(location, config or FAST_CONFIG)
 
     def reopen(self, engine: Engine) -> Engine:
         """Close an engine and reopen its directory. Skips the test if the engine is not durable."""
@@ -134,7 +146,7 @@ class Engines:
         for engine, _, _ in self._opened:
             engine.close()
 
-    def _open(self, path: Path, config: QueueConfig) -> Engine:
+    def _open(self, path: Path | str, config: QueueConfig) -> Engine:
         engine = self._opener(path, config)
         self._opened.append((engine, path, config))
         return engine
@@ -190,6 +202,20 @@ def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.Tes
     return report
 
 
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call() -> Generator[None, None, None]:
+    """Skip a test that needs a missing PostgreSQL program."""
+    try:
+        return (yield)
+    except NotInstalled as error:
+        if os.environ.get("TELHA_NEEDS_POSTGRES"):
+            raise
+        pytest.skip(str(error))
+
+
+pytest_runtest_setup = pytest_runtest_call
+
+
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Parametrize a test over the engines that apply to it."""
     if "engines" in metafunc.fixturenames:
@@ -204,9 +230,15 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 @pytest.fixture
 def engines(request: pytest.FixtureRequest, tmpfs_path: Path) -> Iterator[Engines]:
     """A factory for the engine type under test."""
-    engines = Engines(request.param, tmpfs_path)
-    yield engines
-    engines.close()
+    with ExitStack() as schemas:
+
+        def new_url() -> str:
+            return endpoint.url(schema=schemas.enter_context(endpoint.schema()))
+
+        endpoint = request.getfixturevalue(request.param) if ENGINES[request.param] is _open_postgres else None
+        engines = Engines(request.param, tmpfs_path, new_url if endpoint else None)
+        yield engines
+        engines.close()
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 if TYPE_CHECKING:
-    from tests.postgres.servers import Server
+    from tests.postgres.servers import PgBouncer, Server
 
 
 @pytest.fixture(scope="session")
@@ -20,6 +20,15 @@ def postgres() -> Iterator[Server]:
 
     with Server(parent=TMPFS if tmpfs_has_room() else None) as server:
         yield server
+
+
+@pytest.fixture(scope="session")
+def pgbouncer(postgres: Server) -> Iterator[PgBouncer]:
+    """PgBouncer in front of the shared server. `make test` does not install it, so mark its tests with `matrix`."""
+    from tests.postgres.servers import PgBouncer
+
+    with PgBouncer(postgres) as pooler:
+        yield pooler
 
 
 @pytest.fixture

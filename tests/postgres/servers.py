@@ -1,7 +1,4 @@
-"""Temporary PostgreSQL servers for tests and benchmarks. They listen only on unix sockets and never run as root.
-
-TELHA_POSTGRES_BIN names the directory of the PostgreSQL programs. The default is the newest installed version.
-"""
+"""Temporary PostgreSQL servers for tests and benchmarks. They listen only on unix sockets and never run as root."""
 
 from __future__ import annotations
 
@@ -13,7 +10,6 @@ import subprocess
 import tempfile
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
-from functools import cache
 from itertools import count
 from pathlib import Path
 from typing import Any, Self
@@ -21,6 +17,8 @@ from urllib.parse import quote, urlencode
 
 import psycopg
 from psycopg import sql
+
+from tests.postgres.programs import bin_directory, find_program
 
 SUPERUSER = "telha"
 TIMEOUT_SECS = 90
@@ -30,22 +28,26 @@ FAST_SETTINGS = {"fsync": "off", "full_page_writes": "off", "wal_init_zero": "of
 """Commits still survive a killed server, but not a power cut."""
 
 
-@cache
-def bin_directory() -> Path:
-    """Find the PostgreSQL server programs, which Debian keeps off the PATH."""
-    if chosen := os.environ.get("TELHA_POSTGRES_BIN"):
-        return Path(chosen)
-    installed = Path("/usr/lib/postgresql").glob("*/bin/initdb")
-    if initdb := max(installed, key=lambda path: float(path.parts[-3]), default=shutil.which("initdb")):
-        return Path(initdb).resolve().parent
-    raise FileNotFoundError("PostgreSQL is not installed; run scripts/system-packages.sh auto postgresql")
-
-
 def url_of(*hosts: Path, user: str = SUPERUSER, password: str = "", database: str = "postgres", **options: Any) -> str:
     """Build a URL for one or more socket directories."""
     login = quote(user, safe="") + (f":{quote(password, safe='')}" if password else "")
     query = urlencode({"host": ",".join(map(str, hosts)), **options}, safe="/,", quote_via=quote)
     return f"postgresql://{login}@/{database}?{query}"
+
+
+def kill_tree(pid: int) -> None:
+    """Send SIGKILL to a process and its descendants. Each PostgreSQL process has a process group of its own."""
+    tree = [pid]
+    for parent in tree:
+        with suppress(ProcessLookupError):
+            os.kill(parent, signal.SIGSTOP)  # so that it neither forks nor notices the death of the others
+        for stat in Path("/proc").glob("[0-9]*/stat"):
+            with suppress(OSError):
+                if int(stat.read_bytes().rpartition(b")")[2].split()[1]) == parent:
+                    tree.append(int(stat.parent.name))
+    for member in reversed(tree):
+        with suppress(ProcessLookupError):
+            os.kill(member, signal.SIGKILL)
 
 
 class Daemon:
@@ -60,7 +62,7 @@ class Daemon:
         self.directory = Path(tempfile.mkdtemp(prefix="telha-pg-", dir=parent))
         self.log = self.directory / "log"
         self.process: subprocess.Popen[bytes] | None = None
-        self._launcher = ["setpriv", f"--pdeathsig={self.stop_signal.name}"]
+        self._launcher = [find_program("setpriv"), f"--pdeathsig={self.stop_signal.name}"]
         if os.geteuid() == 0:
             user = pwd.getpwnam("nobody")
             os.chown(self.directory, user.pw_uid, user.pw_gid)
@@ -88,6 +90,11 @@ class Daemon:
             self.process.send_signal(how)
             self.process.wait(TIMEOUT_SECS)
 
+    def kill(self) -> None:
+        """End the server and all its processes at once, as if their machine had failed."""
+        kill_tree(self.process.pid)
+        self.process.wait(TIMEOUT_SECS)
+
     def wait_until(self, condition: Callable[[], object]) -> None:
         """Poll a condition, ignoring connection failures. Fail with the server's log if it exits or time runs out."""
         for _ in range(int(TIMEOUT_SECS / POLL_SECS)):
@@ -103,7 +110,7 @@ class Daemon:
             return subprocess.Popen(
                 [*self._launcher, *map(str, command)],
                 cwd=self.directory,
-                env={"PATH": f"{os.environ['PATH']}:/usr/sbin", "HOME": str(self.directory), "TZ": "UTC"},
+                env={"PATH": os.defpath, "HOME": str(self.directory), "TZ": "UTC"},
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,
@@ -168,6 +175,7 @@ class Server(Endpoint):
         self.data = self.directory / "data"
         self.standby_of = standby_of
         self._settings = {
+            "dynamic_shared_memory_type": "mmap",  # kept in the data directory, so a killed server leaks none
             "listen_addresses": "",
             "port": "5432",
             "unix_socket_directories": self.directory,
@@ -190,3 +198,28 @@ class Server(Endpoint):
             program, *options = "initdb", "-U", SUPERUSER, "-A", "trust", "-E", "UTF8", "--no-locale", "--wal-segsize=4"
         if self._spawn(bin_directory() / program, "-D", self.data, "--no-sync", *options).wait(TIMEOUT_SECS):
             raise self._failure(f"could not run {program}")
+
+
+class PgBouncer(Endpoint):
+    """PgBouncer in transaction mode. Consecutive transactions of a client run in different server sessions."""
+
+    stop_signal = signal.SIGKILL
+
+    def __init__(self, server: Server, pool_size: int = 4) -> None:
+        super().__init__()
+        self._settings = [
+            "[databases]",
+            f"postgres = host={server.directory} user={SUPERUSER}",
+            "[pgbouncer]",
+            f"unix_socket_dir = {self.directory}",
+            "listen_port = 5432",
+            "auth_type = any",
+            "pool_mode = transaction",
+            "server_round_robin = 1",
+            f"default_pool_size = {pool_size}",
+            f"min_pool_size = {pool_size}",
+        ]
+
+    def start(self) -> None:
+        self.process = self._spawn(find_program("pgbouncer"), self._write("pgbouncer.ini", self._settings))
+        self.wait_until(lambda: self.execute("SELECT 1"))
