@@ -5,10 +5,8 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator
 from heapq import merge
-from uuid import UUID
 
-from telha_queue._codec import encode_key
-from telha_queue.errors import JobNotFound
+from telha_queue.engines.rules.store import StoredJob
 from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.scope import SCOPE_BYTES
@@ -25,41 +23,24 @@ class JobTable:
         self.archive = SortedRows()
 
     def __getitem__(self, key: bytes) -> RecordFields:
-        return self._rows_with(key)[key]
+        return (self.archive if key in self.archive else self.live)[key]
 
-    def is_archived(self, key: bytes) -> bool:
-        return key in self.archive
+    def at(self, key: bytes) -> StoredJob:
+        return StoredJob(key[:SCOPE_BYTES], self[key], key in self.archive)
 
-    def find(self, job_id: bytes) -> bytes | None:
-        """Return a job's current key, or None."""
-        return self.live.find(job_id) or self.archive.find(job_id)
+    def find(self, job_id: bytes) -> StoredJob | None:
+        key = self.live.find(job_id) or self.archive.find(job_id)
+        return None if key is None else self.at(key)
 
-    def key_of(self, scope: bytes | None, job_id: bytes) -> bytes:
-        """Return a job's current key. Raises JobNotFound if it does not exist or is in another scope."""
-        key = self.find(job_id)
-        if key is None or scope not in (None, key[:SCOPE_BYTES]):
-            raise JobNotFound(UUID(bytes=job_id))
-        return key
+    def add(self, job: StoredJob) -> None:
+        (self.archive if job.is_archived else self.live).put(job.key, job.fields)
 
-    def by_id(self, job_id: bytes) -> RecordFields:
-        return self[self.key_of(None, job_id)]
-
-    def move(self, key: bytes, fields: RecordFields) -> bytes:
-        """Replace a live or archived row with a live row, and return the new key."""
-        self.remove(key)
-        return self.live.put(key[:SCOPE_BYTES], fields)
-
-    def overwrite(self, key: bytes, fields: RecordFields) -> None:
-        """Update a row in place. An archived row stays archived."""
-        self._rows_with(key)[key] = fields
-
-    def move_to_archive(self, key: bytes) -> None:
-        fields = self[key]
-        self.remove(key)
-        self.archive.put(key[:SCOPE_BYTES], fields)
-
-    def remove(self, key: bytes) -> None:
-        self._rows_with(key).remove(key)
+    def pop(self, job_id: bytes) -> StoredJob | None:
+        """Remove a job and return it, or None if it does not exist."""
+        job = self.find(job_id)
+        if job is not None:
+            (self.archive if job.is_archived else self.live).remove(job.key)
+        return job
 
     def finished(self) -> Iterator[bytes]:
         """Yield the keys of all finished jobs."""
@@ -74,9 +55,6 @@ class JobTable:
         self.live.clear()
         self.archive.clear()
 
-    def _rows_with(self, key: bytes) -> SortedRows:
-        return self.archive if key in self.archive else self.live
-
 
 class SortedRows:
     """Job records sorted by key and indexed by id. Inserting or removing a row invalidates key iterators."""
@@ -89,20 +67,13 @@ class SortedRows:
     def __getitem__(self, key: bytes) -> RecordFields:
         return self._fields[key]
 
-    def __setitem__(self, key: bytes, fields: RecordFields) -> None:
-        """Replace an existing row. The new fields must have the same key."""
-        self._fields[key] = fields
-
     def __contains__(self, key: bytes) -> bool:
         return key in self._fields
 
-    def put(self, scope: bytes, fields: RecordFields) -> bytes:
-        """Insert a row and return its key."""
-        key = encode_key(scope, fields.state, fields.priority, fields.created_at, fields.job_id)
+    def put(self, key: bytes, fields: RecordFields) -> None:
         insort(self._keys, key)
         self._fields[key] = fields
         self._key_of[fields.job_id] = key
-        return key
 
     def remove(self, key: bytes) -> None:
         del self._key_of[self._fields.pop(key).job_id]

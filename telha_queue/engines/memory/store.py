@@ -1,0 +1,177 @@
+"""The memory engine's implementation of `Store`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from typing import TypeVar
+
+from telha_queue._clock import MAX_TIME_US
+from telha_queue._codec import encode_record, make_job_id
+from telha_queue.config import QueueConfig
+from telha_queue.engines.memory.change_feed import ChangeFeed
+from telha_queue.engines.memory.job_table import JobTable
+from telha_queue.engines.memory.monitor import Monitor
+from telha_queue.engines.rules import updates
+from telha_queue.engines.rules.store import JobKey, Store, StoredJob, get
+from telha_queue.errors import JobError
+from telha_queue.job import JobRecord, JobState, unpack_ids
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Rejection, policy_for, step
+from telha_queue.scope import Scope, scope_as_stored
+
+K = TypeVar("K")
+
+
+class MemoryStore:
+    """All jobs and their related rows. The `Store` methods require the monitor's lock, and writes require `writing`."""
+
+    def __init__(self, config: QueueConfig, monitor: Monitor, id_bits: Callable[[int], int]) -> None:
+        self.rows = JobTable()
+        self.feed = ChangeFeed()
+        self.data: dict[bytes, bytes] = {}
+        self.scope_names: dict[bytes, str] = {}
+        self.last_seen_us = 0
+        self._config = config
+        self._monitor = monitor
+        self._id_bits = id_bits
+        self._last_created_us = 0
+        self._payloads: dict[bytes, bytes] = {}
+        self._results: dict[bytes, bytes] = {}
+        self._key_owners: dict[JobKey, bytes] = {}
+        self._dependents: dict[bytes, set[bytes]] = {}
+        self._pending_releases: dict[bytes, int] = {}
+        """Finish time of each job whose dependents have yet to be released."""
+        self._undo: list[Callable[[], object]] = []
+        """Calling these in reverse order undoes the current operation."""
+
+    @contextmanager
+    def writing(self) -> Iterator[Store]:
+        """Run one operation under the lock. Roll it back if it raises a JobError, or else release dependents."""
+        with self._monitor.locked():
+            first_seq = self.feed.next_seq
+            try:
+                yield self
+            except JobError:
+                self.feed.roll_back(first_seq)
+                self._pending_releases.clear()
+                for undo in reversed(self._undo):
+                    undo()
+                raise
+            else:
+                while self._pending_releases:
+                    job_id = min(self._pending_releases)
+                    now_us = self._pending_releases.pop(job_id)
+                    updates.settle(self, get(self, None, job_id).fields, self.dependents(job_id), now_us)
+            finally:
+                self._undo.clear()
+
+    def dependents(self, job_id: bytes) -> list[bytes]:
+        """Return the sorted ids of a job's dependents, whether or not they are still blocked."""
+        return sorted(self._dependents.get(job_id, ()))
+
+    def clear(self) -> None:
+        self.rows.clear()
+        for table in (self.data, self.scope_names, self._payloads, self._results, self._key_owners, self._dependents):
+            table.clear()
+
+    # Called by `JobRecord`, without the lock
+
+    def scope_of(self, scope: bytes) -> Scope:
+        return scope_as_stored(scope, self.scope_names.get(scope))
+
+    def load_payload(self, job_id: bytes) -> bytes:
+        with self._monitor.locked():
+            get(self, None, job_id)
+            return self._payloads[job_id]
+
+    def load_result(self, job_id: bytes) -> bytes:
+        with self._monitor.locked():
+            get(self, None, job_id)
+            return self._results[job_id]
+
+    # `Store`
+
+    def find(self, job_id: bytes) -> StoredJob | None:
+        return self.rows.find(job_id)
+
+    def new_id(self, now_us: int) -> tuple[bytes, int]:
+        self._last_created_us = created_at = min(max(self._last_created_us + 1, now_us), MAX_TIME_US)
+        return make_job_id(created_at, self._id_bits(62)), created_at
+
+    def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
+        return step(fields, command, now_us, policy_for(self._config, fields.kind))
+
+    def put(self, job: StoredJob) -> None:
+        job_id = job.fields.job_id
+        self._undo.append(partial(self._replace, job_id, self._replace(job_id, job)))
+
+    def remove(self, job: StoredJob) -> None:
+        job_id = job.fields.job_id
+        self._undo.append(partial(self._replace, job_id, self._replace(job_id, None)))
+        self._set(self._payloads, job_id, None)
+        self._set(self._results, job_id, None)
+
+    def record(self, job: StoredJob, is_new: bool = False) -> JobRecord:
+        return JobRecord(job.key, encode_record(job.fields), self, job.is_archived, is_new)
+
+    def publish_event(self, job: StoredJob, now_us: int) -> None:
+        self.last_seen_us = max(self.last_seen_us, now_us)
+        self.feed.append_last_event(self.scope_of(job.scope), job.fields)
+        if job.fields.state == JobState.PENDING:
+            self._monitor.notify_ready()
+        elif job.fields.state != JobState.LEASED:
+            self._monitor.notify_finished()
+
+    def publish_retention(self, job: StoredJob, transition: str, kind: str) -> None:
+        self.feed.append(self.scope_of(job.scope), job.fields, self.last_seen_us, transition, kind)
+
+    def key_owner(self, key: JobKey) -> bytes | None:
+        return self._key_owners.get(key)
+
+    def set_key_owner(self, key: JobKey, job_id: bytes | None) -> None:
+        self._set(self._key_owners, key, job_id)
+
+    def payload(self, job_id: bytes) -> bytes:
+        return self._payloads[job_id]
+
+    def put_payload(self, job_id: bytes, payload: bytes) -> None:
+        self._set(self._payloads, job_id, payload)
+
+    def put_result(self, job_id: bytes, result: bytes) -> None:
+        self._set(self._results, job_id, result)
+
+    def put_data(self, key: bytes, value: bytes | None) -> None:
+        self._set(self.data, key, value)
+
+    def pending_dependents(self, job: StoredJob) -> Iterable[RecordFields]:
+        dependents = (get(self, None, job_id).fields for job_id in self.dependents(job.fields.job_id))
+        return (fields for fields in dependents if fields.state == JobState.PENDING)
+
+    def schedule_release(self, job_id: bytes, now_us: int) -> None:
+        self._pending_releases[job_id] = now_us
+
+    def _replace(self, job_id: bytes, job: StoredJob | None) -> StoredJob | None:
+        """Store a job, or delete it if `job` is None. Returns its previous value."""
+        previous = self.rows.pop(job_id)
+        if job is not None:
+            self.rows.add(job)
+            if previous is None:
+                for dependency in unpack_ids(job.fields.depends_on):
+                    self._dependents.setdefault(dependency, set()).add(job_id)
+        elif previous is not None:
+            for dependency in unpack_ids(previous.fields.depends_on):
+                self._dependents[dependency].remove(job_id)
+        return previous
+
+    def _set(self, table: dict[K, bytes], key: K, value: bytes | None) -> None:
+        self._undo.append(partial(_assign, table, key, table.get(key)))
+        _assign(table, key, value)
+
+
+def _assign(table: dict[K, bytes], key: K, value: bytes | None) -> None:
+    if value is None:
+        table.pop(key, None)
+    else:
+        table[key] = value

@@ -1,0 +1,116 @@
+"""Enqueueing, on its own or as part of a transaction."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import DataWrite, JobGroup, JobUpdate, NewJob, Outcomes, TransactionResult
+from telha_queue.engines.rules import dependencies, keys, updates
+from telha_queue.engines.rules.store import MAX_INLINE_BYTES, Store, StoredJob, get
+from telha_queue.errors import CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
+from telha_queue.job import CANCEL, COALESCE, FINISHED_STATES, REPLACE, RETURN, JobEvent, JobRecord, JobState
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Operation
+
+
+def enqueue_many(store: Store, config: QueueConfig, group: JobGroup, atomic: bool, now_us: int) -> Outcomes:
+    """See `Engine.enqueue_many`."""
+    outcomes: Outcomes = []
+    for job in group.jobs:
+        try:
+            outcomes.append(_enqueue(store, config, group.scope, job, now_us, outcomes))
+        except (IdempotencyConflict, UniqueConflict, JobNotFound, CorruptRecord) as error:
+            if atomic:
+                raise
+            outcomes.append(error)
+    return outcomes
+
+
+def transact(
+    store: Store,
+    config: QueueConfig,
+    changes: Sequence[JobUpdate],
+    groups: Sequence[JobGroup],
+    puts: Sequence[DataWrite],
+    now_us: int,
+) -> TransactionResult:
+    """See `Engine.transact`."""
+    updated = updates.records(updates.update_many(store, changes, True, now_us))
+    stored = [updates.records(enqueue_many(store, config, group, True, now_us)) for group in groups]
+    for key, value in puts:
+        store.put_data(key, value)
+    return updated, stored
+
+
+def new_fields(job: NewJob, job_id: bytes, created_at: int, now_us: int) -> RecordFields:
+    """Return the record of a new job, without its dependencies."""
+    unique_key, unique_until, _ = job.unique or (None, None, None)
+    return RecordFields(
+        job_id=job_id,
+        kind=job.kind,
+        payload=None if len(job.payload) > MAX_INLINE_BYTES else job.payload,
+        priority=job.priority,
+        created_at=created_at,
+        state=JobState.PENDING,
+        not_before=job.not_before,
+        idempotency_key=job.idempotency_key,
+        max_attempts=job.max_attempts,
+        events=(JobEvent(now_us, "enqueued"),),
+        payload_bytes=len(job.payload),
+        headers=job.headers,
+        expires_at=job.expires_at,
+        unique_key=unique_key,
+        unique_until=unique_until,
+    )
+
+
+def _enqueue(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_us: int, earlier: Outcomes) -> JobRecord:
+    """Store a job or return the owner of its key. Raises only before its first write.
+
+    `earlier` has the outcomes of the preceding jobs in the batch.
+    """
+    duplicate = keys.find_duplicate(store, config, scope, job, now_us)
+    if duplicate is not None:
+        return store.record(duplicate)
+    unique_key, _, on_conflict = job.unique or (None, None, None)
+    owner = keys.unique_owner(store, scope, unique_key, now_us)
+    if owner is not None and on_conflict != REPLACE:
+        return store.record(_resolve_conflict(store, owner, job, on_conflict, now_us))
+    stored = _insert(store, scope, job, dependencies.resolve(store, scope, job, earlier), now_us)
+    if owner is not None and owner.fields.state not in FINISHED_STATES:
+        cancel = Command(Operation.CANCEL, detail=f"replaced by {UUID(bytes=stored.fields.job_id)}")
+        # Read the owner again: it has changed if the new job depends on it.
+        updates.apply(store, get(store, scope, owner.fields.job_id), cancel, now_us)
+    return store.record(stored, is_new=True)
+
+
+def _insert(store: Store, scope: bytes, job: NewJob, depends_on: list[RecordFields], now_us: int) -> StoredJob:
+    """Store a new job. It dies at once if a dependency is already dead and its policy is "cancel"."""
+    job_id, created_at = store.new_id(now_us)
+    fields = dependencies.add(new_fields(job, job_id, created_at, now_us), depends_on, job.dependency_policy)
+    stored = updates.save(store, StoredJob(scope, fields), created_at)
+    if fields.payload is None:
+        store.put_payload(job_id, job.payload)
+    keys.acquire(store, stored)
+    for blocker in dependencies.mark_blockers(store, fields):
+        if blocker.state == JobState.DEAD and fields.dependency_policy == CANCEL:
+            updates.settle(store, blocker, [job_id], now_us)
+            return get(store, scope, job_id)
+    return stored
+
+
+def _resolve_conflict(store: Store, owner: StoredJob, job: NewJob, on_conflict: int | None, now_us: int) -> StoredJob:
+    """Return the owner of a new job's unique key, coalesce the job into it, or raise UniqueConflict."""
+    if on_conflict == RETURN:
+        return owner
+    fields = owner.fields
+    if on_conflict != COALESCE or fields.state != JobState.PENDING or fields.kind != job.kind:
+        raise UniqueConflict(UUID(bytes=fields.job_id), state=fields.state)
+    is_external = fields.payload is None or len(job.payload) > MAX_INLINE_BYTES
+    if is_external:
+        store.put_payload(fields.job_id, job.payload)
+    payload = None if is_external else job.payload
+    command = Command(Operation.COALESCE, payload=payload, payload_bytes=len(job.payload), headers=job.headers)
+    return updates.apply(store, owner, command, now_us)

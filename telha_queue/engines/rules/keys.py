@@ -1,0 +1,83 @@
+"""Ownership of idempotency keys and unique keys."""
+
+from __future__ import annotations
+
+from uuid import UUID
+
+from telha_queue._clock import MAX_TIME_US
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import NewJob
+from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob
+from telha_queue.errors import IdempotencyConflict, UniqueConflict
+from telha_queue.job import UNTIL_DONE, UNTIL_LEASED, JobState
+from telha_queue.model.record import RecordFields
+
+
+def keys_of(scope: bytes, idempotency_key: str | None, unique_key: str | None) -> list[JobKey]:
+    """Return the keys that are set."""
+    texts = (KeyType.IDEMPOTENCY, idempotency_key), (KeyType.UNIQUE, unique_key)
+    return [JobKey(scope, key_type, text) for key_type, text in texts if text is not None]
+
+
+def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_us: int) -> StoredJob | None:
+    """Return the owner of a new job's idempotency key. Raises IdempotencyConflict if kind or payload differ."""
+    owner = _last_owner(store, scope, KeyType.IDEMPOTENCY, job.idempotency_key)
+    if owner is None:
+        return None
+    fields = owner.fields
+    lifetime_us = round(config.idempotency_secs * 1_000_000)
+    if lifetime_us and min(fields.created_at + lifetime_us, MAX_TIME_US) <= now_us:
+        return None
+    payload = store.payload(fields.job_id) if fields.payload is None else fields.payload
+    if fields.kind != job.kind or (payload != job.payload and not _payload_may_have_changed(fields)):
+        raise IdempotencyConflict(UUID(bytes=fields.job_id))
+    return owner
+
+
+def unique_owner(store: Store, scope: bytes, text: str | None, now_us: int) -> StoredJob | None:
+    """Return the job that currently holds a unique key."""
+    owner = _last_owner(store, scope, KeyType.UNIQUE, text)
+    return owner if owner is not None and _owns_unique_key(owner.fields, now_us) else None
+
+
+def acquire(store: Store, job: StoredJob) -> None:
+    """Give a new job its keys."""
+    for key in keys_of(job.scope, job.fields.idempotency_key, job.fields.unique_key):
+        store.set_key_owner(key, job.fields.job_id)
+
+
+def reacquire_unique(store: Store, job: StoredJob, now_us: int) -> None:
+    """Give a retried job its unique key back. Raises UniqueConflict if another job holds it."""
+    if job.fields.unique_key is None:
+        return
+    owner = unique_owner(store, job.scope, job.fields.unique_key, now_us)
+    if owner is None:
+        store.set_key_owner(JobKey(job.scope, KeyType.UNIQUE, job.fields.unique_key), job.fields.job_id)
+    elif owner.fields.job_id != job.fields.job_id:
+        raise UniqueConflict(UUID(bytes=owner.fields.job_id), state=owner.fields.state)
+
+
+def remove(store: Store, job: StoredJob) -> None:
+    """Delete the keys that still point to a purged job."""
+    for key in keys_of(job.scope, job.fields.idempotency_key, job.fields.unique_key):
+        if store.key_owner(key) == job.fields.job_id:
+            store.set_key_owner(key, None)
+
+
+def _last_owner(store: Store, scope: bytes, key_type: KeyType, text: str | None) -> StoredJob | None:
+    job_id = None if text is None else store.key_owner(JobKey(scope, key_type, text))
+    return None if job_id is None else store.find(job_id)
+
+
+def _owns_unique_key(job: RecordFields, now_us: int) -> bool:
+    """Must match `owns_unique_key` in ext/ops/unique.pxd."""
+    if job.unique_until == UNTIL_LEASED:
+        return job.state == JobState.PENDING
+    if job.unique_until == UNTIL_DONE:
+        return job.state in (JobState.PENDING, JobState.LEASED)
+    return job.unique_until is not None and job.unique_until > now_us
+
+
+def _payload_may_have_changed(fields: RecordFields) -> bool:
+    """Whether coalescing may have replaced the payload that the job was enqueued with."""
+    return fields.events_dropped > 0 or any(event.transition == "coalesced" for event in fields.events)

@@ -1,0 +1,96 @@
+"""Archiving and purging finished jobs, on request or by age."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import Outcomes
+from telha_queue.engines.rules import dependencies, keys, updates
+from telha_queue.engines.rules.store import Store, StoredJob, get
+from telha_queue.errors import CorruptRecord, InvalidTransition, JobAwaited, JobError, JobNotFound
+from telha_queue.job import FINISHED_STATES, JobRecord
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import log_event
+
+
+def archive_many(
+    store: Store, scope: bytes | None, references: Sequence[bytes | JobRecord], detail: str | None, now_us: int
+) -> Outcomes:
+    """See `Engine.archive_many`."""
+    outcomes = [_find_finished(store, scope, reference, "archive") for reference in references]
+    for job in _distinct_jobs(store, outcomes):
+        if not job.is_archived:
+            fields = job.fields if detail is None else log_event(job.fields, now_us, "archived", detail)
+            _archive(store, job._replace(fields=fields))
+    return [store.record(get(store, None, job.job_id.bytes)) if isinstance(job, JobRecord) else job for job in outcomes]
+
+
+def purge_many(store: Store, scope: bytes | None, references: Sequence[bytes | JobRecord]) -> Outcomes:
+    """See `Engine.purge_many`."""
+    outcomes = [_find_finished(store, scope, reference, "purge") for reference in references]
+    for job in _distinct_jobs(store, outcomes):
+        _purge(store, job)
+    return outcomes
+
+
+def cutoffs_us(config: QueueConfig, now_us: int) -> tuple[int, int]:
+    """Return the latest finish times of the jobs to archive and to purge. A negative time matches no job."""
+    archive_us, purge_us = (round(secs * 1_000_000) for secs in (config.archive_after_secs, config.purge_after_secs))
+    return now_us - archive_us if archive_us else -1, now_us - purge_us if purge_us else -1
+
+
+def apply(store: Store, config: QueueConfig, job_ids: Iterable[bytes], now_us: int) -> tuple[int, int]:
+    """Archive and purge those of the jobs that finished long enough ago, and return the two counts."""
+    archived = purged = 0
+    archive_cutoff_us, purge_cutoff_us = cutoffs_us(config, now_us)
+    for job in map(store.find, job_ids):
+        if job is None or job.fields.state not in FINISHED_STATES:
+            continue
+        finished_us = _finished_at_us(job.fields)
+        if finished_us <= purge_cutoff_us and not dependencies.is_awaited(store, job):
+            _purge(store, job)
+            purged += 1
+        elif finished_us <= archive_cutoff_us and not job.is_archived:
+            _archive(store, job)
+            archived += 1
+    return archived, purged
+
+
+def _find_finished(
+    store: Store, scope: bytes | None, reference: bytes | JobRecord, operation: str
+) -> JobRecord | JobError:
+    """Return a job that may be archived or purged, or the error that prevents it."""
+    try:
+        if isinstance(reference, bytes):
+            job = get(store, scope, reference)
+        else:
+            job = updates.get_unchanged(store, scope, reference)
+    except (JobNotFound, CorruptRecord) as error:
+        return error
+    record = store.record(job)
+    if record.state not in FINISHED_STATES:
+        return InvalidTransition(record.job_id, verb=operation, state=record.state)
+    if operation == "purge" and dependencies.is_awaited(store, job):
+        return JobAwaited(record.job_id)
+    return record
+
+
+def _distinct_jobs(store: Store, outcomes: Outcomes) -> list[StoredJob]:
+    job_ids = dict.fromkeys(record.job_id.bytes for record in updates.records(outcomes))
+    return [get(store, None, job_id) for job_id in job_ids]
+
+
+def _archive(store: Store, job: StoredJob) -> None:
+    store.publish_retention(job, "archived", job.fields.kind)
+    store.put(job._replace(is_archived=True))
+
+
+def _purge(store: Store, job: StoredJob) -> None:
+    store.publish_retention(job, "removed", "")
+    keys.remove(store, job)
+    store.remove(job)
+
+
+def _finished_at_us(fields: RecordFields) -> int:
+    return next(event.at for event in reversed(fields.events) if event.transition != "archived")

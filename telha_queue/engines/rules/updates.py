@@ -1,0 +1,150 @@
+"""Operations on existing jobs, and their effects on keys and dependents."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from uuid import UUID
+
+from telha_queue.engines.interface import JobRecords, JobUpdate, LeaseToken, Outcomes
+from telha_queue.engines.rules import dependencies, keys
+from telha_queue.engines.rules.store import MAX_INLINE_BYTES, Store, StoredJob, get
+from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
+from telha_queue.job import FINISHED_STATES, DeadJob, JobRecord, JobState
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Operation, Rejection
+
+
+def update_many(store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
+    """Apply updates in order. A rejection becomes that update's outcome, or is raised if `atomic` is set."""
+    outcomes: Outcomes = []
+    initial_states: dict[bytes, int] = {}
+    for scope, job_id, command, result in updates:
+        try:
+            job = get(store, scope, job_id)
+            initial_states.setdefault(job_id, job.fields.state)
+            updated = apply(store, job, with_result(command, result), now_us, initial_states)
+        except (JobNotFound, LeaseConflict, InvalidTransition, UniqueConflict, CorruptRecord) as error:
+            if atomic:
+                raise
+            outcomes.append(error)
+        else:
+            if result is not None and len(result) > MAX_INLINE_BYTES:
+                store.put_result(job_id, result)
+            outcomes.append(store.record(updated))
+    return outcomes
+
+
+def update(store: Store, change: JobUpdate, now_us: int) -> JobRecord:
+    """Apply one update, or raise its rejection."""
+    return records(update_many(store, [change], True, now_us))[0]
+
+
+def operate_many(store: Store, jobs: JobRecords, command: Command, now_us: int) -> JobRecords:
+    """See `Engine.operate_many`."""
+    updates = []
+    for record in jobs:
+        with suppress(JobNotFound, CorruptRecord):
+            updates.append(JobUpdate(None, get_unchanged(store, None, record).fields.job_id, command))
+    return records(update_many(store, updates, False, now_us))
+
+
+def reap(store: Store, job_ids: Iterable[bytes], now_us: int) -> tuple[int, list[DeadJob]]:
+    """Reclaim the expired leases among these jobs. Returns how many are pending again, and the jobs that died."""
+    reclaimed, dead = 0, []
+    for job_id in job_ids:
+        with suppress(JobNotFound, InvalidTransition):
+            job = get(store, None, job_id)
+            updated = apply(store, job, Command(Operation.REAP), now_us)
+            if updated.fields.state == JobState.DEAD:
+                dead.append(_dead_job(store.record(updated), job.fields.worker_id or ""))
+            else:
+                reclaimed += 1
+    return reclaimed, dead
+
+
+def expire(store: Store, job_ids: Iterable[bytes], now_us: int) -> int:
+    """Mark the expired pending jobs among these dead, and return their number."""
+    updates = [JobUpdate(None, job_id, Command(Operation.EXPIRE)) for job_id in job_ids]
+    return len(records(update_many(store, updates, False, now_us)))
+
+
+def settle(store: Store, dependency: RecordFields, job_ids: Iterable[bytes], now_us: int) -> None:
+    """Apply the end of a dependency to those of the jobs that are waiting for it.
+
+    Engines do this after all other changes of an operation. They process finished jobs in id order, and likewise the
+    dependents of each. A dependent that dies as a result joins the set of finished jobs.
+    """
+    if dependency.state not in FINISHED_STATES:  # retried later in the same operation
+        return
+    for job_id in job_ids:
+        with suppress(JobNotFound, InvalidTransition, CorruptRecord):
+            job = get(store, None, job_id)
+            if (command := dependencies.release_command(job.fields, dependency)) is not None:
+                apply(store, job, command, now_us)
+
+
+def apply(
+    store: Store, job: StoredJob, command: Command, now_us: int, initial_states: Mapping[bytes, int] | None = None
+) -> StoredJob:
+    """Apply a command to one job. Raises LeaseConflict, InvalidTransition or UniqueConflict before any write.
+
+    `initial_states` has the original state of each job that the current operation has already updated.
+    """
+    is_retry = command.operation == Operation.RETRY
+    if is_retry:
+        command = command._replace(waits_for=dependencies.blockers_on_retry(store, job.fields, initial_states or {}))
+    fields = store.step(job.fields, command, now_us)
+    if isinstance(fields, Rejection):
+        raise rejection_error(job.fields, command, fields)
+    if is_retry:
+        keys.reacquire_unique(store, job, now_us)
+        dependencies.mark_blockers(store, fields)
+    return save(store, StoredJob(job.scope, fields), now_us)
+
+
+def save(store: Store, job: StoredJob, now_us: int) -> StoredJob:
+    """Store and publish a new job or the result of a transition."""
+    store.put(job)
+    store.publish_event(job, now_us)
+    if job.fields.has_dependents and job.fields.state in FINISHED_STATES:
+        store.schedule_release(job.fields.job_id, now_us)
+    return job
+
+
+def get_unchanged(store: Store, scope: bytes | None, record: JobRecord) -> StoredJob:
+    """Return a job. Raises JobNotFound unless it has the record's key and, if finished, the same event trail."""
+    job = get(store, scope, record.job_id.bytes)
+    if job.key != record.key or (record.state in FINISHED_STATES and store.record(job).events != record.events):
+        raise JobNotFound(record.job_id)
+    return job
+
+
+def rejection_error(job: RecordFields, command: Command, rejection: int) -> JobError:
+    """Return the error that reports a rejected command."""
+    job_id = UUID(bytes=job.job_id)
+    if rejection == Rejection.LEASE_CONFLICT:
+        return LeaseConflict(job_id, held=job.lease_generation, presented=command.lease_generation, state=job.state)
+    return InvalidTransition(job_id, verb=command.operation.name.lower(), state=job.state)
+
+
+def fenced(token: LeaseToken, command: Command, result: bytes | None = None) -> JobUpdate:
+    """Return the update that applies a command under a lease."""
+    command = command._replace(worker_id=token.worker_id, lease_generation=token.lease_generation)
+    return JobUpdate(token.scope, token.job_id, command, result)
+
+
+def with_result(command: Command, result: bytes | None) -> Command:
+    """Add a result to a COMPLETE command. For a result that is too large to inline, add only its size."""
+    if result is None:
+        return command
+    return command._replace(result=None if len(result) > MAX_INLINE_BYTES else result, result_bytes=len(result))
+
+
+def records(outcomes: Outcomes) -> JobRecords:
+    """Return the outcomes that are not errors."""
+    return [outcome for outcome in outcomes if isinstance(outcome, JobRecord)]
+
+
+def _dead_job(job: JobRecord, worker_id: str) -> DeadJob:
+    return DeadJob(job.scope, job.job_id, job.kind, job.attempts, worker_id, job.dead_reason or "")
