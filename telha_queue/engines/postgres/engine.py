@@ -1,0 +1,44 @@
+"""The PostgreSQL engine, composed of one class per subject."""
+
+from __future__ import annotations
+
+import os
+from typing import Never
+
+from telha_queue.engines.interface import Capabilities
+from telha_queue.engines.postgres.change_feed import ChangeFeed
+from telha_queue.engines.postgres.hot_paths import HotPaths
+from telha_queue.engines.postgres.pauses import Pauses
+from telha_queue.engines.postgres.reads import Reads
+from telha_queue.engines.postgres.scope_names import Scopes
+from telha_queue.engines.postgres.statistics import Statistics
+from telha_queue.engines.postgres.waits import Waits
+from telha_queue.errors import UnsupportedByEngine
+
+
+class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, ChangeFeed, Waits):
+    """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
+
+    capabilities = Capabilities(durable=True, single_owner=False, networked=True)
+    recovered = None
+
+    @property
+    def failure(self) -> str | None:
+        return self.database.failure
+
+    def flush(self) -> None:
+        self.database.require_open()  # a write is acknowledged only after it has committed
+
+    def reopen(self) -> None:
+        self.database.reopen()
+
+    def snapshot(self, directory: str | os.PathLike[str]) -> Never:
+        raise UnsupportedByEngine(
+            "snapshots require a queue in a directory; back up a queue in PostgreSQL with pg_dump or pg_basebackup"
+        )
+
+    def renewer(self) -> Never:
+        raise UnsupportedByEngine("the native lease keeper requires a queue in a directory")
+
+    def close(self) -> None:
+        self.database.close()

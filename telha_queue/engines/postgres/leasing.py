@@ -1,0 +1,112 @@
+"""Leasing: calls of the SQL function `claim_v1`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from functools import lru_cache
+from operator import itemgetter
+from typing import Any, NamedTuple
+
+from telha_queue.engines.interface import JobRecords, Kinds
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.postgres.store import Store, placeholders
+from telha_queue.engines.postgres.write import Write, new_version
+from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
+from telha_queue.job import JobRecord
+
+_CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 13)})"
+_WRITE_AND_CLAIM = f"""
+SELECT {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(14, 8)}) is_applied
+LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * is_applied::integer, {placeholders(2, 12)}) ON true WHERE is_applied
+"""
+"""Returns no row if the write lost a race, and a row of nulls if no job was ready."""
+_MAX_BIGINT = 2**63 - 1
+_place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
+
+
+class Claim(NamedTuple):
+    """The arguments of `lease_many`."""
+
+    scope: bytes | None
+    n: int
+    max_bytes: int
+    kinds: Kinds
+    worker_id: str
+    ttl_us: int
+    now_us: int
+
+
+class Leasing(Store):
+    """Leases jobs in one round trip. See `Engine` for the contract of each public method."""
+
+    def lease_next(
+        self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
+    ) -> JobRecord | None:
+        leased = self.lease_many(scope, 1, 0, kinds, worker_id, ttl_us, now_us)
+        return leased[0] if leased else None
+
+    def lease_many(
+        self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
+    ) -> JobRecords:
+        claim = Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
+        while rows := self.database.write(_CLAIM, self._claim_arguments(claim), prepare=True):
+            if leased := self._accept(claim, rows):
+                return leased
+        return []
+
+    def _commit_and_claim(self, write: Write, claim: Claim) -> JobRecords | None:
+        """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""
+        arguments = self._claim_arguments(claim) + self._arguments_of(write)
+        rows = self.database.write(_WRITE_AND_CLAIM, arguments, prepare=True)
+        if not rows:
+            return None
+        self._after_commit(write)
+        if rows[0][0] is not None:
+            with suppress(JobError):
+                return self._accept(claim, rows) or self.lease_many(*claim)
+        return []
+
+    def _claim_arguments(self, claim: Claim) -> list[Any]:
+        scope, n, max_bytes, kinds, worker_id, ttl_us, now_us = claim
+        return [
+            n,
+            self._new_call(),
+            new_version(),
+            now_us,
+            self.database.checks_clock,
+            scope,
+            *_disjoint_filters(kinds),
+            min(max_bytes, _MAX_BIGINT),
+            worker_id.encode(),
+            ttl_us,
+            *self._bounds.get((scope, kinds), now_us),
+        ]
+
+    def _accept(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
+        """Decode and cache claimed rows, and return their jobs in lease order. Sets corrupt rows aside."""
+        leased = []
+        rows = sorted(rows, key=_place_of)
+        for values in rows:
+            try:
+                leased.append(read_row(values, self))
+            except (CorruptRecord, UnsupportedVersion):
+                with suppress(JobError):  # the other jobs are leased, and the reaper will find this one
+                    self._set_aside(*values[:2])
+        self._leases.update(leased)
+        self._bounds.advance((claim.scope, claim.kinds), len(rows), _place_of(rows[-1]), claim.now_us)
+        self._last_seen_us = max(self._last_seen_us, claim.now_us)
+        return [row.job for row in leased]
+
+
+@lru_cache(maxsize=256)
+def _disjoint_filters(kinds: Kinds) -> tuple[tuple[bytes, ...], tuple[bytes, ...]]:
+    """Split a filter into exact kinds and prefixes, such that no kind matches twice."""
+    if kinds is None:
+        return (), (b"",)
+    prefixes: tuple[bytes, ...] = ()
+    for prefix in sorted(text.encode() for text, is_exact in kinds if not is_exact):
+        if not prefix.startswith(prefixes):
+            prefixes += (prefix,)
+    exact = {text.encode() for text, is_exact in kinds if is_exact}
+    return tuple(kind for kind in exact if not kind.startswith(prefixes)), prefixes

@@ -1,0 +1,188 @@
+-- Stores rows that the client computed. write.py packs the arguments, so its formats must match these types.
+--
+-- Locks are taken in one order: the call, keys, jobs, then other rows. The client sorts each array.
+
+-- -1 stands for a time that is not set.
+CREATE TYPE {schema}.job_v1 AS (
+    id bytea, scope bytea, place bytea, state smallint, archived boolean, ready boolean, moved_at bigint,
+    payload_bytes bigint, not_before bigint, expires_at bigint, deadline bigint, kind bytea, transition bytea,
+    record bytea
+);
+CREATE TYPE {schema}.version_v1 AS (id bytea, version bigint);
+CREATE TYPE {schema}.count_v1 AS (scope bytea, kind bytea, state bigint, delta bigint);
+CREATE TYPE {schema}.key_v1 AS (scope bytea, is_unique boolean, key bytea, expected bytea, id bytea);
+CREATE TYPE {schema}.blob_v1 AS (id bytea, is_result boolean, value bytea);
+CREATE TYPE {schema}.link_v1 AS (dependency bytea, dependent bytea, is_added boolean);
+CREATE TYPE {schema}.release_v1 AS (id bytea, at bigint);
+CREATE TYPE {schema}.data_v1 AS (key bytea, value bytea);
+CREATE TYPE {schema}.change_v1 AS (scope bytea, id bytea, kind bytea, state bigint, at bigint, transition bytea);
+
+CREATE FUNCTION {schema}.clock_v1() RETURNS bigint LANGUAGE sql
+RETURN (date_part('epoch', clock_timestamp()) * 1000000)::bigint;
+
+-- Locks the jobs that still have the given versions, and returns whether all do.
+CREATE FUNCTION {schema}.lock_jobs_v1(p_versions {schema}.version_v1[]) RETURNS boolean LANGUAGE plpgsql AS $$
+BEGIN
+    RETURN cardinality(p_versions) = (
+        SELECT count(*) FROM unnest(p_versions) v,
+        LATERAL (SELECT FROM {schema}.job j WHERE j.id = v.id AND j.version = v.version FOR NO KEY UPDATE) locked
+    );
+END $$;
+
+-- Compares and sets keys, then locks jobs. Returns false, and changes nothing, if any of them is not as expected.
+CREATE FUNCTION {schema}.swap_keys_v1(p_keys {schema}.key_v1[], p_versions {schema}.version_v1[])
+RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    k {schema}.key_v1;
+BEGIN
+    FOREACH k IN ARRAY p_keys LOOP
+        IF k.expected IS NULL THEN
+            INSERT INTO {schema}.job_key VALUES (k.scope, k.is_unique, k.key, coalesce(k.id, ''))
+            ON CONFLICT DO NOTHING;
+        ELSE
+            UPDATE {schema}.job_key SET id = coalesce(k.id, '')
+            WHERE (scope, is_unique, key, id) = (k.scope, k.is_unique, k.key, k.expected);
+        END IF;
+        IF NOT FOUND THEN
+            RAISE SQLSTATE 'TQ100';
+        END IF;
+        IF k.id IS NULL THEN
+            DELETE FROM {schema}.job_key WHERE (scope, is_unique, key) = (k.scope, k.is_unique, k.key);
+        END IF;
+    END LOOP;
+    IF p_versions IS NOT NULL AND NOT {schema}.lock_jobs_v1(p_versions) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+
+CREATE FUNCTION {schema}.write_related_v1(
+    p_blobs {schema}.blob_v1[], p_links {schema}.link_v1[], p_releases {schema}.release_v1[], p_data {schema}.data_v1[]
+) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    l {schema}.link_v1;
+    r {schema}.release_v1;
+    d {schema}.data_v1;
+BEGIN
+    INSERT INTO {schema}.blob SELECT * FROM unnest(p_blobs)
+    ON CONFLICT (id, is_result) DO UPDATE SET value = excluded.value;
+    FOREACH l IN ARRAY coalesce(p_links, '{}') LOOP
+        IF l.is_added THEN
+            INSERT INTO {schema}.link VALUES (l.dependency, l.dependent) ON CONFLICT DO NOTHING;
+        ELSE
+            DELETE FROM {schema}.link WHERE (dependency, dependent) = (l.dependency, l.dependent);
+        END IF;
+    END LOOP;
+    FOREACH r IN ARRAY coalesce(p_releases, '{}') LOOP
+        IF r.at IS NULL THEN
+            DELETE FROM {schema}.pending_release WHERE id = r.id;
+        ELSE
+            INSERT INTO {schema}.pending_release VALUES (r.id, r.at) ON CONFLICT (id) DO UPDATE SET at = excluded.at;
+        END IF;
+    END LOOP;
+    FOREACH d IN ARRAY coalesce(p_data, '{}') LOOP
+        IF d.value IS NULL THEN
+            DELETE FROM {schema}.data WHERE key = d.key;
+        ELSE
+            INSERT INTO {schema}.data VALUES (d.key, d.value) ON CONFLICT (key) DO UPDATE SET value = excluded.value;
+        END IF;
+    END LOOP;
+END $$;
+
+-- Applies everything and returns true, or applies nothing and returns false if a version or key has changed.
+-- A call that has already been applied returns true. An empty array is passed as NULL.
+--
+-- The settings keep a plan that was made for an empty table efficient once the table has grown.
+CREATE FUNCTION {schema}.write_v1(
+    p_call bytea,  -- NULL if the call is never sent again
+    p_version bigint,
+    p_now bigint,
+    p_checks_clock boolean,
+    p_versions {schema}.version_v1[],
+    p_inserted {schema}.job_v1[],
+    p_updated {schema}.job_v1[],
+    p_counts {schema}.count_v1[],
+    p_deleted {schema}.version_v1[] = NULL,
+    p_keys {schema}.key_v1[] = NULL,
+    p_blobs {schema}.blob_v1[] = NULL,
+    p_links {schema}.link_v1[] = NULL,
+    p_releases {schema}.release_v1[] = NULL,
+    p_data {schema}.data_v1[] = NULL,
+    p_changes {schema}.change_v1[] = NULL,
+    p_derives_changes boolean = true
+) RETURNS boolean LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    v_is_current boolean := true;
+BEGIN
+    IF p_call IS NOT NULL THEN
+        -- This waits for an earlier attempt that is still running.
+        INSERT INTO {schema}.receipt VALUES (p_call) ON CONFLICT DO NOTHING;
+        IF NOT FOUND THEN
+            -- A commit can be visible before a synchronous standby has it. Writing makes this call wait for that.
+            UPDATE {schema}.receipt SET leased = NULL WHERE call = p_call;
+            RETURN true;
+        END IF;
+    END IF;
+    -- A past time is accepted: a call that is sent again has one, and it cannot expire a lease early.
+    IF p_checks_clock AND p_now > {schema}.clock_v1() + 5000000 THEN
+        RAISE 'the time of the call is more than 5 seconds ahead of the database clock' USING ERRCODE = 'TQ001';
+    END IF;
+
+    IF p_keys IS NOT NULL THEN
+        v_is_current := {schema}.swap_keys_v1(p_keys, p_versions);
+    ELSIF p_versions IS NOT NULL THEN
+        v_is_current := {schema}.lock_jobs_v1(p_versions);
+    END IF;
+    IF NOT v_is_current THEN
+        DELETE FROM {schema}.receipt WHERE call = p_call;
+        RETURN false;
+    END IF;
+
+    IF p_inserted IS NOT NULL THEN
+        INSERT INTO {schema}.job (
+            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline
+        )
+        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            nullif(not_before, -1), nullif(expires_at, -1), nullif(deadline, -1)
+        FROM unnest(p_inserted);
+    END IF;
+    IF p_updated IS NOT NULL THEN
+        -- Every row exists and is locked. Unlike UPDATE ... FROM, an upsert has no join that could be planned badly.
+        INSERT INTO {schema}.job (
+            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline
+        )
+        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            nullif(not_before, -1), nullif(expires_at, -1), nullif(deadline, -1)
+        FROM unnest(p_updated)
+        ON CONFLICT (id) DO UPDATE SET
+            version = excluded.version, place = excluded.place, state = excluded.state, archived = excluded.archived,
+            ready = excluded.ready, moved_at = excluded.moved_at, payload_bytes = excluded.payload_bytes,
+            record = excluded.record, not_before = excluded.not_before, expires_at = excluded.expires_at,
+            deadline = excluded.deadline, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL;
+    END IF;
+    IF p_deleted IS NOT NULL THEN
+        DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+        DELETE FROM {schema}.blob WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+    END IF;
+    IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
+        PERFORM {schema}.write_related_v1(p_blobs, p_links, p_releases, p_data);
+    END IF;
+    IF p_counts IS NOT NULL THEN
+        INSERT INTO {schema}.count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
+    END IF;
+
+    -- Read after writing to `job`, because enabling the feed locks that table to wait for running writes.
+    IF (SELECT changes_kept FROM {schema}.meta) > 0 THEN
+        INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
+        UNION ALL
+        SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(p_updated || p_inserted)
+        WHERE p_derives_changes AND transition <> 'extended';
+    END IF;
+    RETURN true;
+END $$;

@@ -1,0 +1,192 @@
+-- Leases jobs by stamping their rows. Of the LEASE transition, SQL repeats only eligibility and the deadline.
+
+-- Returns the kinds of ready jobs that start with a prefix, with one index probe per kind.
+CREATE FUNCTION {schema}.ready_kinds_v1(p_scope bytea, p_prefix bytea) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_kinds bytea[] := '{}';
+    v_kind bytea := p_prefix || '\xff'::bytea;  -- never occurs in UTF-8
+BEGIN
+    -- In descending order, because dead index entries collect at the start of each kind.
+    LOOP
+        IF p_scope IS NULL THEN
+            SELECT kind INTO v_kind FROM {schema}.job
+            WHERE ready AND state = 0 AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM {schema}.job
+            WHERE ready AND scope = p_scope AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        v_kinds := v_kinds || v_kind;
+    END LOOP;
+    RETURN v_kinds;
+END $$;
+
+-- Returns the first places after p_after of jobs that can be leased, merging the kinds. Takes no locks.
+CREATE FUNCTION {schema}.candidates_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
+RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN ARRAY(
+            SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+                SELECT j.place FROM {schema}.job j
+                WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
+                    AND coalesce(j.expires_at > p_now, true)
+                    AND j.scope <> ALL (ARRAY(SELECT p.scope FROM {schema}.pause p WHERE p.kind IN ('', k.kind)))
+                ORDER BY j.place LIMIT p_n
+            ) head
+            ORDER BY head.place LIMIT p_n
+        );
+    END IF;
+    RETURN ARRAY(
+        SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+            SELECT j.place FROM {schema}.job j
+            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.place > p_after
+                AND coalesce(j.expires_at > p_now, true)
+            ORDER BY j.place LIMIT p_n
+        ) head
+        ORDER BY head.place LIMIT p_n
+    );
+END $$;
+
+-- Locks up to p_n jobs in lease order and returns their ids. Skips jobs that are already locked.
+CREATE FUNCTION {schema}.lock_ready_v1(
+    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint
+) RETURNS bytea[] LANGUAGE plpgsql AS $$
+DECLARE
+    v_ids bytea[] := '{}';
+    v_wanted bigint := p_n + 2;
+    v_places bytea[];
+    v_job record;
+BEGIN
+    LOOP
+        v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        FOR v_job IN
+            SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
+                SELECT j.id, j.payload_bytes FROM {schema}.job j
+                -- CASE hides the conditions from the planner, which leaves it only the primary key.
+                WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
+                    coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
+                END
+                FOR NO KEY UPDATE SKIP LOCKED
+            ) locked
+            LIMIT p_n - cardinality(v_ids)
+        LOOP
+            p_max_bytes := p_max_bytes - v_job.payload_bytes;
+            IF p_max_bytes < 0 AND cardinality(v_ids) > 0 THEN
+                RETURN v_ids;
+            END IF;
+            v_ids := v_ids || v_job.id;
+        END LOOP;
+        EXIT WHEN cardinality(v_ids) = p_n OR cardinality(v_places) < v_wanted;
+        p_after := v_places[v_wanted];
+        v_wanted := least(v_wanted * 2, p_n + 256);
+    END LOOP;
+    RETURN v_ids;
+END $$;
+
+-- Leases up to p_n jobs and returns their rows in no particular order. A call that has already been applied returns
+-- those of its jobs that have not moved since. For the settings, see write_v1.
+CREATE FUNCTION {schema}.claim_v1(
+    p_n bigint,
+    p_call bytea,
+    p_version bigint,
+    p_now bigint,
+    p_checks_clock boolean,
+    p_scope bytea,
+    p_kinds bytea[],  -- distinct, and not matched by a prefix
+    p_prefixes bytea[],  -- none starts with another
+    p_max_bytes bigint,
+    p_worker bytea,
+    p_ttl bigint,
+    p_after bytea,  -- see scan_bounds.py; empty for no bound
+    p_due_after bigint
+) RETURNS SETOF {schema}.job LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET jit = off AS $$
+DECLARE
+    v_is_repeat boolean;
+    v_has_due boolean;
+    v_has_pauses boolean;
+    v_prefix bytea;
+    v_ids bytea[];
+    v_times bigint[];
+    v_floor bigint;
+    v_changes_kept bigint;
+BEGIN
+    IF p_n = 0 THEN
+        RETURN;
+    END IF;
+    -- Waits for an earlier attempt. Inserting the receipt first would also do, but an idle poll must not write.
+    PERFORM pg_advisory_xact_lock(p_version);
+    -- A call that was delayed or sent again must not grant a lease that is already partly over.
+    IF p_checks_clock AND p_now - {schema}.clock_v1() NOT BETWEEN -250000 AND 5000000 THEN
+        p_now := {schema}.clock_v1();
+    END IF;
+    SELECT EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
+        (
+            SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
+        ),
+        EXISTS (SELECT FROM {schema}.pause)
+    INTO v_is_repeat, v_has_due, v_has_pauses;
+
+    IF v_is_repeat THEN
+        -- The update makes this call wait for a synchronous standby, as in write_v1.
+        UPDATE {schema}.receipt SET leased = leased WHERE call = p_call RETURNING leased, leased_at INTO v_ids, v_times;
+        RETURN QUERY SELECT * FROM {schema}.job
+        WHERE id = ANY (v_ids) AND deadline IS NOT NULL AND moved_at = v_times[array_position(v_ids, id)];
+        RETURN;
+    END IF;
+    IF v_has_due THEN
+        -- The record does not change, so neither does the version.
+        WITH due AS (
+            UPDATE {schema}.job SET ready = true WHERE id = ANY (ARRAY(
+                SELECT id FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+                ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
+            ))
+            RETURNING place
+        )
+        SELECT least(p_after, (SELECT substr(place, 1, 9) FROM due ORDER BY place LIMIT 1)) INTO p_after;
+    END IF;
+
+    FOREACH v_prefix IN ARRAY p_prefixes LOOP
+        p_kinds := p_kinds || {schema}.ready_kinds_v1(p_scope, v_prefix);
+    END LOOP;
+    IF v_has_pauses THEN
+        p_kinds := ARRAY(
+            SELECT k.kind FROM unnest(p_kinds) k (kind)
+            WHERE NOT EXISTS (SELECT FROM {schema}.pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
+        );
+    END IF;
+    v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now);
+    IF cardinality(v_ids) < p_n AND p_after <> '' THEN
+        v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now);
+    END IF;
+    IF cardinality(v_ids) = 0 THEN
+        RETURN;
+    END IF;
+
+    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
+    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
+    SELECT generation_floor, changes_kept INTO v_floor, v_changes_kept FROM {schema}.meta;
+    RETURN QUERY WITH stamped AS (
+        UPDATE {schema}.job SET
+            version = p_version, state = 1, ready = false, not_before = NULL, expires_at = NULL,
+            moved_at = greatest(p_now, moved_at),
+            deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
+            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
+        WHERE id = ANY (v_ids)
+        RETURNING *
+    ), counted AS (
+        INSERT INTO {schema}.count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM stamped GROUP BY scope, kind
+    ), receipted AS (
+        INSERT INTO {schema}.receipt SELECT p_call, array_agg(id), array_agg(moved_at) FROM stamped
+    )
+    SELECT * FROM stamped;
+    IF v_changes_kept > 0 THEN
+        INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, state, moved_at, 'leased' FROM {schema}.job WHERE id = ANY (v_ids) ORDER BY place;
+    END IF;
+END $$;

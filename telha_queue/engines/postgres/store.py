@@ -1,0 +1,145 @@
+"""The state and the write path that all parts of the PostgreSQL engine share."""
+
+from __future__ import annotations
+
+import logging
+import os
+import threading
+from abc import ABC, abstractmethod
+from collections.abc import Callable
+from functools import cache
+from secrets import randbits
+from typing import Any
+
+from telha_queue._clock import MAX_TIME_US
+from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.lease_cache import LeaseCache
+from telha_queue.engines.postgres.rows import Row
+from telha_queue.engines.postgres.scan_bounds import HORIZON_QUERY, ScanBounds
+from telha_queue.engines.postgres.write import Write
+from telha_queue.errors import JobError
+from telha_queue.job import JobState
+from telha_queue.model.transitions import Policy, policy_for
+from telha_queue.scope import Scope
+
+TIDY_WRITES = 1000
+"""An engine folds the counts after this many writes, so that they stay cheap to read without a reaper."""
+RECEIPT_MARGIN_SECS = 600
+"""How long a receipt outlives the last moment at which its call may be sent again."""
+
+_PENDING, _LEASED = int(JobState.PENDING), int(JobState.LEASED)
+_log = logging.getLogger("telha_queue")
+
+
+class Store(ABC):
+    """The base class of the engine's parts. `id_bits(62)` supplies the random bits of a job id."""
+
+    def __init__(
+        self, database: Database, config: QueueConfig | None = None, *, id_bits: Callable[[int], int] = randbits
+    ) -> None:
+        self.database = database
+        self._config = QueueConfig() if config is None else config
+        self._id_bits = id_bits
+        self._default_policy = policy_for(self._config, "")
+        self._policies = {kind: policy_for(self._config, kind) for kind in self._config.backoff_base_secs_by_kind}
+        self._last_created_us = 0
+        self._last_seen_us = 0
+        self._writes_since_tidy = 0
+        self._bounds = ScanBounds(lambda: database.read(HORIZON_QUERY, prepare=True))
+        self._reset_process_state()
+        database.after_fork(self._reset_process_state)
+
+    @abstractmethod
+    def load_payload(self, job_id: bytes) -> bytes: ...
+
+    @abstractmethod
+    def load_result(self, job_id: bytes) -> bytes: ...
+
+    @abstractmethod
+    def scope_of(self, scope: bytes) -> Scope: ...
+
+    @abstractmethod
+    def trim_changes(self) -> None: ...
+
+    def _reset_process_state(self) -> None:
+        self._created_lock = threading.Lock()
+        self._leases = LeaseCache()
+
+    def _policy(self, kind: str) -> Policy:
+        """Return the policy for a kind, without the generation floor that a late completion needs."""
+        return self._policies.get(kind, self._default_policy)
+
+    def _next_created_at(self, now_us: int, count: int = 1) -> int:
+        """Reserve consecutive creation times and return the first."""
+        with self._created_lock:
+            first = min(max(self._last_created_us + 1, now_us), MAX_TIME_US)
+            self._last_created_us = first + count - 1
+        return first
+
+    def _commit(self, write: Write) -> bool:
+        """Apply a write. Returns False, with nothing written, if a job or key has changed since it was read.
+
+        Committing the same `Write` again returns True without applying it twice.
+        """
+        arguments = self._arguments_of(write)
+        if not self.database.write(_write_statement(len(arguments)), arguments, prepare=True)[0][0]:
+            return False
+        self._after_commit(write)
+        return True
+
+    def _arguments_of(self, write: Write) -> list[Any]:
+        if write.call is None and not self.database.is_borrowed:
+            write.call = self._new_call()
+        return write.arguments(self.database.checks_clock)
+
+    def _new_call(self) -> bytes:
+        """Return a receipt id. It starts with its expiry time, so the primary key also finds expired receipts."""
+        lifetime_us = round((self.database.patience_secs + RECEIPT_MARGIN_SECS) * 1_000_000)
+        return (self.database.clock() + lifetime_us).to_bytes(8) + os.urandom(12)
+
+    def _after_commit(self, write: Write) -> None:
+        """Update the caches and wake waiters."""
+        leased, ended, places = [], [], []
+        for columns, job in write.stored:
+            if columns.state == _LEASED:
+                leased.append(Row(columns.id, columns.scope, write.version, columns.moved_at, job))
+            else:
+                ended.append(columns.id)
+                if columns.state == _PENDING:
+                    places.append(columns.place)
+        self._last_seen_us = max(self._last_seen_us, write.now_us)
+        if places:
+            self._bounds.include(min(places))
+        if ended:
+            self.database.notify(ready=bool(places), finished=len(ended) > len(places))
+        if self.database.is_borrowed:
+            return
+        self._leases.update(leased, ended)
+        self._writes_since_tidy += 1
+        if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
+            try:
+                self._tidy()
+            except JobError as error:  # the caller's write has succeeded
+                _log.warning("could not fold the job counts; will try again later: %s", error)
+
+    def _tidy(self) -> None:
+        """Fold the count differences, and delete expired receipts and old changes."""
+        self._writes_since_tidy = 0
+        self.database.write("SELECT true FROM {schema}.tidy_v1()")
+        self.trim_changes()
+
+    def _set_aside(self, job_id: bytes, version: int) -> None:
+        """Exclude a corrupt row from leasing, reaping and expiry, unless it has changed. Its record is kept."""
+        _log.error("the record of job %s is unreadable and will be skipped; run `telha fsck`", job_id.hex())
+        self.database.write("SELECT true FROM {schema}.set_aside_v1($1, $2)", (job_id, version))
+
+
+def placeholders(first: int, count: int) -> str:
+    """Return a list of numbered SQL parameters."""
+    return ", ".join(f"${number}" for number in range(first, first + count))
+
+
+@cache
+def _write_statement(count: int) -> str:
+    return f"SELECT {{schema}}.write_v1({placeholders(1, count)})"
