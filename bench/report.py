@@ -20,7 +20,6 @@ FOLDER = ROOT / "build" / "bench"
 RESULTS = ROOT / "bench" / "results.json"
 """The published results. They are committed with the page, so that a partial run keeps the other rows."""
 BEGIN, END = "<!-- written by make bench: begin -->", "<!-- written by make bench: end -->"
-TITLE = "# Performance\n\n"
 
 
 def describe_machine() -> str:
@@ -31,6 +30,11 @@ def describe_machine() -> str:
         f"{os.cpu_count()} x {model}, Linux {platform.release()}, Python {platform.python_version()}, "
         f"load {os.getloadavg()[1]:.1f}"
     )
+
+
+def describe_run(versions: str) -> str:
+    """Describe the commit, the measured software and the machine."""
+    return f"commit {_commit()}, {versions}, {describe_machine()}"
 
 
 def format_line(result: Measurement) -> str:
@@ -51,33 +55,37 @@ def read() -> dict[str, dict[str, Any]]:
 def write(new_results: dict[str, list[Measurement]], order: list[str], rocksdb: str) -> None:
     """Merge new results into the published ones, then regenerate the page and the plot."""
     published = read()
-    run = f"commit {_commit()}, RocksDB {rocksdb} bundled, {describe_machine()}"
+    run = describe_run(f"RocksDB {rocksdb} bundled")
     for name, results in new_results.items():
         published[name] = {"measurements": [result._asdict() for result in results], "run": run}
     rows = {name: published[name] for name in order if name in published}
     RESULTS.write_text(json.dumps(rows, indent=1) + "\n")
     results = [Measurement(**fields) for row in rows.values() for fields in row["measurements"]]
-    text = PAGE.read_text() if PAGE.exists() else f"{TITLE}{BEGIN}\n{END}\n"
-    before, _, rest = text.partition(BEGIN)
-    PAGE.write_text(f"{before}{BEGIN}\n\n{_section(rows, order)}\n{END}{rest.partition(END)[2]}")
+    replace_section(PAGE, _section(rows, order, results))
     PLOT.write_text(_plot([result for result in results if result.target is not None]))
 
 
-def _section(rows: dict[str, dict[str, Any]], order: list[str]) -> str:
-    lines = [
-        "![Each result relative to its target](../images/performance.svg)",
-        "",
-        "| Benchmark | Result | Target | Status | Details |",
-        "|---|---|---|---|---|",
-    ]
+def replace_section(page: Path, section: str) -> None:
+    """Replace the text between the markers of a page, or append it if there are none."""
+    before, _, rest = (page.read_text() if page.exists() else "# Performance\n\n").partition(BEGIN)
+    page.write_text(f"{before}{BEGIN}\n\n{section}\n{END}{rest.partition(END)[2]}")
+
+
+def table(results: list[Measurement]) -> list[str]:
+    """Return the lines of a Markdown table of the results."""
+    lines = ["| Benchmark | Result | Target | Status | Details |", "|---|---|---|---|---|"]
+    for result in results:
+        status = "" if result.target is None else "met" if result.passes else "**missed**"
+        cells = (result.label, _value(result), _target(result), status, result.detail)
+        lines.append(f"| {' | '.join(cells)} |")
+    return lines
+
+
+def _section(rows: dict[str, dict[str, Any]], order: list[str], results: list[Measurement]) -> str:
+    lines = ["![Each result relative to its target](../images/performance.svg)", "", *table(results)]
     runs: dict[str, list[str]] = {}
     for name, row in rows.items():
         runs.setdefault(row["run"], []).append(name)
-        for fields in row["measurements"]:
-            result = Measurement(**fields)
-            status = "" if result.target is None else "met" if result.passes else "**missed**"
-            cells = (result.label, _value(result), _target(result), status, result.detail)
-            lines.append(f"| {' | '.join(cells)} |")
     lines += ["", *(f"- {', '.join(names)}: {run}" for run, names in runs.items())]
     if missing := [name for name in order if name not in rows]:
         lines.append(f"- {', '.join(missing)}: no published results")

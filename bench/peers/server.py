@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import pwd
 import re
 import shutil
 import signal
@@ -15,7 +14,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from bench.peers.protocol import PeerFailed, expect
+from bench.peers.protocol import PeerFailed
 
 START_SECS = 20
 STOP_SECS = 10
@@ -28,7 +27,6 @@ def running(
     is_ready: Callable[[], bool],
     log: Path,
     *,
-    user: str | None = None,
     stop: int = signal.SIGTERM,
 ) -> Iterator[None]:
     """Start a server, yield once it is ready, and stop it on exit.
@@ -37,7 +35,7 @@ def running(
     """
     with log.open("ab") as output:
         process = subprocess.Popen(
-            as_user(user, command),
+            with_parent_death_signal(command),
             stdin=subprocess.DEVNULL,
             stdout=output,
             stderr=output,
@@ -51,20 +49,10 @@ def running(
         stop_process(process, stop)
 
 
-def as_user(user: str | None, command: Sequence[str]) -> list[str]:
-    """Wrap a command in setpriv to run it as `user`, if given, and to set a parent-death signal.
-
-    The signal stops the server even if the benchmark process is killed.
-    """
+def with_parent_death_signal(command: Sequence[str]) -> list[str]:
+    """Wrap a command in setpriv, if available, so that the server stops even if the benchmark process is killed."""
     setpriv = shutil.which("setpriv")
-    if setpriv is None:
-        expect(user is None, "setpriv is missing; it is needed to run the server as another user")
-        return list(command)
-    identity = []
-    if user:
-        entry = pwd.getpwnam(user)
-        identity = [f"--reuid={entry.pw_uid}", f"--regid={entry.pw_gid}", "--clear-groups"]
-    return [setpriv, *identity, "--pdeathsig", "KILL", *command]
+    return [setpriv, "--pdeathsig", "KILL", *command] if setpriv else list(command)
 
 
 def wait_until_ready(process: subprocess.Popen[bytes], name: str, is_ready: Callable[[], bool], log: Path) -> None:

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Fetches beanstalkd and Redis with apt if they are missing. PostgreSQL comes from the `peers` extra.
+# Fetches beanstalkd and Redis with apt if they are missing. PostgreSQL is the one that the tests use.
 # An unavailable server is not an error: the report lists it as skipped.
 #
 # No system service is installed. The beanstalkd package is only unpacked, and redis-server is a symlink to the

@@ -22,22 +22,27 @@ REPLY_SECS = 60
 
 
 def jobs_per_sec(peer: Peer, workload: Workload, directory: Path, secs: float) -> float:
+    """Start the peer and return its rate of completions."""
+    with peer.open(directory, workload.durability) as connect:
+        return measure_clients(connect, peer, workload, secs)
+
+
+def measure_clients(connect: Callable[[], Client], peer: Peer, workload: Workload, secs: float) -> float:
     """Return the rate of completions. Raises PeerFailed unless every job is accounted for.
 
     Only child processes connect, because gRPC and SQLite connections do not survive a fork.
     """
-    with peer.open(directory, workload.durability) as connect:
-        with children(1, partial(_check, connect, peer, workload.batch)) as pipes:
-            gather(pipes)
-        with children(workload.clients, partial(_client, connect, workload.batch)) as pipes:
-            gather(pipes)
-            os.sync()
-            warm_up = _run(pipes, min(secs, WARM_UP_SECS))
-            started = time.monotonic()
-            timed = _run(pipes, secs)
-            elapsed = time.monotonic() - started
-            pipes[0].send(None)
-            (remaining,) = gather(pipes[:1])
+    with children(1, partial(_check, connect, peer, workload.batch)) as pipes:
+        gather(pipes)
+    with children(workload.clients, partial(_client, connect, workload.batch)) as pipes:
+        gather(pipes)
+        os.sync()
+        warm_up = _run(pipes, min(secs, WARM_UP_SECS))
+        started = time.monotonic()
+        timed = _run(pipes, secs)
+        elapsed = time.monotonic() - started
+        pipes[0].send(None)
+        (remaining,) = gather(pipes[:1])
     enqueued, completed = map(sum, zip(*warm_up, *timed, strict=True))
     expect(remaining == enqueued - completed, f"enqueued {enqueued} jobs, completed {completed}, but {remaining} left")
     return sum(completed for _, completed in timed) / elapsed

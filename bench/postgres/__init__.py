@@ -1,0 +1,1 @@
+"""Benchmarks of the PostgreSQL engine, on temporary servers."""

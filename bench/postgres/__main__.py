@@ -1,0 +1,65 @@
+"""Benchmark the PostgreSQL engine. A full run writes docs/reference/performance-postgres.md."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+import tempfile
+import time
+from importlib.metadata import PackageNotFoundError, version
+from pathlib import Path
+
+from bench import report
+from bench.load import Measurement, Options
+from bench.peers.adapters.postgresql import PostgreSQL
+from bench.peers.server import stop_on_sigterm
+from bench.postgres import lease_cost, throughput
+
+PAGE = report.PAGE.with_name("performance-postgres.md")
+BENCHMARKS = {"throughput": throughput.run, "backlog": lease_cost.backlog, "snapshot": lease_cost.snapshot}
+
+
+def main() -> int:
+    """Return 0 if every selected benchmark meets its targets, otherwise 1."""
+    arguments = _parse_arguments()
+    try:
+        versions = f"PostgreSQL {PostgreSQL().version()}, pgqueuer {version('pgqueuer')}, asyncpg {version('asyncpg')}"
+    except PackageNotFoundError as error:
+        sys.exit(f'bench: {error.name} is not installed; "make bench-postgres" installs it')
+    stop_on_sigterm()
+    results = []
+    for name in arguments.only or BENCHMARKS:
+        started = time.perf_counter()
+        for result in BENCHMARKS[name](Options(arguments.quick, arguments.folder.resolve())):
+            print(report.format_line(result), flush=True)
+            results.append(result)
+        print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
+    summary = (
+        f"{sum(result.passes for result in results)} of {len(results)} targets met; {report.describe_run(versions)}."
+    )
+    print(summary)
+    if not arguments.quick and not arguments.only:
+        publish(PAGE, results, summary)
+    return 0 if all(result.passes for result in results) else 1
+
+
+def publish(page: Path, results: list[Measurement], summary: str) -> None:
+    """Replace the results on the page."""
+    report.replace_section(page, "\n".join([*report.table(results), "", summary, ""]))
+
+
+def _parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="python -m bench.postgres", description=__doc__)
+    parser.add_argument("--only", nargs="+", choices=BENCHMARKS, help="run these benchmarks; do not update the docs")
+    parser.add_argument("--quick", action="store_true", help="use fewer jobs and rounds; do not update the docs")
+    parser.add_argument(
+        "--folder", type=Path, default=tempfile.gettempdir(), help="directory for the servers, on the disk to measure"
+    )
+    arguments = parser.parse_args()
+    if not arguments.folder.is_dir():
+        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
+    return arguments
+
+
+if __name__ == "__main__":
+    sys.exit(main())
