@@ -1,0 +1,145 @@
+"""Runs the shared rules with optimistic concurrency control, and releases the dependents of finished jobs."""
+
+from __future__ import annotations
+
+import heapq
+import logging
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from functools import partial
+from typing import NamedTuple, TypeVar
+
+from telha_queue._codec import make_job_id
+from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, WorkingSet
+from telha_queue.engines.rules import updates
+from telha_queue.engines.rules.store import JobKey
+from telha_queue.errors import CorruptRecord, JobError
+from telha_queue.job import JobEvent
+
+T = TypeVar("T")
+
+OPTIMISTIC_ATTEMPTS = 3
+"""After losing this many races, an operation locks its rows before reading them, so that it cannot starve."""
+
+# Updating an existing receipt makes this transaction wait for the standby, which may not have the first one yet.
+_TAKE_RECEIPT = """
+    INSERT INTO {schema}.receipt (call) VALUES ($1)
+    ON CONFLICT (call) DO UPDATE SET leased = NULL RETURNING xmax = 0
+"""
+
+_log = logging.getLogger("telha_queue")
+
+
+class _ReleaseCursor(NamedTuple):
+    """How far the dependents of a job have been updated."""
+
+    after: bytes = b""
+    events: tuple[JobEvent, ...] = ()
+    """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
+
+
+class _UnsettledJobs(Exception):
+    """The dependents of the jobs in `args` must be released before the operation can run."""
+
+
+class Attempts(Store):
+    """Reads rows, applies a rule, and writes the result if the rows are unchanged; otherwise starts again."""
+
+    def release_dependents(self, job_ids: Iterable[bytes]) -> None:
+        """Update the dependents of jobs whose end has been committed.
+
+        The reaper does it instead after a failure, which must not be reported as a failure of the committed operation,
+        and after the application's transaction, which should not lock an unbounded number of rows.
+        """
+        if self.database.is_borrowed:
+            return
+        try:
+            self._release_all(job_ids)
+        except JobError as error:
+            _log.warning("could not release dependent jobs; the next reaper pass will: %s", error)
+
+    def _run(
+        self, rule: Callable[[WorkingSet], T], now_us: int, job_ids: Sequence[bytes], keys: Sequence[JobKey] = ()
+    ) -> T:
+        """Apply a rule in one write, then release dependents. `job_ids` and `keys` are loaded in advance."""
+        result, rows = self._commit_rule(rule, now_us, job_ids, keys)
+        self.release_dependents(rows.finished_ids())
+        return result
+
+    def _commit_rule(
+        self, rule: Callable[[WorkingSet], T], now_us: int, job_ids: Sequence[bytes], keys: Sequence[JobKey] = ()
+    ) -> tuple[T, WorkingSet]:
+        """Like `_run`, but leave the dependents to the caller, and also return the committed rows."""
+        self.database.require_open()
+        latest_us = self.database.clock() if self.database.checks_clock else max(now_us, self._last_seen_us)
+        context = Context(self.database, self, self._policy, self._new_id, latest_us)
+        rows = WorkingSet(context, now_us)
+
+        def attempt() -> tuple[T, WorkingSet]:
+            nonlocal rows
+            rows = WorkingSet(context, now_us)
+            rows.load(job_ids, keys)
+            result = rule(rows)
+            if unsettled := rows.unsettled_ids():
+                raise _UnsettledJobs(*unsettled)
+            # The application's transaction locks even a duplicate, so that it cannot run before that commits.
+            if (rows.has_writes or self.database.is_borrowed) and not self._commit(rows.build_write()):
+                raise StaleRead
+            return result, rows
+
+        losses = 0
+        while True:
+            try:
+                return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, attempt)
+            except StaleRead:
+                losses += 1
+            except _UnsettledJobs as unsettled:
+                self._release_all(unsettled.args)
+
+    def _under_locks(self, previous: WorkingSet, attempt: Callable[[], T]) -> T:
+        """Run an attempt in a transaction that first locks the rows of the previous one."""
+        call_id = self._new_call()
+        results: list[T] = []
+
+        def work() -> T:
+            # This runs again if the connection is lost. The receipt exists only if the last run was committed.
+            if self.database.is_borrowed or self.database.write(_TAKE_RECEIPT, (call_id,))[0][0]:
+                previous.lock()
+                results.append(attempt())
+            return results[-1]
+
+        return self.database.transaction(work)
+
+    def _release_all(self, job_ids: Iterable[bytes]) -> None:
+        """Update the dependents of jobs, and of those that die as a result, one page per write."""
+        heap = sorted(job_ids)
+        while heap:
+            job_id = heapq.heappop(heap)
+            cursor: _ReleaseCursor | None = _ReleaseCursor()
+            with suppress(CorruptRecord):  # it stays in pending_release until the row is restored
+                while cursor is not None:
+                    cursor, rows = self._commit_rule(partial(_release_page, job_id, cursor), 0, [job_id])
+                    for finished in rows.finished_ids():
+                        heapq.heappush(heap, finished)
+
+    def _new_id(self, now_us: int) -> tuple[bytes, int]:
+        created_at = self._next_created_at(now_us)
+        return make_job_id(created_at, self._id_bits(62)), created_at
+
+
+def _release_page(job_id: bytes, cursor: _ReleaseCursor, rows: WorkingSet) -> _ReleaseCursor | None:
+    """Update the next page of a job's dependents. Returns None when no more remain."""
+    finished_us = rows.pending_releases.get(job_id)
+    if finished_us is None:  # another process has done it
+        return None
+    job = rows.find(job_id)
+    if job is not None:
+        after = cursor.after if cursor.events == job.fields.events else b""
+        dependents = rows.pending_dependent_ids(job_id, after, PAGE_JOBS)
+        rows.load(dependents)
+        updates.settle(rows, job.fields, dependents, finished_us)
+        if len(dependents) == PAGE_JOBS:
+            return _ReleaseCursor(dependents[-1], job.fields.events)
+    rows.end_release(job_id)
+    return None

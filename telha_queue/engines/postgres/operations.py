@@ -1,0 +1,89 @@
+"""The engine operations that run the shared rules. They handle any job, so the hot paths fall back to them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from telha_queue.engines.interface import (
+    DataWrite,
+    JobGroup,
+    JobRecords,
+    JobUpdate,
+    NewJob,
+    Outcomes,
+    TransactionResult,
+)
+from telha_queue.engines.postgres.reaping import Reaping
+from telha_queue.engines.rules import enqueue, retention, updates
+from telha_queue.engines.rules.keys import keys_of
+from telha_queue.engines.rules.store import JobKey
+from telha_queue.job import BATCH_REFERENCE_PREFIX, JobRecord, unpack_ids
+from telha_queue.model.transitions import Command, Operation
+
+
+class Operations(Reaping):
+    """See `Engine` for the contract of each method."""
+
+    def enqueue_with_rules(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
+        """Enqueue jobs that may have keys or dependencies."""
+        group = JobGroup(scope, list(jobs))
+        job_ids, keys = _referenced_by([group])
+        return self._run(
+            lambda rows: enqueue.enqueue_many(rows, self._config, group, atomic, now_us), now_us, job_ids, keys
+        )
+
+    def update_with_rules(self, changes: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
+        """Apply updates in order to freshly read jobs."""
+        job_ids = [change.job_id for change in changes]
+        return self._run(lambda rows: updates.update_many(rows, changes, atomic, now_us), now_us, job_ids)
+
+    def transact(
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        job_ids, keys = _referenced_by(groups)
+        job_ids += [change.job_id for change in changes]
+        return self._run(
+            lambda rows: enqueue.transact(rows, self._config, changes, groups, puts, now_us), now_us, job_ids, keys
+        )
+
+    def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
+        return self._operate(scope, job_id, Command(Operation.RETRY, detail=detail), now_us)
+
+    def cancel(self, scope: bytes, job_id: bytes, reason: str | None, now_us: int) -> JobRecord:
+        return self._operate(scope, job_id, Command(Operation.CANCEL, detail=reason), now_us)
+
+    def reschedule(
+        self, scope: bytes, job_id: bytes, priority: int | None, not_before: int | None, detail: str, now_us: int
+    ) -> JobRecord:
+        command = Command(Operation.RESCHEDULE, detail=detail, priority=priority, not_before=not_before)
+        return self._operate(scope, job_id, command, now_us)
+
+    def operate_many(self, jobs: JobRecords, operation: int, detail: str | None, now_us: int) -> JobRecords:
+        command = Command(Operation(operation), detail=detail)
+        return self._run(lambda rows: updates.operate_many(rows, jobs, command, now_us), now_us, _ids_of(jobs))
+
+    def archive_many(
+        self, scope: bytes | None, jobs: Sequence[bytes | JobRecord], detail: str | None, now_us: int
+    ) -> Outcomes:
+        return self._run(lambda rows: retention.archive_many(rows, scope, jobs, detail, now_us), now_us, _ids_of(jobs))
+
+    def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
+        return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, _ids_of(jobs))
+
+    def _operate(self, scope: bytes, job_id: bytes, command: Command, now_us: int) -> JobRecord:
+        return self._run(lambda rows: updates.update(rows, JobUpdate(scope, job_id, command), now_us), now_us, [job_id])
+
+
+def _referenced_by(groups: Sequence[JobGroup]) -> tuple[list[bytes], list[JobKey]]:
+    """Return the stored dependencies and the keys of new jobs."""
+    job_ids: list[bytes] = []
+    keys: list[JobKey] = []
+    for scope, jobs in groups:
+        for job in jobs:
+            job_ids += [other for other in unpack_ids(job.depends_on) if not other.startswith(BATCH_REFERENCE_PREFIX)]
+            keys += keys_of(scope, job.idempotency_key, job.unique[0] if job.unique else None)
+    return job_ids, keys
+
+
+def _ids_of(jobs: Sequence[bytes | JobRecord]) -> list[bytes]:
+    return [job if isinstance(job, bytes) else job.job_id.bytes for job in jobs]

@@ -1,0 +1,107 @@
+"""The reaper pass. Any number of processes may run it at once; version checks apply each change only once."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from typing import TypeVar
+
+from telha_queue.engines.postgres.attempts import Attempts
+from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
+from telha_queue.engines.rules import retention, updates
+from telha_queue.job import DeadJob, ReapReport
+
+T = TypeVar("T")
+
+SCAN_JOBS = 4096
+"""How many ids one query returns. Retention runs each of its queries once per pass."""
+AWAITED_SAMPLE_JOBS = 32
+"""How many dead jobs with blocked dependents a pass examines. Few can be purged, so they must not crowd out others."""
+
+# Skipping locked rows keeps an application's open transaction from stalling the pass.
+_CANDIDATES = "SELECT id FROM {{schema}}.job WHERE kind <> '' AND {} ORDER BY {} LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED"
+_MAY_BE_AWAITED = """(state = 4 AND EXISTS (
+    SELECT FROM {schema}.link WHERE dependency = job.id AND (
+        SELECT state = 0 AND NOT ready AND not_before IS NULL FROM {schema}.job other WHERE other.id = dependent
+    ) OFFSET 0
+))"""
+_FINISHED = "state >= 2 AND moved_at <= $1 AND archived = $3"
+_OVERDUE = _CANDIDATES.format("state = 1 AND deadline <= $1", "scope, place")
+_EXPIRED = _CANDIDATES.format("expires_at <= $1", "expires_at")
+_ARCHIVABLE = _CANDIDATES.format(_FINISHED, "moved_at")
+_PURGEABLE = _CANDIDATES.format(f"{_FINISHED} AND NOT {_MAY_BE_AWAITED}", "moved_at")
+_AWAITED = _CANDIDATES.format(f"{_FINISHED} AND {_MAY_BE_AWAITED}", "random()")
+_PENDING_RELEASES = "SELECT id FROM {schema}.pending_release WHERE id > $1 ORDER BY id LIMIT $2"
+_CORRUPT_LEASES = "SELECT count(*) FROM {schema}.job WHERE state = 1 AND kind = ''"
+
+
+class Reaping(Attempts):
+    """Implements `Engine.reap_expired`."""
+
+    def reap_expired(self, now_us: int) -> ReapReport:
+        reclaimed, dead = self._reclaim_leases(now_us)
+        expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, now_us), now_us))
+        self._finish_releases()
+        archived, purged = self._apply_retention(now_us)
+        self._tidy()
+        corrupt = self.database.read(_CORRUPT_LEASES)[0][0]
+        return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, archived, purged)
+
+    def _reclaim_leases(self, now_us: int) -> tuple[int, list[DeadJob]]:
+        overdue = self._scan(_OVERDUE, now_us - round(self._config.lease_grace_secs * 1_000_000))
+        pages = list(self._sweep(updates.reap, overdue, now_us))
+        return sum(reclaimed for reclaimed, _ in pages), [job for _, dead in pages for job in dead]
+
+    def _finish_releases(self) -> None:
+        """Release the dependents left by this pass, by applications' transactions and by interrupted calls."""
+        after = b""
+        while job_ids := self._select_ids(_PENDING_RELEASES, after, SCAN_JOBS):
+            self._release_all(job_ids)
+            after = job_ids[-1]
+
+    def _apply_retention(self, now_us: int) -> tuple[int, int]:
+        def retire(rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> tuple[int, int]:
+            return retention.apply(rows, self._config, job_ids, now_us)
+
+        pages = list(self._sweep(retire, self._retention_candidates(now_us), now_us))
+        return sum(archived for archived, _ in pages), sum(purged for _, purged in pages)
+
+    def _retention_candidates(self, now_us: int) -> Iterator[list[bytes]]:
+        archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._config, now_us)
+        if purge_cutoff_us >= 0:
+            for is_archived in (True, False):
+                job_ids = self._select_ids(_PURGEABLE, purge_cutoff_us, SCAN_JOBS, is_archived)
+                yield job_ids
+                if len(job_ids) < SCAN_JOBS:  # sampling reads every due row, so it waits until the backlog is gone
+                    yield self._select_ids(_AWAITED, purge_cutoff_us, AWAITED_SAMPLE_JOBS, is_archived)
+        if archive_cutoff_us >= 0:
+            yield self._select_ids(_ARCHIVABLE, archive_cutoff_us, SCAN_JOBS, False)
+
+    def _scan(self, query: str, cutoff_us: int) -> Iterator[list[bytes]]:
+        """Yield batches of candidates, which the caller removes from the query's result by updating them."""
+        previous = None
+        # A batch repeats only if its columns disagree with its records, which is left to fsck.
+        while (job_ids := self._select_ids(query, cutoff_us, SCAN_JOBS)) != previous:
+            yield job_ids
+            if len(job_ids) < SCAN_JOBS:
+                return
+            previous = job_ids
+
+    def _sweep(
+        self, rule: Callable[[WorkingSet, Sequence[bytes], int], T], batches: Iterator[list[bytes]], now_us: int
+    ) -> Iterator[T]:
+        """Apply a rule to jobs, one page per write, and yield its results. Corrupt rows are set aside."""
+
+        def apply(job_ids: list[bytes], rows: WorkingSet) -> T:
+            return rule(rows, [job_id for job_id in job_ids if job_id not in rows.corrupt], now_us)
+
+        for batch in batches:
+            for start in range(0, len(batch), PAGE_JOBS):
+                page = batch[start : start + PAGE_JOBS]
+                result, rows = self._commit_rule(partial(apply, page), now_us, page)
+                for job_id, (version, _) in rows.corrupt.items():
+                    self._set_aside(job_id, version)
+                yield result
+
+    def _select_ids(self, query: str, *params: object) -> list[bytes]:
+        return [row[0] for row in self.database.read(query, params)]

@@ -1,0 +1,272 @@
+"""The rows that one attempt at an operation has read and changed: the `Store` of the shared rules on PostgreSQL."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from typing import TYPE_CHECKING, NamedTuple
+from uuid import UUID
+
+from telha_queue._codec import decode_record, encode_record
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
+from telha_queue.engines.postgres.write import Write
+from telha_queue.engines.rules.keys import keys_of
+from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob
+from telha_queue.errors import CorruptRecord
+from telha_queue.job import FINISHED_STATES, JobRecord, unpack_ids
+from telha_queue.model.record import RecordFields
+from telha_queue.model.transitions import Command, Policy, Rejection, step
+
+if TYPE_CHECKING:
+    from telha_queue._codec import RecordSource
+
+PAGE_JOBS = 256
+"""How many jobs one write handles when an operation has no bound of its own."""
+
+_LOAD = f"""
+    SELECT key_number, job_id, release_at, generation_floor, version, {ROW_COLUMNS}
+    FROM (SELECT *, (found_job).* FROM {{schema}}.load_v1($1, $2, $3, $4)) loaded
+"""
+_PAYLOAD = """
+    SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
+    FROM {schema}.job WHERE id = $1 AND version = $2
+"""
+_PENDING_DEPENDENTS = """
+    SELECT dependent FROM {schema}.link
+    WHERE dependency = $1 AND dependent > $2 AND (SELECT state FROM {schema}.job WHERE id = dependent) = 0
+    ORDER BY dependent LIMIT $3
+"""
+_LOCK_KEYS = """
+    SELECT id FROM {schema}.job_key
+    WHERE (scope, is_unique, key) IN (SELECT * FROM unnest($1::bytea[], $2::boolean[], $3::bytea[]))
+    ORDER BY scope, is_unique, key FOR UPDATE
+"""
+_LOCK_JOBS = "SELECT 1 FROM {schema}.job WHERE id = ANY($1::bytea[]) ORDER BY id FOR NO KEY UPDATE"
+
+
+class StaleRead(Exception):
+    """The attempt is based on rows that have changed, or are about to. It wrote nothing and must be repeated."""
+
+
+class Context(NamedTuple):
+    """What a working set needs from its engine."""
+
+    db: Database
+    source: RecordSource
+    policy: Callable[[str], Policy]
+    new_id: Callable[[int], tuple[bytes, int]]
+    latest_us: int
+    """The time for changes that have none of their own."""
+
+
+class WorkingSet:
+    """Loads rows on first use, without locks, and buffers writes. See `rules.store.Store` for its methods."""
+
+    def __init__(self, context: Context, now_us: int) -> None:
+        self.pending_releases: dict[bytes, int] = {}
+        """The finish time of each loaded job whose dependents had not all been updated."""
+        self.corrupt: dict[bytes, tuple[int, CorruptRecord]] = {}
+        """The version and error of each row that could not be decoded."""
+        self._context = context
+        self._write = Write(now_us)
+        self._changes: list[tuple[bytes, bytes, bytes, int, int, str]] = []
+        self._generation_floor = 0
+        self._loaded_rows: dict[bytes, Row | None] = {}
+        self._loaded_keys: dict[JobKey, bytes | None] = {}
+        # The current values of the jobs and keys that the rules have used. Only these can invalidate the attempt.
+        self._jobs: dict[bytes, StoredJob | None] = {}
+        self._keys: dict[JobKey, bytes | None] = {}
+        self._written: set[bytes] = set()
+
+    # Loading
+
+    def load(self, job_ids: Iterable[bytes] = (), keys: Iterable[JobKey] = ()) -> None:
+        """Read jobs, keys and the keys' owners in one round trip, unless they are loaded already."""
+        new_ids = list({job_id for job_id in job_ids if job_id not in self._loaded_rows})
+        new_keys = list({key for key in keys if key not in self._loaded_keys})
+        if not new_ids and not new_keys:
+            return
+        rows = self._context.db.read(_LOAD, (new_ids, *_key_columns(new_keys)), prepare=True)
+        for key_number, job_id, release_at, generation_floor, version, *values in rows:
+            self._generation_floor = generation_floor
+            if key_number is not None:
+                self._loaded_keys[new_keys[key_number - 1]] = job_id
+            if job_id is None or job_id in self._loaded_rows:
+                continue
+            if release_at is not None:
+                self.pending_releases[job_id] = release_at
+            try:
+                self._loaded_rows[job_id] = None if version is None else read_row(values, self._context.source)
+            except CorruptRecord as error:
+                self._loaded_rows[job_id] = None
+                self.corrupt[job_id] = version, error
+
+    def pending_dependent_ids(self, job_id: bytes, after: bytes, limit: int) -> list[bytes]:
+        """Return a page of a job's pending dependents, in id order."""
+        return [row[0] for row in self._context.db.read(_PENDING_DEPENDENTS, (job_id, after, limit))]
+
+    def lock(self) -> None:
+        """Lock the rows that this attempt used and the current owners of its keys, in the same order as a write."""
+        db = self._context.db
+        owners = db.read(_LOCK_KEYS, _key_columns(list(self._keys))) if self._keys else []
+        db.read(_LOCK_JOBS, ([*self._jobs, *(row[0] for row in owners)],))
+
+    # Committing
+
+    @property
+    def has_writes(self) -> bool:
+        return bool(self._written or self._write.data or self._write.releases)
+
+    def unsettled_ids(self) -> list[bytes]:
+        """Return the jobs that this attempt purges or revives, although their dependents have yet to see them end."""
+        return [
+            job_id
+            for job_id in self._written & self.pending_releases.keys()
+            if (row := self._loaded_rows[job_id]) is not None
+            and ((job := self._jobs[job_id]) is None or job.fields.state != row.job.state)
+        ]
+
+    def finished_ids(self) -> list[bytes]:
+        """Return the jobs whose dependents must be released after the commit."""
+        return [job_id for job_id, at_us in self._write.releases.items() if at_us is not None]
+
+    def end_release(self, job_id: bytes) -> None:
+        """Record that all dependents of a job have been updated."""
+        self._write.releases[job_id] = None
+
+    def build_write(self) -> Write:
+        """Return the buffered changes as a write that succeeds only if no used row has changed. Call it once."""
+        write = self._write
+        write.changes = self._changes
+        for job_id, job in self._jobs.items():
+            row = self._loaded_rows.get(job_id)
+            if row is None:
+                if job is not None:
+                    write.insert(self.record(job))
+            elif job is None:
+                write.delete(row)
+            elif job_id in self._written:
+                write.update(row, self.record(job))
+            else:
+                write.check(row)
+        for key, owner in self._keys.items():
+            write.keys.append((key.scope, key.type == KeyType.UNIQUE, key.text.encode(), self._loaded_keys[key], owner))
+        return write
+
+    # `Store`
+
+    def find(self, job_id: bytes) -> StoredJob | None:
+        if job_id not in self._jobs:
+            if job_id not in self._loaded_rows:
+                # A retry reads every job that it waits for, so fetch those of the whole batch at once.
+                self.load([job_id, *(other.bytes for job in self._loaded_records() for other in job.waits_for)])
+            if job_id in self.corrupt:
+                raise self.corrupt[job_id][1]
+            row = self._loaded_rows[job_id]
+            job = None if row is None else StoredJob(row.scope, decode_record(row.job.value), row.job.is_archived)
+            self._jobs[job_id] = job
+        return self._jobs[job_id]
+
+    def new_id(self, now_us: int) -> tuple[bytes, int]:
+        return self._context.new_id(now_us)
+
+    def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
+        policy = self._context.policy(fields.kind)._replace(generation_floor=self._generation_floor)
+        return step(fields, command, max(now_us, self._moved_at(fields.job_id)), policy)
+
+    def put(self, job: StoredJob) -> None:
+        job_id = job.fields.job_id
+        if job_id not in self._jobs:
+            self._set_links(job.fields, True)
+        if job.fields.state not in FINISHED_STATES:
+            self._write.releases.pop(job_id, None)
+        self._jobs[job_id] = job
+        self._written.add(job_id)
+
+    def remove(self, job: StoredJob) -> None:
+        self._set_links(job.fields, False)
+        self._jobs[job.fields.job_id] = None
+        self._written.add(job.fields.job_id)
+
+    def record(self, job: StoredJob, is_new: bool = False) -> JobRecord:
+        return JobRecord(job.key, encode_record(job.fields), self._context.source, job.is_archived, is_new)
+
+    def publish_event(self, job: StoredJob, now_us: int) -> None:
+        event = job.fields.events[-1]
+        if event.transition != "extended":
+            self._add_change(job, job.fields.kind, event.at, event.transition)
+
+    def publish_retention(self, job: StoredJob, transition: str, kind: str) -> None:
+        self._add_change(job, kind, max(self._context.latest_us, self._moved_at(job.fields.job_id)), transition)
+
+    def key_owner(self, key: JobKey) -> bytes | None:
+        if key not in self._loaded_keys:
+            # A retry or purge reads the keys of each job, so fetch those of the whole batch at once.
+            rows = filter(None, self._loaded_rows.values())
+            others = [
+                other for row in rows for other in keys_of(row.scope, row.job.idempotency_key, row.job.unique_key)
+            ]
+            self.load(keys=[key, *others])
+        return self._keys.setdefault(key, self._loaded_keys[key])
+
+    def set_key_owner(self, key: JobKey, job_id: bytes | None) -> None:
+        self.load(keys=[key])
+        self._keys[key] = job_id
+
+    def payload(self, job_id: bytes) -> bytes:
+        payload = self._write.blobs.get((job_id, False))
+        if payload is None and (row := self._loaded_rows[job_id]) is not None:
+            found = self._context.db.read(_PAYLOAD, (job_id, row.version))
+            if not found:
+                raise StaleRead
+            payload = found[0][0]
+        if payload is None:
+            raise CorruptRecord(f"the payload of job {UUID(bytes=job_id)} is missing; run `telha fsck`")
+        return payload
+
+    def put_payload(self, job_id: bytes, payload: bytes) -> None:
+        self._write.blobs[job_id, False] = payload
+
+    def put_result(self, job_id: bytes, result: bytes) -> None:
+        self._write.blobs[job_id, True] = result
+
+    def put_data(self, key: bytes, value: bytes | None) -> None:
+        self._write.data[key] = value
+
+    def pending_dependents(self, job: StoredJob) -> Iterator[RecordFields]:
+        # These rows need no version check, because a job that starts to wait also writes the job it waits for.
+        after, limit = b"", 1  # the first one usually decides
+        while job_ids := self.pending_dependent_ids(job.fields.job_id, after, limit):
+            page = WorkingSet(self._context, 0)
+            page.load(job_ids)
+            for job_id in job_ids:
+                with suppress(CorruptRecord):
+                    if (dependent := page.find(job_id)) is not None:
+                        yield dependent.fields
+            after, limit = job_ids[-1], PAGE_JOBS
+
+    def schedule_release(self, job_id: bytes, now_us: int) -> None:
+        self._write.releases[job_id] = now_us
+
+    def _loaded_records(self) -> list[JobRecord]:
+        return [row.job for row in self._loaded_rows.values() if row is not None]
+
+    def _moved_at(self, job_id: bytes) -> int:
+        row = self._loaded_rows.get(job_id)
+        return 0 if row is None else row.moved_at
+
+    def _set_links(self, job: RecordFields, exist: bool) -> None:
+        for dependency in unpack_ids(job.depends_on):
+            self._write.links[dependency, job.job_id] = exist
+
+    def _add_change(self, job: StoredJob, kind: str, at_us: int, transition: str) -> None:
+        self._changes.append((job.scope, job.fields.job_id, kind.encode(), int(job.fields.state), at_us, transition))
+
+
+def _key_columns(keys: list[JobKey]) -> tuple[list[bytes], list[bool], list[bytes]]:
+    return (
+        [key.scope for key in keys],
+        [key.type == KeyType.UNIQUE for key in keys],
+        [key.text.encode() for key in keys],
+    )
