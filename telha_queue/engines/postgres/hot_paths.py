@@ -16,7 +16,8 @@ from telha_queue.engines.interface import FailureInfo, JobUpdate, Kinds, LeaseTo
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.write import Write
-from telha_queue.engines.rules import MAX_INLINE_BYTES, with_result
+from telha_queue.engines.rules.store import MAX_INLINE_BYTES
+from telha_queue.engines.rules.updates import with_result
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobEvent, JobRecord, JobState
 from telha_queue.model.record import RecordFields

@@ -28,8 +28,10 @@ TIDY_WRITES = 1000
 RECEIPT_MARGIN_SECS = 600
 """How long a receipt outlives the last moment at which its call may be sent again."""
 
+_MAX_LEAD_US = 4_000_000
+"""Just under the limit of `write_v1` on how far a time may be ahead of the database's."""
 _PENDING, _LEASED = int(JobState.PENDING), int(JobState.LEASED)
-_log = logging.getLogger("telha_queue")
+_log = logging.getLogger("telha_queue.postgres")
 
 
 class Store(ABC):
@@ -73,6 +75,8 @@ class Store(ABC):
     def _next_created_at(self, now_us: int, count: int = 1) -> int:
         """Reserve consecutive creation times and return the first."""
         with self._created_lock:
+            if self.database.checks_clock and self._last_created_us > self.database.clock() + _MAX_LEAD_US:
+                self._last_created_us = 0  # the clock was corrected, and the database would reject every later time
             first = min(max(self._last_created_us + 1, now_us), MAX_TIME_US)
             self._last_created_us = first + count - 1
         return first

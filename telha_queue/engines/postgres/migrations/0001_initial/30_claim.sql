@@ -21,7 +21,16 @@ BEGIN
     RETURN v_kinds;
 END $$;
 
--- Returns the first places after p_after of jobs that can be leased, merging the kinds. Takes no locks.
+-- Returns the kinds that are not paused in a scope, or for a NULL scope those that are not paused everywhere.
+CREATE FUNCTION {schema}.unpaused_v1(p_scope bytea, p_kinds bytea[]) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT k.kind FROM unnest(p_kinds) k (kind)
+        WHERE NOT EXISTS (SELECT FROM {schema}.pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
+    );
+END $$;
+
+-- Returns the first places after p_after of ready, unexpired jobs, merging the kinds. Takes no locks.
 CREATE FUNCTION {schema}.candidates_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
 RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 BEGIN
@@ -31,7 +40,6 @@ BEGIN
                 SELECT j.place FROM {schema}.job j
                 WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
                     AND coalesce(j.expires_at > p_now, true)
-                    AND j.scope <> ALL (ARRAY(SELECT p.scope FROM {schema}.pause p WHERE p.kind IN ('', k.kind)))
                 ORDER BY j.place LIMIT p_n
             ) head
             ORDER BY head.place LIMIT p_n
@@ -48,9 +56,47 @@ BEGIN
     );
 END $$;
 
+-- Like candidates_v1 for all scopes, but without the paused ones. It filters the head of each kind. If paused jobs fill
+-- that head, it merges the other scopes instead, at a cost that depends on their number and not on the paused backlog.
+CREATE FUNCTION {schema}.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint)
+RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_head_size bigint := 2 * p_n + 256;
+    v_places bytea[] := '{}';
+    v_found bytea[];
+    v_paused bytea[];
+    v_kind bytea;
+    v_scope bytea;
+    v_seen bigint;
+    v_blocked_kinds bytea[] := '{}';
+BEGIN
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        v_paused := ARRAY(SELECT scope FROM {schema}.pause WHERE kind IN ('', v_kind));
+        SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
+        FROM (
+            SELECT scope, place FROM {schema}.job
+            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
+            ORDER BY place LIMIT v_head_size
+        ) head;
+        IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
+            v_blocked_kinds := v_blocked_kinds || v_kind;
+        ELSE
+            v_places := v_places || v_found;
+        END IF;
+    END LOOP;
+    v_scope := decode(repeat('ff', 33), 'hex');
+    WHILE cardinality(v_blocked_kinds) > 0 LOOP
+        SELECT scope INTO v_scope FROM {schema}.job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_places := v_places
+            || {schema}.candidates_v1(v_scope, {schema}.unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+    END LOOP;
+    RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
+END $$;
+
 -- Locks up to p_n jobs in lease order and returns their ids. Skips jobs that are already locked.
 CREATE FUNCTION {schema}.lock_ready_v1(
-    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint
+    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean
 ) RETURNS bytea[] LANGUAGE plpgsql AS $$
 DECLARE
     v_ids bytea[] := '{}';
@@ -59,7 +105,11 @@ DECLARE
     v_job record;
 BEGIN
     LOOP
-        v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        IF p_skips_scopes THEN
+            v_places := {schema}.unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
+        ELSE
+            v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        END IF;
         FOR v_job IN
             SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
                 SELECT j.id, j.payload_bytes FROM {schema}.job j
@@ -107,6 +157,7 @@ DECLARE
     v_is_repeat boolean;
     v_has_due boolean;
     v_has_pauses boolean;
+    v_skips_scopes boolean := false;
     v_prefix bytea;
     v_ids bytea[];
     v_times bigint[];
@@ -153,14 +204,12 @@ BEGIN
         p_kinds := p_kinds || {schema}.ready_kinds_v1(p_scope, v_prefix);
     END LOOP;
     IF v_has_pauses THEN
-        p_kinds := ARRAY(
-            SELECT k.kind FROM unnest(p_kinds) k (kind)
-            WHERE NOT EXISTS (SELECT FROM {schema}.pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
-        );
+        p_kinds := {schema}.unpaused_v1(p_scope, p_kinds);
+        v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
     END IF;
-    v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now);
+    v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now, v_skips_scopes);
     IF cardinality(v_ids) < p_n AND p_after <> '' THEN
-        v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now);
+        v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
     END IF;
     IF cardinality(v_ids) = 0 THEN
         RETURN;
