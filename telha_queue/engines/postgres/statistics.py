@@ -1,0 +1,72 @@
+"""Job counts, throughput, and the times at which jobs become ready."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from telha_queue.engines.interface import Kinds
+from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.store import Store
+from telha_queue.job import JobState
+
+_EXACT_ARCHIVED = 10_000
+"""A larger archive is estimated from PostgreSQL's table statistics."""
+
+_COUNTS = """
+    SELECT state, sum(delta)::bigint FROM {schema}.count_delta
+    WHERE scope = coalesce($1, scope) AND ($2::bytea[] IS NULL OR width_bucket(kind, $2) % 2 = 1) GROUP BY state"""
+_COUNTS_BY_KIND = """
+    SELECT kind, state, sum(delta)::bigint FROM {schema}.count_delta WHERE scope = coalesce($1, scope) AND state >= 0
+    GROUP BY kind, state HAVING sum(delta) <> 0 ORDER BY kind"""
+_ARCHIVED = """
+    SELECT CASE WHEN count(*) < $1 THEN count(*) ELSE greatest(
+        count(*),
+        pg_stat_get_live_tuples(max(tableoid))
+            - (SELECT coalesce(sum(delta), 0)::bigint FROM {schema}.count_delta WHERE state >= 0)
+    ) END FROM (SELECT tableoid FROM {schema}.job WHERE archived ORDER BY scope LIMIT $1) sample"""
+_XMIN_AGE = """
+    SELECT coalesce(max(age(xid)), 0)::bigint FROM (
+        SELECT unnest(ARRAY[backend_xmin, backend_xid]) FROM pg_stat_activity
+        WHERE datname = current_database() OR datname IS NULL
+        UNION ALL SELECT xmin FROM pg_replication_slots
+        UNION ALL SELECT transaction FROM pg_prepared_xacts WHERE database = current_database()
+    ) held(xid)"""
+
+
+class Statistics(Store):
+    """The aggregate reads of `Engine`."""
+
+    def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
+        sums = dict(self._db.read(_COUNTS, (scope, None if kinds is None else kind_bounds(kinds))))
+        return {state: sums.get(state, 0) for state in JobState}
+
+    def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
+        counts: dict[str, dict[JobState, int]] = {}
+        for kind, state, count in self._db.read(_COUNTS_BY_KIND, (scope,)):
+            counts.setdefault(kind.decode(errors="replace"), dict.fromkeys(JobState, 0))[JobState(state)] = count
+        return counts
+
+    def throughput(self, scope: bytes | None) -> tuple[int, int]:
+        """Return the numbers of completed jobs and failed attempts in all processes, since the queue was created."""
+        sums = dict(self._db.read(_COUNTS, (scope, None)))
+        return sums.get(-1, 0), sums.get(-2, 0)
+
+    def xmin_age(self) -> int:
+        """Return the age, in transactions, of the oldest snapshot that keeps vacuum from removing dead rows."""
+        return self._integer(_XMIN_AGE) or 0
+
+    def archived_estimate(self) -> int:
+        return self._integer(_ARCHIVED, _EXACT_ARCHIVED) or 0
+
+    def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        return self._integer("SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
+
+    def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
+        return self._integer("SELECT {schema}.next_due_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
+
+    def last_seen_us(self) -> int:
+        return max(self._integer("SELECT max(at) FROM {schema}.count_delta") or 0, self._last_seen_us)
+
+    def _integer(self, sql: str, *params: Any) -> int | None:
+        value: int | None = self._db.read(sql, params)[0][0]
+        return value
