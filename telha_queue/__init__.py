@@ -17,6 +17,7 @@ except ModuleNotFoundError as error:  # usually a clone that shadows the install
 from telha_queue._clock import Clock, GuardedClock
 from telha_queue._process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
+from telha_queue.errors import ConfigError as _ConfigError
 from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
 from telha_queue.queue import Queue
 from telha_queue.reports import RestoreReport
@@ -59,34 +60,80 @@ def build_info() -> dict[str, str | bool]:
     return {"telha_queue": __version__, **rocks_build_info()}
 
 
-def connect(address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30) -> Queue:
-    """Connect to a queue server. Requires the `client` extra; see docs/guides/server.md.
+def connect(
+    address: str,
+    *,
+    token: str | None = None,
+    tls: bool | str = False,
+    patience_secs: float = 30,
+    config: QueueConfig | None = None,
+    clock: Clock | None = None,
+    create: bool = True,
+) -> Queue:
+    """Connect to a queue server (requires the `client` extra) or to PostgreSQL (the `postgres` extra).
 
-    `address` is "unix:PATH" or "HOST:PORT". Pass `tls=True` to verify the server with the system's CA certificates, or
-    `tls="ca.pem"` to use your own. Proxy settings are ignored.
+    A server's `address` is "unix:PATH" or "HOST:PORT". Pass `tls=True` to verify it with the system's CA certificates,
+    or `tls="ca.pem"` to use your own. Proxy settings are ignored. See docs/guides/server.md.
+
+    For PostgreSQL it is "postgresql://USER:PASSWORD@HOST/DATABASE", with any of libpq's parameters, plus `schema`
+    (default "telha") and `pool_size` (default 10). `config`, `clock` and `create` apply only to PostgreSQL and work as
+    in `Queue.open`; give every process the same settings. The default clock is the database's.
 
     The returned queue has the same methods and errors as an embedded one. If the connection drops, a call is retried
     for up to `patience_secs`, without being applied twice, and then raises ServerUnreachable.
 
     Workers can start before their server: if nothing is listening, this logs the problem and waits up to
     `patience_secs`. Permanent errors, such as an HTTP address or TLS on only one side, fail immediately. Raises
-    ServerUnreachable or Unauthenticated.
+    ServerUnreachable or Unauthenticated, and for PostgreSQL also PermissionDenied, TooBusy, ConfigError if the schema
+    needs `telha migrate`, and UnsupportedVersion if it is too new.
     """
+    if _selects_postgres(address, token, tls, config, clock, create):
+        from telha_queue.postgres.queue import PostgresQueue
+
+        return PostgresQueue.connect(address, patience_secs, config, clock, create)
+
     from telha_queue import client
 
     return client.connect(address, token=token, tls=tls, patience_secs=patience_secs)
 
 
 def connect_async(
-    address: str, *, token: str | None = None, tls: bool | str = False, patience_secs: float = 30
+    address: str,
+    *,
+    token: str | None = None,
+    tls: bool | str = False,
+    patience_secs: float = 30,
+    config: QueueConfig | None = None,
+    clock: Clock | None = None,
+    create: bool = True,
 ) -> Connecting:
     """Like `connect`, for asyncio. Use `async with connect_async("unix:...") as queue:` and await its methods.
 
     Alternatively, use `queue = await connect_async(...)` and call `await queue.close()` when done.
     """
+    if _selects_postgres(address, token, tls, config, clock, create):
+        from telha_queue.postgres import async_queue
+
+        return async_queue.connect_async(address, patience_secs, config, clock, create)
+
     from telha_queue import client
 
     return client.connect_async(address, token=token, tls=tls, patience_secs=patience_secs)
+
+
+def _selects_postgres(address: str, token: object, tls: object, config: object, clock: object, create: object) -> bool:
+    """Return whether `address` is a PostgreSQL URL. Raises ConfigError for options that do not apply to it."""
+    from telha_queue._postgres_url import is_postgres_url, may_contain_password
+
+    if is_postgres_url(address):
+        if token is not None or tls is not False:
+            raise _ConfigError("token and tls do not apply to PostgreSQL; put the password and sslmode in the URL")
+        return True
+    if may_contain_password(address):  # the client's errors would quote it
+        raise _ConfigError("an address must be a string: unix:PATH, HOST:PORT or a URL that starts with postgresql://")
+    if config is not None or clock is not None or create is not True:
+        raise _ConfigError("config, clock and create apply only to PostgreSQL; a queue server has its own settings")
+    return False
 
 
 def restore(

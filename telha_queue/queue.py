@@ -35,7 +35,15 @@ from telha_queue.bulk import Bulk, BulkReport, JobFilter, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS, QueueConfig
 from telha_queue.data import Data
 from telha_queue.engines.interface import Engine, LeaseToken, NewJob, TransactionResult
-from telha_queue.errors import ConfigError, InvalidArgument, InvalidType, StorageError, StoreClosed, StoreLocked
+from telha_queue.errors import (
+    ConfigError,
+    InvalidArgument,
+    InvalidType,
+    StorageError,
+    StoreClosed,
+    StoreLocked,
+    UnsupportedByEngine,
+)
 from telha_queue.job import (
     ID_BYTES,
     JobRecord,
@@ -85,6 +93,7 @@ class Queue(QueueBase):
     """
 
     _is_shared = False
+    _survives_fork = False
 
     # Opening and closing
 
@@ -168,7 +177,7 @@ class Queue(QueueBase):
         except BaseException:
             engine.close()
             raise
-        queue._is_shared = True
+        queue._is_shared = queue._survives_fork = True
         queue._now_us = engine.clock
         engine.follow_config(queue._configure)
         return queue
@@ -426,6 +435,19 @@ class Queue(QueueBase):
         self._now_us()  # raises StoreForked in a forked child
         needs_sync = durability is not None and check.requires_sync(durability)
         return Transaction(lambda work: self._commit(work, needs_sync), self._now_us, self._max_payload_bytes)
+
+    def using(self, connection: object, *, notify: bool = False) -> Queue:
+        """Return a view of a PostgreSQL queue that writes inside the application's own transaction.
+
+        `connection` is a psycopg 3 connection, a SQLAlchemy session or connection, or Django's `connection`. It must
+        use the queue's database at READ COMMITTED. The view supports `enqueue`, `enqueue_many`, `enqueue_chained` and
+        `transaction`. Their changes appear when the application commits, and a rollback leaves no job. Each call uses a
+        savepoint, so a rejected one leaves the transaction usable. Keys and dependencies stay locked until it ends.
+
+        Idle workers find the jobs within a second. `notify=True` wakes them on commit instead, but PostgreSQL
+        serializes the commits that notify. Other engines raise UnsupportedByEngine.
+        """
+        raise UnsupportedByEngine("using() needs a queue in the application's database; connect to a postgresql:// URL")
 
     def data(self, family: str) -> Data:
         """Return a read-only view of a family of application data. Use `transaction` to write to it."""
@@ -739,7 +761,8 @@ class Queue(QueueBase):
         then archives and purges old finished jobs.
 
         A `now_us` in the future, by at most ten years, advances the queue's clock permanently: no job gets an earlier
-        timestamp afterwards. A `now_us` in the past is treated as the current time.
+        timestamp afterwards. A `now_us` in the past is treated as the current time. On PostgreSQL the clock is the
+        database's, and a future time raises InvalidArgument.
         """
         at_us = self._now_us()
         if now_us is not None:
@@ -884,7 +907,7 @@ class Queue(QueueBase):
 
     def _abandon(self) -> None:
         """In a forked child, drop the parent's threads and disable an exclusive queue. Acquires no inherited lock."""
-        if not self._is_shared:
+        if not self._survives_fork:
             self._now_us = ForkedClock()
         self._reaper_lock = type(self._reaper_lock)()
         self._reaper = None

@@ -6,15 +6,37 @@ same methods as coroutines. `LeaseStream` adds streaming leases, which only a se
 
 from __future__ import annotations
 
-import telha_queue.wire  # noqa: F401  # imported first, for its clear error if the extension is not built
+from importlib import import_module
+from typing import TYPE_CHECKING
+
 from telha_queue._extras import install_command
 from telha_queue.errors import ConfigError
 
-try:
+__all__ = ["AsyncQueue", "LeaseStream", "connect", "connect_async"]
+
+# Imported on first use, because PostgreSQL queues use `AsyncQueue` without gRPC.
+_MODULES = {
+    "AsyncQueue": "async_queue",
+    "LeaseStream": "lease_stream",
+    "connect": "connecting",
+    "connect_async": "connecting",
+}
+
+if TYPE_CHECKING:
     from telha_queue.client.async_queue import AsyncQueue
     from telha_queue.client.connecting import connect, connect_async
     from telha_queue.client.lease_stream import LeaseStream
-except ImportError as error:
-    raise ConfigError(f"client dependencies are missing ({error}): {install_command('client')}") from error
+else:
 
-__all__ = ["AsyncQueue", "LeaseStream", "connect", "connect_async"]
+    def __getattr__(name: str) -> object:
+        if name not in _MODULES:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        if name != "AsyncQueue":
+            import_module("telha_queue.wire")  # first, for its clear error if the extension is not built
+        try:
+            return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
+        except ImportError as error:
+            raise ConfigError(f"client dependencies are missing ({error}): {install_command('client')}") from error
+
+    def __dir__() -> list[str]:
+        return sorted({*globals(), *__all__})

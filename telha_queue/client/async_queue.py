@@ -99,7 +99,7 @@ class AsyncTransaction(AsyncWrapper[Transaction]):
 
 
 class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
-    """A server's queue for asyncio, returned by `telha_queue.connect_async`.
+    """A queue on a server or in PostgreSQL, for asyncio. Returned by `telha_queue.connect_async`.
 
     It has the methods of `Queue` as coroutines, with the same arguments, results and errors. A waiting task uses no
     thread. Cancelling a task ends its call: jobs leased for it are released without counting an attempt, and any other
@@ -119,7 +119,7 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
 
     @property
     def config(self) -> QueueConfig:
-        """The server's settings."""
+        """The queue's settings."""
         return self._blocking.config
 
     @property
@@ -134,6 +134,10 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
     def transaction(self, *, durability: str | None = None) -> AsyncTransaction:
         """Start a transaction that commits job operations and application data atomically. See `Transaction`."""
         return AsyncTransaction(self._blocking.transaction(durability=durability), self._loop)
+
+    def using(self, connection: object, *, notify: bool = False) -> AsyncQueue:
+        """Like `Queue.using`, for psycopg's AsyncConnection and SQLAlchemy's AsyncSession or AsyncConnection."""
+        return AsyncQueue(self._blocking.using(connection, notify=notify), self._loop)
 
     def data(self, family: str) -> AsyncData:
         """Return a reader for a family of application data. Use `transaction` to write it."""

@@ -1,0 +1,38 @@
+"""The database's time, estimated without reading this machine's wall clock."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from time import CLOCK_BOOTTIME, clock_gettime_ns
+
+TIME_QUERY = "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint"
+_SYNC_INTERVAL_US = 10_000_000
+
+
+class DatabaseClock:
+    """The last reading of the database's clock plus the time since, including any time spent suspended."""
+
+    def __init__(self) -> None:
+        self._offset_us = 0
+        self._next_sync_us = 0
+
+    def __call__(self) -> int:
+        return _uptime_us() + self._offset_us
+
+    def is_stale(self) -> bool:
+        """Return whether `sync` is due."""
+        return _uptime_us() >= self._next_sync_us
+
+    def invalidate(self) -> None:
+        """Make `sync` due."""
+        self._next_sync_us = 0
+
+    def sync(self, read_us: Callable[[], int]) -> None:
+        """Correct the estimate by no more than the reading proves, so that a slow reply does not degrade it."""
+        sent_us, database_us, received_us = _uptime_us(), read_us(), _uptime_us()
+        self._offset_us = min(max(self._offset_us, database_us - received_us), database_us - sent_us)
+        self._next_sync_us = received_us + _SYNC_INTERVAL_US
+
+
+def _uptime_us() -> int:
+    return clock_gettime_ns(CLOCK_BOOTTIME) // 1000

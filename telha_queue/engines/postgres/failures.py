@@ -1,0 +1,95 @@
+"""Converts the driver's errors to the queue's. Messages name the cause and contain no password or row data."""
+
+from __future__ import annotations
+
+import re
+
+import psycopg
+
+from telha_queue.errors import (
+    ConfigError,
+    CorruptionError,
+    JobError,
+    PermissionDenied,
+    ServerUnreachable,
+    StorageError,
+    StorageFull,
+    TooBusy,
+    Unauthenticated,
+)
+
+CLOCK_REFUSED = "TQ001"
+TOO_MANY_CONNECTIONS = "53300"
+READ_ONLY = "25006"
+ROLLED_BACK = ("40001", "40P01")
+"""Serialization failure and deadlock: the transaction can run again."""
+
+STANDBY = "the server is a standby or is read-only; connect to the primary, or list all hosts in the URL"
+_UNREACHABLE = "the server is unreachable"
+_MISSING_OBJECT = "the queue's schema was dropped or changed; reconnect with the release that last migrated it"
+# By SQLSTATE, or by its two-character class.
+_ERRORS: dict[str, tuple[type[JobError], str]] = {
+    "08": (ServerUnreachable, _UNREACHABLE),
+    "22023": (ConfigError, "a parameter is invalid"),
+    READ_ONLY: (ServerUnreachable, STANDBY),
+    "25P02": (StorageError, "the transaction has already failed; roll it back"),
+    "25P03": (ServerUnreachable, "the server closed an idle transaction"),
+    "28": (Unauthenticated, "authentication failed; check the user, the password and pg_hba.conf"),
+    "3D000": (ConfigError, "the database does not exist; create it or correct the URL"),
+    "3F000": (StorageError, _MISSING_OBJECT),
+    "40001": (TooBusy, "the call conflicted with another transaction; try again"),
+    "40P01": (TooBusy, "the call deadlocked with another transaction; try again"),
+    "42501": (PermissionDenied, "the role lacks a privilege; grant it or connect as the owner"),
+    "42883": (StorageError, _MISSING_OBJECT),
+    "42P01": (StorageError, _MISSING_OBJECT),
+    "53100": (StorageFull, "the server's disk is full"),
+    TOO_MANY_CONNECTIONS: (TooBusy, "the server has no free connection; lower pool_size or raise the server's limit"),
+    "55P03": (TooBusy, "another transaction holds a lock; try again"),
+    "57": (ServerUnreachable, _UNREACHABLE),
+    "57014": (TooBusy, "the server cancelled the statement"),
+    CLOCK_REFUSED: (
+        StorageError,
+        "the call's time is too far from the database's; try again, and run NTP on its hosts",
+    ),
+    "XX001": (CorruptionError, "a table is damaged"),
+    "XX002": (CorruptionError, "an index is damaged"),
+}
+# libpq reports no SQLSTATE for a failed connection attempt. Unrecognized and translated messages count as unreachable.
+_CONNECTION_MESSAGES = {
+    r"authentication failed|no password supplied|pg_hba\.conf|role .* (does not exist|is not permitted)": "28000",
+    r"database .* does not exist|no such database": "3D000",
+    r"permission denied for database": "42501",
+    r"too many (clients|connections)|connection slots|no more connections": TOO_MANY_CONNECTIONS,
+    r"read-only|hot standby": READ_ONLY,
+    r"invalid .*value|bad value|invalid port|could not match|certificate|does not support SSL|service (file )?\""
+    r"|unrecognized configuration|unsupported startup": "22023",
+}
+
+
+def translate(error: psycopg.Error, name: str) -> JobError:
+    """Convert the error of a statement. `name` is the redacted URL."""
+    state = error.sqlstate or ("08006" if isinstance(error, psycopg.OperationalError) else "")
+    return _error(state, error.diag.message_primary or str(error), name)
+
+
+def connection_error(error: Exception, name: str) -> JobError:
+    """Convert the error of a connection attempt."""
+    state = next((state for pattern, state in _CONNECTION_MESSAGES.items() if re.search(pattern, str(error))), "08001")
+    return _error(state, str(error), name)
+
+
+def sqlstate(error: BaseException) -> str | None:
+    """Return the SQLSTATE that an error was converted from, if any."""
+    return getattr(error, "sqlstate", None)
+
+
+def is_transient(error: JobError) -> bool:
+    """Return whether the same call may succeed shortly."""
+    return isinstance(error, ServerUnreachable) or sqlstate(error) in (*ROLLED_BACK, TOO_MANY_CONNECTIONS)
+
+
+def _error(state: str, message: str, name: str) -> JobError:
+    error_type, cause = _ERRORS.get(state) or _ERRORS.get(state[:2]) or (StorageError, f"PostgreSQL error {state}")
+    error = error_type(f"{name}: {cause} ({' '.join(message.split())})")
+    vars(error)["sqlstate"] = state
+    return error

@@ -1,0 +1,179 @@
+"""Wakes waiters: in this process directly, and in others through LISTEN and NOTIFY.
+
+NOTIFY serializes the commits that contain it, so a thread sends it separately and at a limited rate. Notifications can
+therefore be lost, and waiters also poll.
+"""
+
+from __future__ import annotations
+
+import itertools
+import logging
+import os
+import random
+import socket
+import threading
+import time
+import zlib
+from collections.abc import Callable
+from contextlib import closing, suppress
+
+import psycopg
+
+from telha_queue._green import wait_for_socket
+from telha_queue.engines.postgres.address import Address
+from telha_queue.engines.postgres.clock import DatabaseClock
+from telha_queue.engines.postgres.pool import Pool
+from telha_queue.engines.postgres.session import OwnedSession, Session, log
+from telha_queue.errors import JobError
+
+READY, FINISHED = "ready", "finished"
+POLL_SECS = 1.0
+_NOTIFY_INTERVAL_SECS = 0.02
+_RECONNECT_SECS = 1
+_SEND_SECS = 2
+_LISTEN_WAIT_MS = 60_000
+_jitter = random.SystemRandom().uniform  # leaves the application's seeded generator alone
+
+
+class Topic:
+    """A ticket that changes on every event, and the callbacks of those waiting for one. Needs no lock."""
+
+    def __init__(self) -> None:
+        self.ticket = 0
+        self._tickets = itertools.count(1)
+        self.waiters: set[Callable[[], object]] = set()
+        self._poll_at: float | None = None
+
+    def fire(self) -> None:
+        """Change the ticket and wake all waiters."""
+        self.ticket, self._poll_at = next(self._tickets), None
+        for wake in self.waiters.copy():
+            wake()
+
+    def poll(self) -> float:
+        """Fire if waiters have seen no event for a polling interval. Returns the seconds until that is due."""
+        now = time.monotonic()
+        poll_at = self._poll_at = self._poll_at or now + POLL_SECS * _jitter(0.75, 1)
+        if now >= poll_at:
+            self.fire()
+        return poll_at - now
+
+
+class Notifications:
+    """The topics of one queue, with a sending and a listening thread that start on first use."""
+
+    def __init__(self, address: Address, clock: DatabaseClock, pool: Pool) -> None:
+        self.topics = {READY: Topic(), FINISHED: Topic()}
+        self._address = address
+        self._clock = clock
+        self._pool = pool
+        self._channel = f"telha_{zlib.crc32(address.schema.encode()):08x}"  # the schema's name may be too long
+        self._sender_id = os.urandom(8).hex()
+        self._unsent: set[str] = set()
+        self._has_unsent = threading.Event()
+        self._closing = threading.Event()
+        self._threads: dict[str, threading.Thread] = {}
+        self._listener: OwnedSession | None = None
+        self._listener_lock = threading.RLock()
+
+    def publish(self, topic: str) -> None:
+        """Announce a committed event to all processes. Does not block."""
+        self.topics[topic].fire()
+        if topic not in self._unsent:
+            self._unsent.add(topic)
+            self._has_unsent.set()
+            self._start("telha-notify", self._send_until_closed)
+
+    def send(self, session: Session, words: set[str]) -> None:
+        """Send topic names, which are delivered when the session's transaction commits."""
+        session.execute("SELECT pg_notify($1, $2)", (self._channel, " ".join(sorted(words))))
+
+    def listen(self) -> None:
+        """Start receiving the events of other processes."""
+        self._start("telha-listen", self._listen_until_closed)
+
+    def wake(self) -> None:
+        """Wake all waiters in this process."""
+        for topic in self.topics.values():
+            topic.fire()
+
+    def stop(self) -> None:
+        """Ask the threads to end, after sending what is pending."""
+        self._closing.set()
+        self._has_unsent.set()
+        self.wake()
+        with self._listener_lock, suppress(OSError, psycopg.Error):
+            if self._listener is not None:
+                with socket.socket(fileno=os.dup(self._listener.pgconn.socket)) as duplicate:
+                    duplicate.shutdown(socket.SHUT_RD)  # ends the listener's wait
+
+    def close(self) -> None:
+        """Stop the threads and wait for them, unless they are stuck on an unreachable server."""
+        self.stop()
+        for thread in self._threads.copy().values():
+            if thread.is_alive():
+                thread.join(_SEND_SECS)
+
+    def abandon(self) -> None:
+        """In a forked child, give up the parent's connection."""
+        if self._listener is not None:
+            self._listener.abandon()
+
+    def _start(self, name: str, target: Callable[[], None]) -> None:
+        if name not in self._threads and not self._closing.is_set():
+            thread = threading.Thread(target=target, name=name, daemon=True)
+            if self._threads.setdefault(name, thread) is thread:
+                with suppress(RuntimeError):  # at the thread limit or at exit, polling takes over
+                    thread.start()
+
+    def _send_until_closed(self) -> None:
+        while self._unsent or not self._closing.is_set():
+            if not self._unsent:
+                self._has_unsent.wait()
+            self._has_unsent.clear()
+            self._send_pending()
+            self._closing.wait(_NOTIFY_INTERVAL_SECS)
+
+    def _send_pending(self) -> None:
+        def send(session: Session) -> None:
+            session.timeout_secs = _SEND_SECS
+            self.send(session, topics | {self._sender_id})
+
+        if topics := self._unsent.copy():
+            self._unsent.difference_update(topics)
+            with suppress(JobError):
+                self._pool.run(send, _SEND_SECS)
+
+    def _listen_until_closed(self) -> None:
+        level = logging.WARNING
+        while not self._closing.is_set():
+            try:
+                with closing(OwnedSession(self._address, self._clock, **self._address.listen_overrides)) as session:
+                    if not session.is_direct and not self._address.listen_overrides:
+                        log.info("%s is a pooler, so waits poll; set listen_host and listen_port", self._address.name)
+                        return
+                    level = logging.DEBUG  # the address works, and calls report an outage themselves
+                    self._receive(session)
+            except (JobError, psycopg.Error) as error:
+                if not self._closing.is_set():
+                    log.log(level, "cannot listen for notifications, so waits poll meanwhile: %s", error)
+                level = logging.DEBUG
+            self._closing.wait(_RECONNECT_SECS)
+
+    def _receive(self, session: OwnedSession) -> None:
+        session.script(f"LISTEN {self._channel}")
+        self._listener = session
+        try:
+            self.wake()  # covers the events before LISTEN
+            while not self._closing.is_set():
+                while (notification := session.pgconn.notifies()) is not None:
+                    words = notification.extra.decode(errors="replace").split()
+                    if self._sender_id not in words:
+                        for topic in self.topics.keys() & words:
+                            self.topics[topic].fire()
+                wait_for_socket(session.pgconn.socket, False, _LISTEN_WAIT_MS)
+                if not self._closing.is_set():
+                    session.pgconn.consume_input()
+        finally:
+            with self._listener_lock:
+                self._listener = None

@@ -1,0 +1,134 @@
+"""A bounded pool that opens connections on demand, in the calling thread.
+
+psycopg-pool does not fit: it connects in background threads, so callers see a timeout instead of the cause, its
+exponential backoff prolongs a failover, and Ctrl-C during a wait leaks a connection.
+"""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from typing import TypeVar
+
+from telha_queue.engines.postgres.address import Address
+from telha_queue.engines.postgres.clock import TIME_QUERY, DatabaseClock
+from telha_queue.engines.postgres.session import SIGNAL_CHECK_SECS, OwnedSession
+from telha_queue.errors import ServerUnreachable, StoreClosed, TooBusy
+
+T = TypeVar("T")
+
+_MAX_IDLE_SECS = 60
+
+
+class _Slot:
+    def __init__(self) -> None:
+        self.session: OwnedSession | None = None
+        self.claim = threading.Lock()
+        """The slot is in use while this is locked. A `with` statement unlocks it wherever Ctrl-C arrives."""
+        self.thread = 0
+        self.used_at = 0.0
+
+    def disconnect(self) -> None:
+        session, self.session = self.session, None
+        if session is not None:
+            session.close()
+
+
+class Pool:
+    """Up to `pool_size` connections, plus one reserved for heartbeats. Waiting callers are served in order."""
+
+    def __init__(self, address: Address, clock: DatabaseClock) -> None:
+        self.is_closed = False
+        self._address = address
+        self._clock = clock
+        self._slots = [_Slot() for _ in range(address.pool_size + 1)]
+        self._mutex = threading.RLock()  # a signal handler may use the queue
+        self._waiters: list[threading.Event] = []
+
+    def run(self, work: Callable[[OwnedSession], T], wait_secs: float, is_urgent: bool = False) -> T:
+        """Call `work` with a connection. Raises TooBusy if none becomes free within `wait_secs`."""
+        slot, claim = None, threading.Lock()
+        try:
+            with claim:
+                slot = self._take(claim, is_urgent) if is_urgent or not self._waiters else None
+                slot = slot or self._wait(claim, wait_secs, is_urgent)
+                try:
+                    return work(self._connected(slot))
+                except ServerUnreachable:
+                    slot.disconnect()
+                    self.disconnect_idle()  # they lead to the same server, and each would have to time out
+                    raise
+        finally:
+            if self._waiters:
+                self._wake_first()
+            if self.is_closed:
+                self.disconnect_idle()
+
+    def disconnect_idle(self, idle_secs: float = 0) -> None:
+        """Close the connections that have not been used for `idle_secs`."""
+        with self._mutex:
+            for slot in self._slots:
+                if not slot.claim.locked() and slot.used_at <= time.monotonic() - idle_secs:
+                    slot.disconnect()
+
+    def close(self) -> None:
+        """Reject new calls, wait for those of other threads and close all connections."""
+        with self._mutex:
+            self.is_closed = True
+        for slot in self._slots:
+            if slot.thread != threading.get_ident():  # a signal handler cannot wait for the call that it interrupted
+                with slot.claim:
+                    pass
+        self.disconnect_idle()
+
+    def abandon(self) -> None:
+        """In a forked child, give up the parent's connections."""
+        for slot in self._slots:
+            if slot.session is not None:
+                slot.session.abandon()
+
+    def _take(self, claim: threading.Lock, is_urgent: bool) -> _Slot | None:
+        with self._mutex:
+            if self.is_closed:
+                raise StoreClosed
+            for slot in self._slots:
+                if not slot.claim.locked() and (is_urgent or slot is not self._slots[-1]):
+                    slot.thread, slot.claim, slot.used_at = threading.get_ident(), claim, time.monotonic()
+                    return slot
+        return None
+
+    def _wait(self, claim: threading.Lock, wait_secs: float, is_urgent: bool) -> _Slot:
+        deadline, turn = time.monotonic() + wait_secs, threading.Event()
+        try:
+            self._waiters.insert(0 if is_urgent else len(self._waiters), turn)
+            while True:
+                is_late = time.monotonic() >= deadline
+                if (is_late or self._waiters[0] is turn) and (slot := self._take(claim, is_urgent)):
+                    return slot
+                if is_late:
+                    raise TooBusy(
+                        f"{self._address.name}: the connection pool is exhausted; raise pool_size (now "
+                        f"{self._address.pool_size}) in the URL, or look for a transaction that blocks the queue"
+                    )
+                turn.wait(SIGNAL_CHECK_SECS)
+                turn.clear()
+        finally:
+            self._waiters.remove(turn)
+            self._wake_first()
+
+    def _wake_first(self) -> None:
+        with suppress(IndexError):
+            self._waiters[0].set()
+
+    def _connected(self, slot: _Slot) -> OwnedSession:
+        session = slot.session
+        if session is None or not session.is_usable():
+            slot.disconnect()
+            session = slot.session = OwnedSession(self._address, self._clock)
+            self._clock.invalidate()  # this may be another host
+        if self._clock.is_stale():
+            self._clock.sync(lambda: session.execute(TIME_QUERY)[0][0])
+            self.disconnect_idle(_MAX_IDLE_SECS)
+        return session

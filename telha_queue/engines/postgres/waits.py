@@ -1,0 +1,64 @@
+"""The engine's tickets and waits. All scopes, kinds and jobs share two topics, so a wait may return early."""
+
+from __future__ import annotations
+
+import threading
+import time
+from collections.abc import Callable
+from contextlib import suppress
+
+from telha_queue.engines.interface import Kinds
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.notifications import FINISHED, READY
+from telha_queue.engines.postgres.session import SIGNAL_CHECK_SECS
+
+Sleeper = tuple[Callable[[float], object], Callable[[], object]]
+"""A function that sleeps for at most some seconds, and one that ends the sleep from any thread."""
+
+
+class Waits:
+    """Implements the waiting methods of `Engine`. A waiter holds no connection."""
+
+    database: Database
+
+    def ready_ticket(self, scope: bytes | None) -> int:
+        return self._ticket(READY)
+
+    def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
+        self._wait_for_event(READY, ticket, timeout_us)
+
+    def finished_ticket(self, job_id: bytes) -> int:
+        return self._ticket(FINISHED)
+
+    def wait_finished(self, job_id: bytes, ticket: int, timeout_us: int) -> None:
+        self._wait_for_event(FINISHED, ticket, timeout_us)
+
+    def wake(self) -> None:
+        self.database.notifications.wake()
+
+    def _ticket(self, name: str) -> int:
+        self.database.require_open()
+        return self.database.notifications.topics[name].ticket
+
+    def _wait_for_event(self, name: str, ticket: int, timeout_us: int) -> None:
+        deadline = time.monotonic() + timeout_us / 1_000_000
+        topic = self.database.notifications.topics[name]
+        sleep, wake = self._sleeper()
+        try:
+            topic.waiters.add(wake)
+            while self._ticket(name) == ticket and (remaining_secs := deadline - time.monotonic()) > 0:
+                self.database.notifications.listen()
+                sleep(max(min(remaining_secs, topic.poll()), 0))
+        finally:
+            topic.waiters.discard(wake)
+
+    def _sleeper(self) -> Sleeper:
+        lock = threading.Lock()  # unlike Event.set, releasing it is safe in a signal handler
+        lock.acquire()
+        is_main = threading.current_thread() is threading.main_thread()
+
+        def wake() -> None:
+            with suppress(RuntimeError):
+                lock.release()
+
+        return lambda secs: lock.acquire(timeout=min(secs, SIGNAL_CHECK_SECS) if is_main else secs), wake

@@ -1,0 +1,150 @@
+"""The PostgreSQL engine for asyncio. Statements run in a few threads; waiting for a job takes none."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial, partialmethod
+from typing import Any, TypeVar
+
+from telha_queue._clock import Clock
+from telha_queue._facade import token
+from telha_queue.client.greenlets import in_greenlet, wait
+from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import Engine
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.engine import PostgresEngine
+from telha_queue.engines.postgres.waits import Sleeper, Waits
+from telha_queue.engines.rules import MAX_INLINE_BYTES
+from telha_queue.errors import JobError, StorageError
+from telha_queue.job import JobRecord
+from telha_queue.scope import SCOPE_BYTES, Scope
+
+T = TypeVar("T")
+
+_LEASE_METHODS = ("lease_next", "lease_many", "complete_and_lease")
+_MAX_URGENT_THREADS = 10_000  # they start on demand, so the application's connections are the real limit
+
+
+class AsyncEngine(PostgresEngine):
+    """Under `greenlets.run`, each call suspends the task and runs in a thread. Elsewhere it runs directly."""
+
+    now_us: Clock
+    loop_thread: int | None = None
+
+    def __init__(self, database: Database, config: QueueConfig) -> None:
+        super().__init__(database, config)
+        self._executor = ThreadPoolExecutor(database.address.pool_size, "telha-postgres")
+        self.urgent_executor = ThreadPoolExecutor(_MAX_URGENT_THREADS, "telha-postgres")
+        """For heartbeats and application transactions, which must not queue behind calls that wait for locks."""
+        self._cleanups: set[Future[None]] = set()
+        self._resolved_scopes: dict[bytes, Scope] = {}
+
+    def close(self) -> None:
+        """Finish releasing the jobs of cancelled callers, then disconnect."""
+        if in_greenlet():
+            wait(asyncio.shield(asyncio.to_thread(self.close)))
+            return
+        for cleanup in self._cleanups.copy():
+            cleanup.result()
+        super().close()
+        self._executor.shutdown()
+        self.urgent_executor.shutdown(wait=False)
+
+    # Records call these on attribute access, possibly on the event loop, which must not block.
+
+    def scope_of(self, scope: bytes) -> Scope:
+        if self._would_block():
+            return self._resolved_scopes.get(scope) or Scope(scope)
+        found: Scope = self._call("scope_of", scope)
+        if found.name is not None:
+            self._resolved_scopes[scope] = found
+        return found
+
+    def load_payload(self, job_id: bytes) -> bytes:
+        return self._load_blob("payload", job_id)
+
+    def load_result(self, job_id: bytes) -> bytes:
+        return self._load_blob("result", job_id)
+
+    def _load_blob(self, attribute: str, job_id: bytes) -> bytes:
+        if self._would_block():
+            raise StorageError(
+                f"the {attribute} is larger than {MAX_INLINE_BYTES} bytes and was not read with the job, and "
+                "fetching it here would block the event loop: use `await queue.get(scope, job_id)` to load it"
+            )
+        value: bytes = self._call(f"load_{attribute}", job_id)
+        return value
+
+    def _would_block(self) -> bool:
+        return threading.get_ident() == self.loop_thread and not in_greenlet()
+
+    def resolving(self, work: Callable[[], T], loads_payloads: bool = False) -> T:
+        """Call `work`, then load what its jobs would otherwise read on the event loop."""
+        result = work()
+        jobs = _jobs_in(result)
+        with suppress(JobError):  # the call itself succeeded
+            for scope in {job.key[:SCOPE_BYTES] for job in jobs}:
+                self.scope_of(scope)
+        for job in jobs if loads_payloads else ():
+            with suppress(JobError):
+                _ = job.payload
+        return result
+
+    def _call(self, name: str, *args: Any, **kwargs: Any) -> Any:
+        work = partial(getattr(super(), name), *args, **kwargs)
+        if not in_greenlet():
+            return work()
+        self.database.require_open()
+        work = partial(self.resolving, work, name in _LEASE_METHODS)
+        if name == "extend_many":
+            future = self.urgent_executor.submit(self.database.urgently, work)
+        else:
+            future = self._executor.submit(work)
+        try:
+            return wait(asyncio.wrap_future(future))
+        except asyncio.CancelledError:
+            if name in _LEASE_METHODS and not future.cancel():
+                with suppress(RuntimeError):  # already closed
+                    cleanup = self.urgent_executor.submit(self._release_abandoned, future)
+                    self._cleanups.add(cleanup)
+                    cleanup.add_done_callback(self._cleanups.discard)
+            raise
+
+    def _release_abandoned(self, lease: Future[Any]) -> None:
+        """Release a cancelled caller's jobs, so that other workers need not wait for the leases to expire."""
+        with suppress(JobError):
+            for job in _jobs_in(lease.result()):
+                self.release(token(job), 0, self.now_us())
+
+    def _sleeper(self) -> Sleeper:
+        loop = asyncio.get_running_loop()
+        woken = asyncio.Event()
+
+        def sleep(secs: float) -> None:
+            timer = loop.call_later(secs, woken.set)
+            try:
+                wait(woken.wait())
+            finally:
+                timer.cancel()
+                woken.clear()
+
+        def wake() -> None:
+            with suppress(RuntimeError):  # the loop is closed
+                loop.call_soon_threadsafe(woken.set)
+
+        return sleep, wake
+
+
+def _jobs_in(result: object) -> list[JobRecord]:
+    if isinstance(result, (list, tuple)):
+        return [job for item in result for job in _jobs_in(item)]
+    return [result] if isinstance(result, JobRecord) else []
+
+
+for _name, _member in vars(Engine).items():
+    if callable(_member) and not _name.startswith("_") and _name not in vars(Waits) | vars(AsyncEngine):
+        setattr(AsyncEngine, _name, partialmethod(AsyncEngine._call, _name))

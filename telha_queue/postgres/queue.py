@@ -1,0 +1,70 @@
+"""`Queue` on the PostgreSQL engine."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import partial
+from typing import Self, TypeVar
+
+from telha_queue import _arguments as check
+from telha_queue._clock import Clock, GuardedClock
+from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.engine import PostgresEngine
+from telha_queue.errors import InvalidArgument
+from telha_queue.job import Outcomes, ReapReport
+from telha_queue.postgres.application import TransactionalQueue, run_blocking
+from telha_queue.queue import Leases, Queue
+
+T = TypeVar("T")
+
+
+class PostgresQueue(Queue):
+    """A queue in a PostgreSQL schema. Any number of processes can use it, including forked children."""
+
+    _survives_fork = True
+
+    def __init__(self, engine: PostgresEngine, config: QueueConfig | None = None, clock: Clock | None = None) -> None:
+        super().__init__(engine, config, clock)
+        self.database = engine.database
+        if clock is None:
+            self._now_us = GuardedClock(self.database.clock)
+
+    @classmethod
+    def connect(
+        cls,
+        url: str,
+        patience_secs: float,
+        config: QueueConfig | None,
+        clock: Clock | None,
+        create: bool,
+        engine_type: type[PostgresEngine] = PostgresEngine,
+    ) -> Self:
+        """Open the queue at a URL. See `telha_queue.connect`."""
+        check.queue_components(None, config, clock)
+        check.flag("create", create)
+        settings = QueueConfig.from_env() if config is None else config
+        database = Database(url, patience_secs=patience_secs, checks_clock=clock is None, create=create)
+        try:
+            return cls(engine_type(database, settings), settings, clock)
+        except BaseException:
+            database.close()
+            raise
+
+    def using(self, connection: object, *, notify: bool = False) -> Queue:
+        return TransactionalQueue(self, partial(self._run_on, connection, check.flag("notify", notify)))
+
+    def extend_many(self, leases: Leases, *, lease_ttl_secs: float | None = None, atomic: bool = False) -> Outcomes:
+        return self.database.urgently(
+            partial(super().extend_many, leases, lease_ttl_secs=lease_ttl_secs, atomic=atomic)
+        )
+
+    def reap_expired(self, now_us: int | None = None) -> ReapReport:
+        if now_us is not None and self._clock is None:
+            current_us = self._now_us()
+            if check.timestamp_us("now_us", now_us, current_us) > current_us:
+                raise InvalidArgument(f"now_us is {now_us}, but cannot be ahead of the database's clock; omit it")
+        return super().reap_expired(now_us)
+
+    def _run_on(self, connection: object, notifies: bool, work: Callable[[], T]) -> T:
+        return run_blocking(self.database, connection, notifies, work)
