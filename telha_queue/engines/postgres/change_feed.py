@@ -27,14 +27,14 @@ class ChangeFeed(Store):
 
     def keep_changes(self, kept: int) -> int:
         self._number_changes()
-        after: int = self._db.write("SELECT {schema}.keep_changes_v1($1)", (kept,))[0][0]
+        after: int = self.database.write("SELECT {schema}.keep_changes_v1($1)", (kept,))[0][0]
         self.trim_changes()
         return after
 
     def changes(self, scope: bytes | None, after: int, limit: int) -> Changes:
         self._number_changes()
         end = min(after + (limit if scope is None else _MAX_SCANNED_CHANGES), 2**63 - 1)
-        rows = self._db.read(_PAGE, (after, end, scope, limit))
+        rows = self.database.read(_PAGE, (after, end, scope, limit))
         kept, oldest, newest = rows[0][:3]
         if not kept:
             raise ChangesNotKept
@@ -59,4 +59,4 @@ class ChangeFeed(Store):
             pass
 
     def _advance_feed(self, *, waits: bool) -> tuple[int, int]:
-        return self._db.write("SELECT * FROM {schema}.advance_feed_v1($1, $2)", (_BATCH_CHANGES, waits))[0]
+        return self.database.write("SELECT * FROM {schema}.advance_feed_v1($1, $2)", (_BATCH_CHANGES, waits))[0]

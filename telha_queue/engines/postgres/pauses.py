@@ -16,25 +16,25 @@ class Pauses(Store):
         key = _key(scope, kind)
 
         def insert() -> bool:
-            self._db.write("LOCK TABLE {schema}.pause IN SHARE ROW EXCLUSIVE MODE")  # leases only read, and go on
-            has_room: bool = self._db.read(_HAS_ROOM, (*key, MAX_PAUSES))[0][0]
+            self.database.write("LOCK TABLE {schema}.pause IN SHARE ROW EXCLUSIVE MODE")  # leases only read, and go on
+            has_room: bool = self.database.read(_HAS_ROOM, (*key, MAX_PAUSES))[0][0]
             if has_room:
-                self._db.write(_PAUSE, (*key, now_us, actor.encode()))
+                self.database.write(_PAUSE, (*key, now_us, actor.encode()))
             return has_room
 
-        return self._db.transaction(insert)
+        return self.database.transaction(insert)
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         # Reading first makes the delete safe to resend: it neither changes the result nor removes a later pause.
         key = _key(scope, kind)
-        rows = self._db.read("SELECT at FROM {schema}.pause WHERE scope = $1 AND kind = $2", key)
+        rows = self.database.read("SELECT at FROM {schema}.pause WHERE scope = $1 AND kind = $2", key)
         if rows:
-            self._db.write("DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3", (*key, *rows[0]))
-            self._db.notify(ready=True, finished=False)
+            self.database.write("DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3", (*key, *rows[0]))
+            self.database.notify(ready=True, finished=False)
         return bool(rows)
 
     def paused(self) -> list[Pause]:
-        rows = self._db.read("SELECT scope, kind, at, actor FROM {schema}.pause ORDER BY scope, kind")
+        rows = self.database.read("SELECT scope, kind, at, actor FROM {schema}.pause ORDER BY scope, kind")
         return [
             Pause(self.scope_of(scope) if scope else None, _text(kind) or None, at, _text(actor))
             for scope, kind, at, actor in rows

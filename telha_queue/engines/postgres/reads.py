@@ -35,7 +35,7 @@ class Reads(Store):
     """The lookups and listings of `Engine`."""
 
     def get(self, scope: bytes | None, job_id: bytes) -> JobRecord:
-        for values in self._db.read(_BY_ID, (job_id, scope)):
+        for values in self.database.read(_BY_ID, (job_id, scope)):
             return read_row(values, self).job
         raise JobNotFound(UUID(bytes=job_id))
 
@@ -57,7 +57,7 @@ class Reads(Store):
         filters = archived, scope, states, kind_bounds(kinds)
         jobs: JobRecords = []
         while wanted := limit - len(jobs):
-            rows = self._db.read(sql, (*filters, *position, wanted))
+            rows = self.database.read(sql, (*filters, *position, wanted))
             jobs += self._intact_jobs(row[3:] for row in rows)
             if len(rows) < wanted:
                 break
@@ -68,7 +68,7 @@ class Reads(Store):
         self.get(scope, job_id)
         jobs: JobRecords = []
         while wanted := limit - len(jobs):
-            rows = self._db.read(_DEPENDENTS, (job_id, after or b"", wanted))
+            rows = self.database.read(_DEPENDENTS, (job_id, after or b"", wanted))
             jobs += self._intact_jobs(row[1:] for row in rows)
             if len(rows) < wanted:
                 break
@@ -82,14 +82,14 @@ class Reads(Store):
         return self._load_blob(job_id, is_result=True)
 
     def data_get(self, key: bytes) -> bytes | None:
-        rows = self._db.read("SELECT value FROM {schema}.data WHERE key = $1", (key,))
+        rows = self.database.read("SELECT value FROM {schema}.data WHERE key = $1", (key,))
         return rows[0][0] if rows else None
 
     def data_scan(self, prefix: bytes, after: bytes, limit: int, max_bytes: int) -> builtins.list[tuple[bytes, bytes]]:
-        return self._db.read(_DATA_PAGE, (max(prefix, after + b"\0"), prefix_successor(prefix), limit, max_bytes))
+        return self.database.read(_DATA_PAGE, (max(prefix, after + b"\0"), prefix_successor(prefix), limit, max_bytes))
 
     def _load_blob(self, job_id: bytes, *, is_result: bool) -> bytes:
-        rows = self._db.read(_BLOB, (job_id, is_result))
+        rows = self.database.read(_BLOB, (job_id, is_result))
         if not rows:
             raise JobNotFound(UUID(bytes=job_id))
         value: bytes | None = rows[0][0]

@@ -28,7 +28,7 @@ class Scopes(Store):
     def set_scope_name(self, scope: bytes, name: str) -> None:
         if self._read_scope(scope).name != name:
             warn_if_lookalike(name, self._read_scope)
-            self._db.write(_STORE, (scope, name.encode()))
+            self.database.write(_STORE, (scope, name.encode()))
         self._cache_scope(scope_as_stored(scope, name))
 
     def scope_of(self, scope: bytes) -> Scope:
@@ -41,7 +41,7 @@ class Scopes(Store):
             return Scope(scope)
 
     def scopes(self) -> ScopeNames:
-        return [(scope, name and name.decode(errors="replace")) for scope, name in self._db.read(_SCOPES)]
+        return [(scope, name and name.decode(errors="replace")) for scope, name in self.database.read(_SCOPES)]
 
     @cached_property
     def _scope_cache(self) -> dict[bytes, tuple[Scope, float]]:
@@ -56,7 +56,7 @@ class Scopes(Store):
         return scope
 
     def _read_scope(self, scope: bytes) -> Scope:
-        rows = self._db.read("SELECT name FROM {schema}.scope WHERE scope = $1", (scope,))
+        rows = self.database.read("SELECT name FROM {schema}.scope WHERE scope = $1", (scope,))
         return scope_as_stored(scope, rows[0][0].decode(errors="replace") if rows else None)
 
 

@@ -31,29 +31,45 @@ _XMIN_AGE = """
         UNION ALL SELECT xmin FROM pg_replication_slots
         UNION ALL SELECT transaction FROM pg_prepared_xacts WHERE database = current_database()
     ) held(xid)"""
+_SIZE = """
+    SELECT sum(pg_total_relation_size(pg_class.oid))::bigint
+    FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE nspname = $1 AND relkind = 'r'"""
+_SERVER_SETTINGS = ("server_version", "fsync", "synchronous_commit", "synchronous_standby_names")
 
 
 class Statistics(Store):
     """The aggregate reads of `Engine`."""
 
     def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
-        sums = dict(self._db.read(_COUNTS, (scope, None if kinds is None else kind_bounds(kinds))))
+        sums = dict(self.database.read(_COUNTS, (scope, None if kinds is None else kind_bounds(kinds))))
         return {state: sums.get(state, 0) for state in JobState}
 
     def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
         counts: dict[str, dict[JobState, int]] = {}
-        for kind, state, count in self._db.read(_COUNTS_BY_KIND, (scope,)):
+        for kind, state, count in self.database.read(_COUNTS_BY_KIND, (scope,)):
             counts.setdefault(kind.decode(errors="replace"), dict.fromkeys(JobState, 0))[JobState(state)] = count
         return counts
 
     def throughput(self, scope: bytes | None) -> tuple[int, int]:
         """Return the numbers of completed jobs and failed attempts in all processes, since the queue was created."""
-        sums = dict(self._db.read(_COUNTS, (scope, None)))
+        sums = dict(self.database.read(_COUNTS, (scope, None)))
         return sums.get(-1, 0), sums.get(-2, 0)
 
     def xmin_age(self) -> int:
         """Return the age, in transactions, of the oldest snapshot that keeps vacuum from removing dead rows."""
         return self._integer(_XMIN_AGE) or 0
+
+    def describe(self) -> dict[str, object]:
+        """Return the facts that `telha info` shows."""
+        settings = self.database.read("SELECT name, current_setting(name) FROM unnest($1::text[]) name", (_SERVER_SETTINGS,))
+        return {
+            "url": self.database.name,
+            "size_bytes": self._integer(_SIZE, self.database.schema),
+            "schema": self.database.schema,
+            "schema_version": self._integer("SELECT max(telha_version) FROM {schema}.migration"),
+            **dict(settings),
+            "xmin_age": self.xmin_age(),
+        }
 
     def archived_estimate(self) -> int:
         return self._integer(_ARCHIVED, _EXACT_ARCHIVED) or 0
@@ -68,5 +84,5 @@ class Statistics(Store):
         return max(self._integer("SELECT max(at) FROM {schema}.count_delta") or 0, self._last_seen_us)
 
     def _integer(self, sql: str, *params: Any) -> int | None:
-        value: int | None = self._db.read(sql, params)[0][0]
+        value: int | None = self.database.read(sql, params)[0][0]
         return value

@@ -1,0 +1,253 @@
+"""Checks the invariants of docs/internals/format.md in one snapshot, then repairs the rows that records determine."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from functools import partial
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from telha_queue._codec import decode_record, make_job_id
+from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, columns_of, read_row
+from telha_queue.engines.postgres.store import Store
+from telha_queue.errors import CorruptRecord, InvalidScope, UnsupportedVersion
+from telha_queue.job import HOLD, UNTIL_DONE, JobState, unpack_ids
+from telha_queue.model.record import RecordFields
+from telha_queue.reports import Finding, FindingKind, FsckReport
+from telha_queue.scope import Scope
+
+_PAGE_ROWS = 256
+_MAX_FINDINGS = 1000
+_MAX_REPAIRS = 100_000
+"""Bounds memory. Further findings are reported as not repaired, and the next run continues."""
+
+_DERIVED = ("kind", "ready", "payload_bytes", "not_before", "expires_at", "deadline")
+_JOBS = f"""
+    SELECT (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND NOT is_result),
+        (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND is_result),
+        {", ".join(_DERIVED)}, {ROW_COLUMNS}
+    FROM {{schema}}.job"""
+_KEY_HOLDER = """
+    SELECT id, record FROM {schema}.job_key LEFT JOIN {schema}.job USING (scope, id)
+    WHERE scope = $1 AND is_unique = $2 AND key = $3"""
+_DEPENDENCY = """
+    SELECT EXISTS (SELECT FROM {schema}.link WHERE dependency = $1 AND dependent = $2),
+        EXISTS (SELECT FROM {schema}.pending_release WHERE id = $1), (SELECT record FROM {schema}.job WHERE id = $1)"""
+_KEYS = "SELECT scope, is_unique, key, id, record FROM {schema}.job_key LEFT JOIN {schema}.job USING (scope, id)"
+_LINKS = "SELECT dependency, dependent, record FROM {schema}.link LEFT JOIN {schema}.job ON id = dependent"
+_STRAY_BLOBS = "SELECT id, is_result FROM {schema}.blob WHERE NOT EXISTS (SELECT FROM {schema}.job WHERE id = blob.id)"
+_COUNT_ERRORS = """
+    SELECT scope, kind, state, sum(n)::bigint AS missing FROM (
+        SELECT scope, kind, state, 1 AS n FROM {schema}.job WHERE NOT archived
+        UNION ALL SELECT scope, kind, state, -delta FROM {schema}.count_delta WHERE state >= 0
+    ) terms GROUP BY scope, kind, state HAVING sum(n) <> 0"""
+
+_PUT_KEY = """
+    INSERT INTO {schema}.job_key (scope, is_unique, key, id) VALUES ($1, $2, $3, $4)
+    ON CONFLICT (scope, is_unique, key) DO UPDATE SET id = $4 WHERE job_key.id = $5"""
+_DELETE_KEY = "DELETE FROM {schema}.job_key WHERE scope = $1 AND is_unique = $2 AND key = $3 AND id = $4"
+_PUT_LINK = "INSERT INTO {schema}.link VALUES ($1, $2) ON CONFLICT DO NOTHING"
+_DELETE_LINK = "DELETE FROM {schema}.link WHERE dependency = $1 AND dependent = $2"
+_PUT_RELEASE = "INSERT INTO {schema}.pending_release VALUES ($1, $2) ON CONFLICT DO NOTHING"
+_DELETE_BLOB = "DELETE FROM {schema}.blob WHERE id = $1 AND is_result = $2"
+_CORRECT_COUNTS = f"""
+    INSERT INTO {{schema}}.count_delta (scope, kind, state, delta, at)
+    SELECT *, 0 FROM ({_COUNT_ERRORS}) errors WHERE scope = $1 AND kind = $2 AND state = $3"""
+
+
+class _Repair(NamedTuple):
+    kind: FindingKind
+    sql: str
+    params: tuple[object, ...]
+    job: tuple[bytes, int] | None
+    """The id and version of the job that the repair was derived from. It is skipped if that job has changed."""
+
+
+class Fsck(Store):
+    """The consistency check of `Engine`."""
+
+    def fsck(self, repair: bool) -> FsckReport:
+        audit = self.database.transaction(lambda: _Audit(self.database, self._config).run(), snapshot=True)
+        repairs = audit.repairs if repair else []
+        repaired = Counter(each.kind for each in repairs if self.database.transaction(partial(self._repair, each)))
+        return FsckReport(audit.jobs, dict(audit.found), dict(repaired), tuple(audit.findings))
+
+    def _repair(self, repair: _Repair) -> bool:
+        database = self.database
+        database.write("SELECT true FROM {schema}.meta FOR UPDATE")  # concurrent repairs would correct a count twice
+        unchanged = "SELECT true FROM {schema}.job WHERE id = $1 AND version = $2 FOR SHARE"
+        if repair.job is not None and not database.write(unchanged, repair.job):
+            return False
+        database.write(repair.sql, repair.params)
+        return True
+
+
+class _Audit:
+    """One pass over all tables, in constant memory. Must run in a snapshot."""
+
+    def __init__(self, database: Database, config: QueueConfig) -> None:
+        self._idempotency_us = round(config.idempotency_secs * 1_000_000)
+        self._now_us: int = database.read("SELECT coalesce(max(at), 0) FROM {schema}.count_delta")[0][0]
+        self._database = database
+        self.jobs = 0
+        self.found: Counter[FindingKind] = Counter()
+        self.findings: list[Finding] = []
+        self.repairs: list[_Repair] = []
+
+    def run(self) -> _Audit:
+        for payload_bytes, result_bytes, *values in self._scan(_JOBS):
+            self.jobs += 1
+            self._check_job(values[: len(_DERIVED)], values[len(_DERIVED) :], payload_bytes, result_bytes)
+        self._check_orphans()
+        self._check_metadata()
+        return self
+
+    def _check_job(
+        self, derived: list[Any], values: list[Any], payload_bytes: int | None, result_bytes: int | None
+    ) -> None:
+        try:
+            row = read_row(values, None)
+            fields, columns = decode_record(row.job.value), columns_of(row.job)
+        except CorruptRecord as error:
+            kind = FindingKind.JOB_VERSION if isinstance(error, UnsupportedVersion) else FindingKind.JOB_RECORD
+            job_id, _, scope, *_ = values
+            self._report(Finding(kind, scope, _uuid(job_id), job_id, str(error)))
+            return
+        stored = dict(zip(_DERIVED, derived, strict=True))
+        if columns.not_before is not None:
+            del stored["ready"]  # a claim sets it once the job is due
+        if wrong := [name for name, value in stored.items() if value != getattr(columns, name)]:
+            self._report_job(FindingKind.JOB_RECORD, row, f"columns differ from the record: {', '.join(wrong)}")
+        if make_job_id(fields.created_at, 0)[:8] != row.id[:8]:
+            self._report_job(FindingKind.JOB_TIME, row)
+        self._check_blob(row, "payload", fields.payload_bytes if fields.payload is None else None, payload_bytes)
+        self._check_blob(row, "result", fields.result_bytes if fields.result is None else None, result_bytes)
+        self._check_key(row, fields, is_unique=False)
+        if fields.state == JobState.PENDING and not fields.lease_generation and not _may_be_retried(fields):
+            self._check_key(row, fields, is_unique=True)
+        for dependency in unpack_ids(fields.depends_on):
+            self._check_dependency(row, fields, dependency)
+
+    def _check_blob(self, row: Row, name: str, expected_bytes: int | None, stored_bytes: int | None) -> None:
+        if expected_bytes == stored_bytes:
+            return
+        if expected_bytes is None:
+            self._report_job(FindingKind(f"{name}_orphan"), row, "", _DELETE_BLOB, row.id, name == "result")
+        else:
+            self._report_job(FindingKind(f"{name}_{'missing' if stored_bytes is None else 'wrong'}"), row)
+
+    def _check_key(self, row: Row, fields: RecordFields, *, is_unique: bool) -> None:
+        if (key := _key_of(fields, is_unique)) is None:
+            return
+        if is_unique:
+            has_lapsed = UNTIL_DONE < (fields.unique_until or 0) <= self._now_us
+        else:
+            has_lapsed = 0 < self._idempotency_us <= self._now_us - fields.created_at
+        if has_lapsed:
+            return  # a later job may have taken the lapsed key, and been purged with its row
+        holders = self._database.read(_KEY_HOLDER, (row.scope, is_unique, key), prepare=True)
+        holder_id, record = holders[0] if holders else (None, None)
+        if holder_id == row.id:
+            return
+        if record is not None:
+            if (holder := _decode(record)) is None:
+                return
+            if _key_of(holder, is_unique) == key:  # its creation time proves nothing, since clocks differ slightly
+                return
+        kind = FindingKind(f"{'unique' if is_unique else 'key'}_{'wrong' if holders else 'missing'}")
+        self._report_job(kind, row, "", _PUT_KEY, row.scope, is_unique, key, row.id, holder_id)
+
+    def _check_dependency(self, row: Row, fields: RecordFields, dependency: bytes) -> None:
+        [(has_link, is_releasing, record)] = self._database.read(_DEPENDENCY, (dependency, row.id), prepare=True)
+        detail = f"dependency {UUID(bytes=dependency)}"
+        if not has_link:
+            self._report_job(FindingKind.LINK_MISSING, row, detail, _PUT_LINK, dependency, row.id)
+        if is_releasing or fields.state != JobState.PENDING or dependency not in unpack_ids(fields.waits_for):
+            return
+        if record is None:
+            self._report_job(FindingKind.WAIT_LOST, row, f"{detail} does not exist; cancel and retry the job")
+        elif (awaited := _decode(record)) is None:
+            return
+        elif awaited.state == JobState.COMPLETED or (
+            awaited.state == JobState.DEAD and fields.dependency_policy != HOLD and not _may_be_retried(fields)
+        ):
+            self._report_job(FindingKind.WAIT_LOST, row, detail, _PUT_RELEASE, dependency, self._now_us)
+        elif not awaited.has_dependents:
+            self._report_job(FindingKind.WAIT_LOST, row, f"{detail} is not marked as having dependents")
+
+    def _check_orphans(self) -> None:
+        """Find rows that no job refers to. The rows of a corrupt job are kept."""
+        for job_id, is_result in self._scan(_STRAY_BLOBS):
+            kind = FindingKind.RESULT_ORPHAN if is_result else FindingKind.PAYLOAD_ORPHAN
+            self._report(Finding(kind, None, _uuid(job_id), job_id), _DELETE_BLOB, job_id, is_result)
+        for scope, is_unique, key, job_id, record in self._scan(_KEYS):
+            if record is None or ((fields := _decode(record)) and _key_of(fields, is_unique) != key):
+                kind = FindingKind.UNIQUE_ORPHAN if is_unique else FindingKind.KEY_ORPHAN
+                self._report(Finding(kind, scope, None, scope + key), _DELETE_KEY, scope, is_unique, key, job_id)
+        for dependency, dependent, record in self._scan(_LINKS):
+            if record is None or ((fields := _decode(record)) and dependency not in unpack_ids(fields.depends_on)):
+                finding = Finding(FindingKind.LINK_ORPHAN, None, None, dependency + dependent)
+                self._report(finding, _DELETE_LINK, dependency, dependent)
+
+    def _check_metadata(self) -> None:
+        for scope, name in self._scan("SELECT scope, name FROM {schema}.scope"):
+            if not _is_scope(scope, name.decode(errors="replace")):
+                delete = "DELETE FROM {schema}.scope WHERE scope = $1 AND name = $2"
+                self._report(Finding(FindingKind.NAME_WRONG, scope, None, scope), delete, scope, name)
+        for scope, kind in self._scan("SELECT scope, kind FROM {schema}.pause"):
+            if scope and not _is_scope(scope, None):
+                delete = "DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2"
+                self._report(Finding(FindingKind.PAUSE_WRONG, None, None, scope + kind), delete, scope, kind)
+        for scope, kind, state, missing in self._scan(_COUNT_ERRORS):
+            detail = f"the count of kind {kind.decode(errors='replace')!r} in state {state} is off by {-missing:+}"
+            finding = Finding(FindingKind.COUNT_WRONG, scope, None, kind, detail)
+            self._report(finding, _CORRECT_COUNTS, scope, kind, state)
+
+    def _scan(self, query: str) -> Iterator[tuple[Any, ...]]:
+        self._database.read(f"DECLARE fsck NO SCROLL CURSOR FOR {query}")
+        while rows := self._database.read(f"FETCH {_PAGE_ROWS} FROM fsck"):
+            yield from rows
+        self._database.read("CLOSE fsck")
+
+    def _report_job(self, kind: FindingKind, row: Row, detail: str = "", sql: str = "", *params: object) -> None:
+        self._report(Finding(kind, row.scope, row.job.job_id, row.id, detail), sql, *params, job=(row.id, row.version))
+
+    def _report(self, finding: Finding, sql: str = "", *params: object, job: tuple[bytes, int] | None = None) -> None:
+        """Record a finding, and the statement that repairs it if there is one."""
+        self.found[finding.kind] += 1
+        if self.found[finding.kind] <= _MAX_FINDINGS:
+            self.findings.append(finding)
+        if sql and len(self.repairs) < _MAX_REPAIRS:
+            self.repairs.append(_Repair(finding.kind, sql, params, job))
+
+
+def _decode(record: bytes) -> RecordFields | None:
+    """Return the fields, without any stamp applied, or None if the record is corrupt."""
+    try:
+        return decode_record(record)
+    except CorruptRecord:
+        return None
+
+
+def _key_of(fields: RecordFields, is_unique: bool) -> bytes | None:
+    key = fields.unique_key if is_unique else fields.idempotency_key
+    return None if key is None else key.encode()
+
+
+def _may_be_retried(fields: RecordFields) -> bool:
+    return fields.events_dropped > 0 or any(event.transition == "retried" for event in fields.events)
+
+
+def _is_scope(key: bytes, name: str | None) -> bool:
+    try:
+        Scope(key, name)
+    except InvalidScope:
+        return False
+    return True
+
+
+def _uuid(job_id: bytes) -> UUID | None:
+    return UUID(bytes=job_id) if len(job_id) == 16 else None
