@@ -7,6 +7,7 @@ from typing import Never
 
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.postgres.change_feed import ChangeFeed
+from telha_queue.engines.postgres.fsck import Fsck
 from telha_queue.engines.postgres.hot_paths import HotPaths
 from telha_queue.engines.postgres.pauses import Pauses
 from telha_queue.engines.postgres.reads import Reads
@@ -16,7 +17,7 @@ from telha_queue.engines.postgres.waits import Waits
 from telha_queue.errors import UnsupportedByEngine
 
 
-class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, ChangeFeed, Waits):
+class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, ChangeFeed, Fsck, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
     capabilities = Capabilities(durable=True, single_owner=False, networked=True)

@@ -7,6 +7,7 @@ from typing import Any
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.write import COMPLETIONS, FAILURES
 from telha_queue.job import JobState
 
 _EXACT_ARCHIVED = 10_000
@@ -53,7 +54,7 @@ class Statistics(Store):
     def throughput(self, scope: bytes | None) -> tuple[int, int]:
         """Return the numbers of completed jobs and failed attempts in all processes, since the queue was created."""
         sums = dict(self.database.read(_COUNTS, (scope, None)))
-        return sums.get(-1, 0), sums.get(-2, 0)
+        return sums.get(COMPLETIONS, 0), sums.get(FAILURES, 0)
 
     def xmin_age(self) -> int:
         """Return the age, in transactions, of the oldest snapshot that keeps vacuum from removing dead rows."""
