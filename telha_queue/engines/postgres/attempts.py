@@ -11,7 +11,7 @@ from typing import NamedTuple, TypeVar
 
 from telha_queue._codec import make_job_id
 from telha_queue.engines.postgres.store import Store
-from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, WorkingSet
+from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
 from telha_queue.engines.rules import updates
 from telha_queue.engines.rules.store import JobKey
 from telha_queue.errors import CorruptRecord, JobError
@@ -37,10 +37,6 @@ class _ReleaseCursor(NamedTuple):
     after: bytes = b""
     events: tuple[JobEvent, ...] = ()
     """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
-
-
-class _UnsettledJobs(Exception):
-    """The dependents of the jobs in `args` must be released before the operation can run."""
 
 
 class Attempts(Store):
@@ -82,7 +78,7 @@ class Attempts(Store):
             rows.load(job_ids, keys)
             result = rule(rows)
             if unsettled := rows.unsettled_ids():
-                raise _UnsettledJobs(*unsettled)
+                raise UnsettledJobs(*unsettled)
             # The application's transaction locks even a duplicate, so that it cannot run before that commits.
             if (rows.has_writes or self.database.is_borrowed) and not self._commit(rows.build_write()):
                 raise StaleRead
@@ -94,7 +90,7 @@ class Attempts(Store):
                 return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, attempt)
             except StaleRead:
                 losses += 1
-            except _UnsettledJobs as unsettled:
+            except UnsettledJobs as unsettled:
                 self._release_all(unsettled.args)
 
     def _under_locks(self, previous: WorkingSet, attempt: Callable[[], T]) -> T:

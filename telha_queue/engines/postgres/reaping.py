@@ -56,7 +56,7 @@ class Reaping(Attempts):
         """Release the dependents left by this pass, by applications' transactions and by interrupted calls."""
         after = b""
         while job_ids := self._select_ids(_PENDING_RELEASES, after, SCAN_JOBS):
-            self._release_all(job_ids)
+            self.release_dependents(job_ids)
             after = job_ids[-1]
 
     def _apply_retention(self, now_us: int) -> tuple[int, int]:

@@ -46,7 +46,11 @@ _LOCK_JOBS = "SELECT 1 FROM {schema}.job WHERE id = ANY($1::bytea[]) ORDER BY id
 
 
 class StaleRead(Exception):
-    """The attempt is based on rows that have changed, or are about to. It wrote nothing and must be repeated."""
+    """The attempt is based on rows that have changed. It wrote nothing and must be repeated."""
+
+
+class UnsettledJobs(Exception):
+    """The dependents of the jobs in `args` must be released before the operation can run."""
 
 
 class Context(NamedTuple):
@@ -160,7 +164,8 @@ class WorkingSet:
         if job_id not in self._jobs:
             if job_id not in self._loaded_rows:
                 # A retry reads every job that it waits for, so fetch those of the whole batch at once.
-                self.load([job_id, *(other.bytes for job in self._loaded_records() for other in job.waits_for)])
+                loaded = filter(None, self._loaded_rows.values())
+                self.load([job_id, *(other.bytes for row in loaded for other in row.job.waits_for)])
             if job_id in self.corrupt:
                 raise self.corrupt[job_id][1]
             row = self._loaded_rows[job_id]
@@ -235,6 +240,8 @@ class WorkingSet:
         self._write.data[key] = value
 
     def pending_dependents(self, job: StoredJob) -> Iterator[RecordFields]:
+        if job.fields.job_id in self.pending_releases:
+            raise UnsettledJobs(job.fields.job_id)
         # These rows need no version check, because a job that starts to wait also writes the job it waits for.
         after, limit = b"", 1  # the first one usually decides
         while job_ids := self.pending_dependent_ids(job.fields.job_id, after, limit):
@@ -248,9 +255,6 @@ class WorkingSet:
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._write.releases[job_id] = now_us
-
-    def _loaded_records(self) -> list[JobRecord]:
-        return [row.job for row in self._loaded_rows.values() if row is not None]
 
     def _moved_at(self, job_id: bytes) -> int:
         row = self._loaded_rows.get(job_id)
