@@ -20,14 +20,14 @@ from ops.enqueue cimport enqueue
 from ops.lease cimport complete_and_lease, lease, next_due_time
 from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_jobs
 from ops.new_job cimport NewJobView, any_has_constraints
+from ops.raw_rows cimport RawRow, put_rows, scan_rows
 from ops.reaper cimport ReapCounts, reap
 from ops.release_dependents cimport release_dependents, resume_pending_releases
 from ops.restore cimport RestoreCounts, checkpoint_store, fence_leases, write_checkpoint_mark
 from ops.scopes cimport delete_scope_name, find_scopes, list_meta_rows, put_scope_name
 from ops.stats cimport count_jobs, count_kinds, oldest_ready
 from ops.transact cimport (
-    DataWrite, JobGroup, Transaction, enqueue_constrained, get_data, retry_jobs, scan_data, transact,
-    update_if_unchanged,
+    DataWrite, JobGroup, Transaction, enqueue_constrained, get_data, retry_jobs, transact, update_if_unchanged,
 )
 from ops.update cimport JobUpdate, update_jobs
 from python.convert cimport (
@@ -48,8 +48,8 @@ from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES
 from record.record cimport Bytes, Row, nil
 from storage.rocksdb cimport PinnableSlice
 from storage.storage cimport (
-    CODE_NOT_FOUND, PAYLOADS, RESULTS, SYNC, ColumnFamily, Status, compute_crc32c, install_handlers, is_forked_child,
-    skip_destructors,
+    CODE_NOT_FOUND, COLUMN_FAMILIES, DATA, PAYLOADS, RESULTS, SYNC, ColumnFamily, Status, compute_crc32c,
+    install_handlers, is_forked_child, skip_destructors,
 )
 from store.change_feed cimport feed_bounds, read_changes, set_feed_capacity
 from store.lease_order cimport LeaseRequest, next_by_scan
@@ -588,13 +588,18 @@ cdef class Store:
 
     def data_scan(self, bytes prefix not None, bytes after not None, size_t limit, size_t max_bytes):
         """Return (key, value) pairs of application data, in key order."""
+        return self.scan_rows(<size_t>DATA, prefix, after, limit, max_bytes)
+
+    def scan_rows(self, size_t family, bytes prefix not None, bytes after not None, size_t limit, size_t max_bytes):
+        """Like `data_scan`, for the column family with this index."""
+        cdef ColumnFamily c_family = <ColumnFamily>_check_family(family)
         cdef List[string] rows
         cdef Bytes c_prefix = borrow_bytes(prefix)
         cdef Bytes c_after = borrow_bytes(after)
         cdef Status status
         cdef size_t i
         with nogil:
-            status = scan_data(self._c, c_prefix, c_after, limit, max_bytes, &rows)
+            status = scan_rows(self._c, c_family, c_prefix, c_after, limit, max_bytes, &rows)
         raise_for(&status)
         return [
             (
@@ -883,6 +888,25 @@ cdef class Store:
             status = delete_scope_name(self._c, c_key, c_expected)
         raise_for(&status)
 
+    def put_rows(self, tuple rows not None, int64_t seen_us):
+        """Write (column family index, key, value) tuples atomically, and advance the clock to `seen_us`.
+
+        Only for loading a new store, which must be closed before it is used as a queue.
+        """
+        cdef List[RawRow] c_rows
+        cdef RawRow* c_row
+        cdef tuple row
+        cdef Status status
+        for row in rows:
+            family, key, value = row
+            c_row = c_rows.add()
+            c_row.family = <ColumnFamily>_check_family(family)
+            c_row.key = borrow_bytes(<bytes?>key)
+            c_row.value = borrow_bytes(<bytes?>value)
+        with nogil:
+            status = put_rows(self._c, &c_rows, seen_us)
+        raise_for(&status)
+
     def copy_to(self, bytes path not None):
         """Create a RocksDB checkpoint at `path`, which must not exist. Returns the sequence for its sync mark."""
         cdef const char* c_path = PyBytes_AS_STRING(path)
@@ -968,6 +992,12 @@ cdef inline int _wait(CoreStore* store, Waiter* waiter, uint64_t ticket, int64_t
         PyErr_CheckSignals()
         timeout_us -= slice_us
     return 0
+
+
+cdef int _check_family(size_t index) except -1:
+    if index >= COLUMN_FAMILIES:
+        raise ValueError(f"a column family index must be below {COLUMN_FAMILIES}, got {index}")
+    return <int>index
 
 
 cdef bint _in_main_thread() except -1:

@@ -8,22 +8,20 @@ waits for a lock while it holds a job's lock.
 from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
-from cache.cache cimport (
-    LOCK_NONE, LOCK_OTHER, JobId, List, MutexLock, Outcome, PendingChanges, assign_bytes, lock_id_of,
-)
+from cache.cache cimport LOCK_NONE, LOCK_OTHER, JobId, List, MutexLock, Outcome, PendingChanges, lock_id_of
 from ops.enqueue cimport stage_new_jobs
 from ops.new_job cimport NewJobView, collect_dependencies, collect_idempotency_rows, collect_unique_rows
 from ops.unique cimport encode_unique_row
 from ops.update cimport JobUpdate, find_leased, stage_updates, update_jobs
 from record.command cimport RETRY, Command
 from record.keys cimport JOB_ID_BYTES, PENDING, key_state
-from record.record cimport Bytes, RecordView, Row, equal, is_nil
+from record.record cimport Bytes, RecordView, Row, is_nil
 from storage.rocksdb cimport PinnableSlice, WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, CODE_STORAGE, DATA, IDEMPOTENCY, UNIQUE, ColumnFamily, Status
 from store.lookup cimport find_row, get_job, get_value
 from store.notify cimport notify_enqueued, notify_updated
 from store.receipts cimport TRANSACT_RECEIPT, is_replay, put_receipt, replay
-from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row, reset_thread_batch, slice_of, slice_of_bytes
+from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, slice_of, slice_of_bytes
 
 
 # The new jobs of one scope: Transaction.jobs[first:first + count].
@@ -305,32 +303,6 @@ cdef inline Status get_data(Store* store, CallGuard* guard, Bytes key, PinnableS
     """Read one value of application data. `out` may pin a cache block, so destroy it before `guard`."""
     cdef Status status = guard.enter(store)
     return get_value(store, DATA, slice_of_bytes(key), out) if status.ok() else status
-
-
-cdef inline Status scan_data(
-    Store* store, Bytes prefix, Bytes after, size_t limit, size_t max_bytes, List[string]* out
-) noexcept nogil:
-    """Append up to `limit` rows with `prefix`, starting after the key `after`, as alternating keys and values.
-
-    Stops before exceeding `max_bytes`, but always includes the first row.
-    """
-    cdef CallGuard guard
-    cdef Cursor rows
-    cdef size_t total_bytes = 0
-    cdef Status status = guard.enter(store)
-    if not status.ok():
-        return status
-    rows.set_source(DATA, NULL)
-    rows.open_at(store, prefix.data, prefix.size, after.data, after.size)
-    while out.size() < 2 * limit and rows.valid():
-        if not equal(bytes_of(rows.key()), after):
-            total_bytes += rows.key().size() + rows.value().size()
-            if out.size() > 0 and total_bytes > max_bytes:
-                break
-            assign_bytes(out.add(), rows.key().data(), rows.key().size())
-            assign_bytes(out.add(), rows.value().data(), rows.value().size())
-        rows.next()
-    return rows.status()
 
 
 cdef inline Status update_if_unchanged(

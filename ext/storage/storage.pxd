@@ -75,6 +75,8 @@ cdef extern from "storage/database.hpp" namespace "telha" nogil:
         ARCHIVE "telha::ColumnFamily::kArchive"
         CHANGES "telha::ColumnFamily::kChanges"
 
+    const size_t COLUMN_FAMILIES "telha::kColumnFamilies"
+
     cdef cppclass DataLoss:
         string damage
         uint64_t sequence_numbers
