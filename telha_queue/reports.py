@@ -78,6 +78,8 @@ class FindingKind(StrEnum):
     """The generation floor row is not a valid lease generation."""
     PAUSE_WRONG = "pause_wrong"
     """A pause row has an invalid scope, kind, timestamp or actor."""
+    COUNT_WRONG = "count_wrong"
+    """A stored job count differs from the number of jobs. Only PostgreSQL stores counts."""
 
 
 class Finding(NamedTuple):

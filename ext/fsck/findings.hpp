@@ -45,6 +45,7 @@ enum class FindingCode : int {
   kClockWrong,
   kFloorWrong,
   kPauseWrong,
+  kCountWrong,
   kCount
 };
 

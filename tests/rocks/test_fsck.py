@@ -54,7 +54,7 @@ def test_corruption_is_reported_and_repaired(path, clock, ldb, corrupt, found, r
 
 def test_every_finding_kind_has_a_case():
     covered_kinds = {kind for _, found, _ in CASES.values() for kind in found}
-    assert covered_kinds | {"job_time", "floor_wrong"} == {kind.value for kind in FindingKind}
+    assert covered_kinds | {"job_time", "floor_wrong", "count_wrong"} == {kind.value for kind in FindingKind}
 
 
 def test_intact_store_is_clean(path, clock, ldb):
