@@ -32,11 +32,7 @@ _PAYLOAD = """
     SELECT (SELECT value FROM {schema}.blob WHERE id = $1 AND NOT is_result)
     FROM {schema}.job WHERE id = $1 AND version = $2
 """
-_PENDING_DEPENDENTS = """
-    SELECT dependent FROM {schema}.link
-    WHERE dependency = $1 AND dependent > $2 AND (SELECT state FROM {schema}.job WHERE id = dependent) = 0
-    ORDER BY dependent LIMIT $3
-"""
+_PENDING_DEPENDENTS = "SELECT * FROM {schema}.pending_dependents_v1($1, $2, $3)"
 _LOCK_KEYS = """
     SELECT id FROM {schema}.job_key
     WHERE (scope, is_unique, key) IN (SELECT * FROM unnest($1::bytea[], $2::boolean[], $3::bytea[]))
@@ -108,7 +104,7 @@ class WorkingSet:
 
     def pending_dependent_ids(self, job_id: bytes, after: bytes, limit: int) -> list[bytes]:
         """Return a page of a job's pending dependents, in id order."""
-        return [row[0] for row in self._context.db.read(_PENDING_DEPENDENTS, (job_id, after, limit))]
+        return [row[0] for row in self._context.db.read(_PENDING_DEPENDENTS, (job_id, after, limit), prepare=True)]
 
     def lock(self) -> None:
         """Lock the rows that this attempt used and the current owners of its keys, in the same order as a write."""

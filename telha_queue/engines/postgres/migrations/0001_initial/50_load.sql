@@ -20,3 +20,17 @@ BEGIN
     FROM wanted w;
 END
 $$;
+
+-- Returns a page of a job's pending dependents. Without the settings, a plan made from outdated statistics reads and
+-- sorts all remaining dependents for each page.
+CREATE FUNCTION {schema}.pending_dependents_v1(job_id bytea, after_id bytea, page_size bigint)
+RETURNS SETOF bytea LANGUAGE plpgsql STABLE
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_sort = off SET jit = off
+AS $$
+BEGIN
+    RETURN QUERY
+    SELECT dependent FROM {schema}.link
+    WHERE dependency = job_id AND dependent > after_id AND (SELECT state FROM {schema}.job WHERE id = dependent) = 0
+    ORDER BY dependent LIMIT page_size;
+END
+$$;
