@@ -13,10 +13,15 @@ from bench import report
 from bench.load import Measurement, Options
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import stop_on_sigterm
-from bench.postgres import lease_cost, throughput
+from bench.postgres import lease_cost, storage, throughput
 
 PAGE = report.PAGE.with_name("performance-postgres.md")
-BENCHMARKS = {"throughput": throughput.run, "backlog": lease_cost.backlog, "snapshot": lease_cost.snapshot}
+BENCHMARKS = {
+    "throughput": throughput.run,
+    "backlog": lease_cost.backlog,
+    "snapshot": lease_cost.snapshot,
+    "storage": storage.run,
+}
 
 
 def main() -> int:
@@ -34,13 +39,12 @@ def main() -> int:
             print(report.format_line(result), flush=True)
             results.append(result)
         print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
-    summary = (
-        f"{sum(result.passes for result in results)} of {len(results)} targets met; {report.describe_run(versions)}."
-    )
+    met = [result.passes for result in results if result.target is not None]
+    summary = f"{sum(met)} of {len(met)} targets met; {report.describe_run(versions)}."
     print(summary)
     if not arguments.quick and not arguments.only:
         publish(PAGE, results, summary)
-    return 0 if all(result.passes for result in results) else 1
+    return 0 if all(met) else 1
 
 
 def publish(page: Path, results: list[Measurement], summary: str) -> None:

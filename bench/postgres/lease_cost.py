@@ -19,6 +19,8 @@ from tests.postgres.servers import FAST_SETTINGS, Server
 SETTINGS = FAST_SETTINGS | {"max_wal_size": "1GB"}  # without fsync, whose constant cost would hide a slower query
 CONFIG = QueueConfig()
 BACKLOGS = {"delayed": {"delay_secs": 86_400}, "other-kind": {"kind": "other"}}
+LEASES = {"lease of 1": (1, 1), f"lease of {BATCH}": (BATCH, BATCH), "partial lease": (1, BATCH)}
+"""The numbers of jobs that are ready and requested. A worker that keeps up with its producers makes partial leases."""
 MAX_RATIO = 1.5
 MAX_EXTRA_MIB = 2
 
@@ -74,26 +76,26 @@ def _fill_backlog(url: str, name: str, n: int) -> None:
 
 def _compare(label: str, subject: Queue, base: Queue, options: Options) -> Iterator[Measurement]:
     """Alternate between the queues for a few seconds. The ratio of means includes rare slow calls."""
-    for batch in (1, BATCH):
+    for name, sizes in LEASES.items():
         pairs = []
         deadline = time.monotonic() + options.size(3, 1)
         while len(pairs) < 10 or time.monotonic() < deadline:
-            pairs.append((_time_lease(subject, batch), _time_lease(base, batch)))
+            pairs.append((_time_lease(subject, *sizes), _time_lease(base, *sizes)))
         ours, theirs = zip(*pairs, strict=True)
         detail = (
             f"{format_secs(mean(ours))} vs {format_secs(mean(theirs))} over {len(pairs):,} leases; "
             f"ratio of medians {median(ours) / median(theirs):.2f}"
         )
-        yield Measurement(f"lease of {batch} {label}", mean(ours) / mean(theirs), MAX_RATIO, detail=detail)
+        yield Measurement(f"{name} {label}", mean(ours) / mean(theirs), MAX_RATIO, detail=detail)
 
 
-def _time_lease(queue: Queue, batch: int) -> float:
+def _time_lease(queue: Queue, ready: int, requested: int = BATCH) -> float:
     """Enqueue, lease and complete a batch, and return the duration of the lease in seconds."""
-    fill(queue, batch)
+    fill(queue, ready)
     started = time.perf_counter()
-    jobs = queue.lease_many(SCOPE, batch, KIND, worker_id=WORKER)
+    jobs = queue.lease_many(SCOPE, requested, KIND, worker_id=WORKER)
     elapsed = time.perf_counter() - started
-    expect(len(jobs) == batch, f"leased {len(jobs)} of {batch} ready jobs")
+    expect(len(jobs) == ready, f"leased {len(jobs)} of {ready} ready jobs")
     queue.complete_many(jobs, atomic=True)
     return elapsed
 
