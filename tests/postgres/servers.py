@@ -24,7 +24,13 @@ SUPERUSER = "telha"
 TIMEOUT_SECS = 90
 POLL_SECS = 0.02
 HBA = [f"local all {SUPERUSER} trust", f"local replication {SUPERUSER} trust", "local all all scram-sha-256"]
-FAST_SETTINGS = {"fsync": "off", "full_page_writes": "off", "wal_init_zero": "off", "max_wal_size": "64MB"}
+FAST_SETTINGS = {
+    "fsync": "off",
+    "full_page_writes": "off",
+    "wal_init_zero": "off",
+    "max_wal_size": "64MB",
+    "dynamic_shared_memory_type": "mmap",  # kept in the data directory, so a killed server leaks none
+}
 """Commits still survive a killed server, but not a power cut."""
 
 
@@ -35,9 +41,10 @@ def url_of(*hosts: Path, user: str = SUPERUSER, password: str = "", database: st
     return f"postgresql://{login}@/{database}?{query}"
 
 
-def kill_tree(pid: int) -> None:
-    """Send SIGKILL to a process and its descendants. Each PostgreSQL process has a process group of its own."""
-    tree = [pid]
+def kill_postgres(data: Path) -> None:
+    """Send SIGKILL to the server that runs in a data directory and to its children. They share no process group."""
+    lock_file = (data / "postmaster.pid").read_text().splitlines()
+    tree = [int(lock_file[0])]
     for parent in tree:
         with suppress(ProcessLookupError):
             os.kill(parent, signal.SIGSTOP)  # so that it neither forks nor notices the death of the others
@@ -48,6 +55,7 @@ def kill_tree(pid: int) -> None:
     for member in reversed(tree):
         with suppress(ProcessLookupError):
             os.kill(member, signal.SIGKILL)
+    subprocess.run(["ipcrm", "--shmem-id", lock_file[6].split()[1]], check=True)  # it would outlive the server
 
 
 class Daemon:
@@ -89,11 +97,6 @@ class Daemon:
         if self.process:
             self.process.send_signal(how)
             self.process.wait(TIMEOUT_SECS)
-
-    def kill(self) -> None:
-        """End the server and all its processes at once, as if their machine had failed."""
-        kill_tree(self.process.pid)
-        self.process.wait(TIMEOUT_SECS)
 
     def wait_until(self, condition: Callable[[], object]) -> None:
         """Poll a condition, ignoring connection failures. Fail with the server's log if it exits or time runs out."""
@@ -175,7 +178,6 @@ class Server(Endpoint):
         self.data = self.directory / "data"
         self.standby_of = standby_of
         self._settings = {
-            "dynamic_shared_memory_type": "mmap",  # kept in the data directory, so a killed server leaks none
             "listen_addresses": "",
             "port": "5432",
             "unix_socket_directories": self.directory,
@@ -191,12 +193,23 @@ class Server(Endpoint):
         self.process = self._spawn(bin_directory() / "postgres", "-D", self.data, *options)
         self.wait_until(lambda: self.execute("SELECT 1"))
 
+    def kill(self) -> None:
+        """End the server and all its processes at once, as if their machine had failed."""
+        kill_postgres(self.data)
+        self.process.wait(TIMEOUT_SECS)
+
+    def promote(self) -> None:
+        """Turn this standby into a primary."""
+        self._run("pg_ctl", "promote")
+
     def _create(self) -> None:
         if self.standby_of:
-            program, *options = "pg_basebackup", "-d", self.standby_of.dsn, "--write-recovery-conf", "--checkpoint=fast"
+            self._run("pg_basebackup", "--no-sync", "-d", self.standby_of.dsn, "--write-recovery-conf", "-c", "fast")
         else:
-            program, *options = "initdb", "-U", SUPERUSER, "-A", "trust", "-E", "UTF8", "--no-locale", "--wal-segsize=4"
-        if self._spawn(bin_directory() / program, "-D", self.data, "--no-sync", *options).wait(TIMEOUT_SECS):
+            self._run("initdb", "--no-sync", "-U", SUPERUSER, "-E", "UTF8", "--no-locale", "--wal-segsize=4")
+
+    def _run(self, program: str, *options: str) -> None:
+        if self._spawn(bin_directory() / program, *options, "-D", self.data).wait(TIMEOUT_SECS):
             raise self._failure(f"could not run {program}")
 
 

@@ -20,6 +20,7 @@ from tests.torture.harness import Harness
 from tests.torture.load import backlog, soak
 from tests.torture.model import sequences
 from tests.torture.native import sanitizers
+from tests.torture.postgres import clock_skew, cuts, patroni, promotion
 from tests.torture.process import forks_and_exits
 from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
@@ -50,6 +51,11 @@ HARNESSES: tuple[Harness, ...] = (
     wakeups.HARNESS,
     backlog.DELAYED,
     shared_frames.HARNESS,
+    promotion.HARNESS,
+    patroni.HARNESS,
+    cuts.DIRECT,
+    cuts.POOLED,
+    clock_skew.HARNESS,
     exhaustion.DESCRIPTORS,
     invalid_paths.HARNESS,
     backoff.HARNESS,

@@ -27,9 +27,9 @@ TOTALS = {
 }
 KNOWN_GAP = "known gap"
 """The prefix of counters for known, unfixed problems. They qualify a pass instead of failing the harness."""
-SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx"}
+SOURCE_SUFFIXES = {".hpp", ".pxd", ".pxi", ".py", ".pyx", ".sql"}
 OUTER_LAYERS = {"__init__.py", "_channel.pyx", "_loop.pyx", "_pool.pyx", "_wire.pyx"}
-OUTER_LAYERS |= {"cli", "client", "server", "shared", "wire", "render", "worker"}
+OUTER_LAYERS |= {"cli", "client", "postgres", "server", "shared", "wire", "render", "worker"}
 """Path components of code that the embedded queue does not depend on."""
 Row = dict[str, Any]
 
@@ -46,7 +46,7 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "why": why,
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
-        "code": source_hash(harness.name in ("server", "failover", "frames")),
+        "code": source_hash(harness.name in ("server", "failover", "frames") or harness.name.startswith("pg-")),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
     with RESULTS_FILE.with_suffix(".lock").open("w") as lock:

@@ -8,6 +8,7 @@ import traceback
 from pathlib import Path
 from tempfile import TemporaryDirectory, gettempdir
 
+from tests.postgres.programs import NotInstalled
 from tests.seed import SEED
 from tests.torture.harness import Harness, Request, Result
 
@@ -41,6 +42,8 @@ def run(
         started = time.perf_counter()
         try:
             result = harness.run(request)
+        except NotInstalled as error:
+            result = Result(0, skipped=str(error))
         except Exception as error:  # noqa: BLE001  # a broken harness must not stop the others
             result = Result(0, failures=(f"the harness raised: {''.join(traceback.format_exception(error))}",))
         return result._replace(seconds=time.perf_counter() - started)

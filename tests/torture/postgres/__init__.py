@@ -1,0 +1,1 @@
+"""Harnesses for the PostgreSQL engine: lost connections, failovers and skewed clocks."""
