@@ -72,7 +72,7 @@ test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/u
 
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
-	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer faketime
+	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 
 # Results are saved and the report is updated after each harness. A harness is skipped if its programs are missing.
@@ -81,7 +81,7 @@ test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newe
 torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd faketime || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd || true
 	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
 
 .venv/.peers: .venv/.installed
@@ -91,8 +91,14 @@ torture: build ## Run the torture tests (over 3 hours) and write their report: m
 .PHONY: bench-peers
 bench-peers: export TELHA_ROCKSDB = bundled
 bench-peers: rocksdb build .venv/.peers ## Compare with other queues (9 minutes): make bench-peers [ARGS=--smoke]
+	@$(SYSTEM) bundled postgresql || true
 	@bench/peers/servers.sh
 	@$(PY) -m bench.peers $(ARGS)
+
+.PHONY: bench-postgres
+bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
+	@$(PY) -m bench.postgres $(ARGS)
 
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
