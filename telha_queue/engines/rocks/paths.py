@@ -15,6 +15,8 @@ LOCK_NAME = "telha.lock"
 """Locked by the owning process. Its presence marks a directory as a queue."""
 SNAPSHOT_NAME = "telha.snapshot"
 """Marks a directory as a snapshot and contains its latest recorded time."""
+COPY_NAME = "telha.unfinished-copy"
+"""The subdirectory that holds an unfinished copy."""
 IGNORED_NAMES = frozenset(
     ("lost+found", ".snapshot", ".snapshots", ".zfs", ".trashcan", ".DS_Store", ".gitignore", ".gitkeep", ".keep")
 )
@@ -61,6 +63,8 @@ def prepare_directory(directory: str, create: bool) -> None:
         if not stat.S_ISDIR(mode):
             raise InvalidPath(f"{directory}: is not a directory")
         names = set(os.listdir(directory)) - IGNORED_NAMES
+        if COPY_NAME in names or os.path.basename(os.path.realpath(directory)) == COPY_NAME:
+            raise InvalidPath(f"{directory}: is an unfinished copy; run the same telha copy command again to finish it")
         # If another process is creating the queue, the listing may miss the lock file but include later files.
         if names and LOCK_NAME not in names and not os.path.lexists(os.path.join(directory, LOCK_NAME)):
             if SNAPSHOT_NAME in names:

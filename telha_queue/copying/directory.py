@@ -1,0 +1,144 @@
+"""A queue directory as the source or the target of a copy."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import ExitStack, closing
+from enum import IntEnum
+from pathlib import Path
+
+from telha_queue._codec import JobRecord, decode_key
+from telha_queue.config import QueueConfig
+from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
+from telha_queue.copying.staging import StagingDirectory, path_errors
+from telha_queue.engines.rocks import RocksEngine
+from telha_queue.engines.rocks.paths import sync, validate_path
+from telha_queue.errors import CorruptionError
+from telha_queue.job import JobState
+from telha_queue.reports import FsckReport
+
+_CONFIG = QueueConfig(durability="os")
+"""Closing the store makes the copy durable."""
+_TOKENS_NAME = "telha.tokens"
+_UNUSED_FEED = (0).to_bytes(8) + (1).to_bytes(8)
+
+
+class Family(IntEnum):
+    """The column families, in the order of ext/storage/column_families.hpp."""
+
+    DEFAULT, JOBS, IDS, IDEMPOTENCY, PAYLOADS, RESULTS, EXPIRIES, DATA, UNIQUE, LINKS, ARCHIVE, CHANGES = range(12)
+
+
+_LOCATIONS = {
+    Section.JOBS: (Family.JOBS, b""),
+    Section.ARCHIVE: (Family.ARCHIVE, b""),
+    Section.PAYLOADS: (Family.PAYLOADS, b""),
+    Section.RESULTS: (Family.RESULTS, b""),
+    Section.IDEMPOTENCY: (Family.IDEMPOTENCY, b""),
+    Section.UNIQUE: (Family.UNIQUE, b""),
+    Section.LINKS: (Family.LINKS, b"\1"),
+    Section.DATA: (Family.DATA, b""),
+    Section.SCOPES: (Family.DEFAULT, b"scope:"),
+    Section.PAUSES: (Family.DEFAULT, b"pause:"),
+    Section.CHANGES: (Family.CHANGES, b""),
+    Section.FEED: (Family.DEFAULT, b"changes"),
+    Section.FLOOR: (Family.DEFAULT, b"floor"),
+}
+"""The column family and key prefix of each section."""
+
+
+class _Reader:
+    def __init__(self, name: str, engine: RocksEngine) -> None:
+        self.name, self._engine = name, engine
+        self._tokens = Path(os.fsdecode(engine.directory()), _TOKENS_NAME)
+
+    def read(self, section: Section) -> Rows:
+        if section is Section.TOKENS:
+            with path_errors(str(self._tokens)):
+                if os.path.lexists(self._tokens):
+                    yield b"", self._tokens.read_bytes()
+            return
+        for key, value in self._scan(*_LOCATIONS[section]):
+            if section is Section.JOBS and (job := JobRecord(key, value)).is_held:
+                yield key, self._engine.find(job.job_id.bytes).value  # applies the settlement log
+            elif section is Section.LINKS:
+                yield key, b""  # drops the settlement log
+            elif section is not Section.FEED or value != _UNUSED_FEED:
+                yield key, value
+
+    def _scan(self, family: Family, prefix: bytes) -> Iterator[Row]:
+        after = b""
+        while rows := self._engine.scan_rows(family, prefix, after, BATCH_ROWS, BATCH_BYTES):
+            for key, value in rows:
+                yield key.removeprefix(prefix), value
+            after = rows[-1][0]
+
+
+class DirectorySource(_Reader):
+    """Implements `Source`."""
+
+    def __init__(self, path: str | os.PathLike[str]) -> None:
+        super().__init__(validate_path(path), RocksEngine.open(path, _CONFIG, create=False))
+
+    def fsck(self) -> FsckReport:
+        return self._engine.fsck(False)
+
+    def last_seen_us(self) -> int:
+        return self._engine.last_seen_us()
+
+    def require_unchanged(self) -> None:
+        """Do nothing, because the directory is locked."""
+
+    def close(self) -> None:
+        self._engine.close()
+
+
+class DirectoryTarget(_Reader):
+    """Implements `Target`."""
+
+    def __init__(self, path: str | os.PathLike[str], restart: bool) -> None:
+        name = validate_path(path)
+        with ExitStack() as stack:
+            self._staging = stack.enter_context(closing(StagingDirectory(name, restart)))
+            super().__init__(name, stack.enter_context(closing(RocksEngine(os.fsencode(self._staging.path), _CONFIG))))
+            self._resources = stack.pop_all()
+
+    def write(self, section: Section, rows: list[Row]) -> None:
+        if section is Section.TOKENS:
+            self._write_tokens(rows[0][1])
+            return
+        family, prefix = _LOCATIONS[section]
+        batch = [(family, prefix + key, value) for key, value in rows]
+        if section in (Section.JOBS, Section.ARCHIVE):
+            batch += _index_rows(rows)
+        self._engine.put_rows(tuple(batch), 0)
+
+    def finish(self, seen_us: int) -> None:
+        self._engine.put_rows((), seen_us)
+        self._engine.reopen()  # flushes the WAL to SST files
+        report = self._engine.fsck(False)
+        if not report.is_clean:
+            findings = ", ".join(kind.value for kind in report.found)
+            raise CorruptionError(f"{self.name}: the copy fails fsck ({findings}); run telha copy with --restart")
+        self._engine.close()
+        self._staging.publish()
+
+    def close(self) -> None:
+        self._resources.close()
+
+    def _write_tokens(self, document: bytes) -> None:
+        temporary = self._tokens.with_name(f"{_TOKENS_NAME}.new")
+        with path_errors(self.name):
+            temporary.touch(0o600)
+            temporary.write_bytes(document)
+            sync(str(temporary))
+            temporary.rename(self._tokens)
+
+
+def _index_rows(jobs: list[Row]) -> Iterator[tuple[Family, bytes, bytes]]:
+    for key, value in jobs:
+        scope, state, priority, created_at, job_id = decode_key(key)
+        yield Family.IDS, job_id, scope + priority.to_bytes(1) + created_at.to_bytes(8)
+        if state <= JobState.LEASED and (expires_at := JobRecord(key, value).expires_at) is not None:
+            yield Family.EXPIRIES, expires_at.to_bytes(8) + job_id, b""
