@@ -10,6 +10,7 @@ URL = re.compile(
     re.IGNORECASE,
 )
 """Rejects a stray @, with which libpq would take part of a password for a host or database name and report it."""
+_INVALID_PORT = re.compile(r":[0-9]*[^0-9,\]][^,\]]*(,|$)")  # probably a password without a host
 _PUBLIC_PARAMETERS = ("host", "port", "dbname", "user", "service", "schema")
 
 
@@ -27,7 +28,7 @@ def may_contain_password(address: object) -> bool:
 def redact(url: str) -> str:
     """Return only the parts of a URL that identify the queue, for messages and logs."""
     parts = URL.fullmatch(url.strip())
-    if parts is None:
+    if parts is None or _INVALID_PORT.search(parts["location"].partition("/")[0]):
         return "postgresql://..."
     user = f"{parts['user']}@" if parts["user"] else ""
     query = "&".join(item for item in (parts["query"] or "").split("&") if item.partition("=")[0] in _PUBLIC_PARAMETERS)

@@ -15,11 +15,12 @@ from telha_queue._facade import token
 from telha_queue.client.greenlets import in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
-from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.database import MIN_POOL_WAIT_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
+from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
-from telha_queue.engines.rules import MAX_INLINE_BYTES
-from telha_queue.errors import JobError, StorageError
+from telha_queue.engines.rules.store import MAX_INLINE_BYTES
+from telha_queue.errors import JobError, ServerUnreachable, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import SCOPE_BYTES, Scope
 
@@ -65,12 +66,12 @@ class AsyncEngine(PostgresEngine):
         return found
 
     def load_payload(self, job_id: bytes) -> bytes:
-        return self._load_blob("payload", job_id)
+        return self._load_off_loop("payload", job_id)
 
     def load_result(self, job_id: bytes) -> bytes:
-        return self._load_blob("result", job_id)
+        return self._load_off_loop("result", job_id)
 
-    def _load_blob(self, attribute: str, job_id: bytes) -> bytes:
+    def _load_off_loop(self, attribute: str, job_id: bytes) -> bytes:
         if self._would_block():
             raise StorageError(
                 f"the {attribute} is larger than {MAX_INLINE_BYTES} bytes and was not read with the job, and "
@@ -105,7 +106,7 @@ class AsyncEngine(PostgresEngine):
         else:
             future = self._executor.submit(work)
         try:
-            return wait(asyncio.wrap_future(future))
+            return wait(self._result_of(future))
         except asyncio.CancelledError:
             if name in _LEASE_METHODS and not future.cancel():
                 with suppress(RuntimeError):  # already closed
@@ -113,6 +114,18 @@ class AsyncEngine(PostgresEngine):
                     self._cleanups.add(cleanup)
                     cleanup.add_done_callback(self._cleanups.discard)
             raise
+
+    async def _result_of(self, future: Future[T]) -> T:
+        """Wait for a call. Waiting for a thread has the same time limit as waiting for a connection."""
+        result = asyncio.wrap_future(future)
+        try:
+            await asyncio.wait([result], timeout=max(self.database.patience_secs, MIN_POOL_WAIT_SECS))
+            if future.cancel():
+                failure = self.database.failure
+                raise ServerUnreachable(failure) if failure else exhausted(self.database.address)
+            return await result
+        finally:
+            result.cancel()
 
     def _release_abandoned(self, lease: Future[Any]) -> None:
         """Release a cancelled caller's jobs, so that other workers need not wait for the leases to expire."""

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Self, TypeVar
 
 from telha_queue import _arguments as check
-from telha_queue._clock import Clock, GuardedClock
+from telha_queue._clock import Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine
@@ -28,7 +28,7 @@ class PostgresQueue(Queue):
         super().__init__(engine, config, clock)
         self.database = engine.database
         if clock is None:
-            self._now_us = GuardedClock(self.database.clock)
+            self._now_us = self.database.clock.guarded
 
     @classmethod
     def connect(

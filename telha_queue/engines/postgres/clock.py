@@ -5,8 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable
 from time import CLOCK_BOOTTIME, clock_gettime_ns
 
+from telha_queue._clock import GuardedClock
+
 TIME_QUERY = "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint"
 _SYNC_INTERVAL_US = 10_000_000
+_MAX_STEP_BACK_US = 2_000_000
 
 
 class DatabaseClock:
@@ -15,6 +18,9 @@ class DatabaseClock:
     def __init__(self) -> None:
         self._offset_us = 0
         self._next_sync_us = 0
+        self.guarded = GuardedClock(self)
+        """This clock for `Queue`. It waits out a small step backwards and follows a large one, because the database
+        rejects calls from the future."""
 
     def __call__(self) -> int:
         return _uptime_us() + self._offset_us
@@ -32,6 +38,8 @@ class DatabaseClock:
         sent_us, database_us, received_us = _uptime_us(), read_us(), _uptime_us()
         self._offset_us = min(max(self._offset_us, database_us - received_us), database_us - sent_us)
         self._next_sync_us = received_us + _SYNC_INTERVAL_US
+        if self.guarded() > self() + _MAX_STEP_BACK_US:
+            GuardedClock.__init__(self.guarded, self)  # in place, because workers and keepers refer to it
 
 
 def _uptime_us() -> int:

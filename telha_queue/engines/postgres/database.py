@@ -31,7 +31,7 @@ MAX_PATIENCE_SECS = 3600
 """Receipts must outlive the retries of a call."""
 MIN_STATEMENT_SECS = 10
 """Time allowed for a statement even if `patience_secs` is less."""
-_MIN_POOL_WAIT_SECS = 0.5
+MIN_POOL_WAIT_SECS = 0.5
 _FIRST_PAUSE_SECS = 0.005
 _MAX_PAUSE_SECS = 0.5
 # The timeout frees the row locks of a client that has stopped.
@@ -121,7 +121,7 @@ class Database:
         while True:
             try:
                 self.require_open()
-                wait_secs = max(deadline - time.monotonic(), _MIN_POOL_WAIT_SECS)
+                wait_secs = max(deadline - time.monotonic(), MIN_POOL_WAIT_SECS)
                 return self._pool.run(attempt, wait_secs, self._thread.is_urgent)
             except JobError as error:
                 if isinstance(error, ServerUnreachable):

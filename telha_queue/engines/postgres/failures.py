@@ -74,7 +74,8 @@ def translate(error: psycopg.Error, name: str) -> JobError:
 
 def connection_error(error: Exception, name: str) -> JobError:
     """Convert the error of a connection attempt."""
-    state = next((state for pattern, state in _CONNECTION_MESSAGES.items() if re.search(pattern, str(error))), "08001")
+    text = re.sub(r"\"[^\"]*\"|'[^']*'", '""', str(error))  # host, user and database names could match by accident
+    state = next((state for pattern, state in _CONNECTION_MESSAGES.items() if re.search(pattern, text)), "08001")
     return _error(state, str(error), name)
 
 

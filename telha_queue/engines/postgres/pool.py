@@ -108,10 +108,7 @@ class Pool:
                 if (is_late or self._waiters[0] is turn) and (slot := self._take(claim, is_urgent)):
                     return slot
                 if is_late:
-                    raise TooBusy(
-                        f"{self._address.name}: the connection pool is exhausted; raise pool_size (now "
-                        f"{self._address.pool_size}) in the URL, or look for a transaction that blocks the queue"
-                    )
+                    raise exhausted(self._address)
                 turn.wait(SIGNAL_CHECK_SECS)
                 turn.clear()
         finally:
@@ -132,3 +129,11 @@ class Pool:
             self._clock.sync(lambda: session.execute(TIME_QUERY)[0][0])
             self.disconnect_idle(_MAX_IDLE_SECS)
         return session
+
+
+def exhausted(address: Address) -> TooBusy:
+    """Return the error for a call that waited too long for a connection."""
+    return TooBusy(
+        f"{address.name}: the connection pool is exhausted; raise pool_size (now {address.pool_size}) in the URL, "
+        "or look for a transaction that blocks the queue"
+    )

@@ -1,0 +1,114 @@
+"""`connect_async` on PostgreSQL."""
+
+import asyncio
+
+import psycopg
+import pytest
+
+from telha_queue import JobSpec, JobState, Scope, connect, connect_async, errors
+from telha_queue.postgres import async_engine
+from tests.conftest import TIMEOUT_SECS
+from tests.postgres.activity import wait_until_blocked
+
+SCOPE = Scope.named("shop")
+LARGE = bytes(5000)
+
+
+@pytest.fixture
+def run(postgres_url):
+    """A decorator that runs a coroutine function with a queue that has one connection."""
+
+    async def main(scenario):
+        async with connect_async(f"{postgres_url}&pool_size=1") as queue:
+            await scenario(queue)
+
+    return lambda scenario: asyncio.run(main(scenario))
+
+
+def test_job_life_cycle(run):
+    @run
+    async def _(queue):
+        async with queue.transaction() as tx:
+            tx.enqueue(SCOPE, "k", LARGE)
+            tx.put("orders", b"1", b"book")
+        assert await queue.data("orders").get(b"1") == b"book"
+        finished = asyncio.create_task(queue.wait(SCOPE, tx.jobs[0].job_id, TIMEOUT_SECS))
+        lease = await queue.lease_next(SCOPE, worker_id="w")
+        assert (lease.payload, lease.scope.name) == (LARGE, "shop")
+        await queue.keeper().hold([lease])
+        await queue.extend_many([lease], atomic=True)
+        await queue.complete(lease, result=LARGE)
+        assert (await finished).result == LARGE
+        [listed] = await queue.list()
+        with pytest.raises(errors.StorageError, match="block the event loop"):
+            _ = listed.result
+
+
+def test_waiters_hold_no_connection_and_end_on_close(run):
+    @run
+    async def _(queue):
+        def lease(kind):
+            return asyncio.create_task(queue.lease_next(SCOPE, kind, worker_id="w", wait_secs=100))
+
+        waiters, unserved = [lease("k") for _ in range(20)], lease("other")
+        await queue.counts()
+        jobs = await queue.enqueue_many(SCOPE, [JobSpec("k")] * 20)
+        assert {job.job_id for job in await asyncio.gather(*waiters)} == {job.job_id for job in jobs}
+        await queue.close()
+        for call in unserved, queue.counts():
+            with pytest.raises(errors.StoreClosed):
+                await call
+
+
+def test_blocked_lease_exhausts_the_pool_and_is_released_on_cancel(
+    run, postgres, postgres_url, postgres_schema, monkeypatch
+):
+    @run
+    async def _(queue):
+        await queue.enqueue(SCOPE, "k")
+        with postgres.connect(autocommit=False) as other, monkeypatch.context() as patch:
+            other.execute(f"LOCK {postgres_schema}.job")
+            lease = asyncio.create_task(queue.lease_next(SCOPE, worker_id="w"))
+            await asyncio.to_thread(wait_until_blocked, postgres)
+            patch.setattr(async_engine, "MIN_POOL_WAIT_SECS", 0)
+            patch.setattr(queue._blocking.database, "patience_secs", 0)
+            with pytest.raises(errors.TooBusy, match="pool is exhausted"):
+                await queue.enqueue(SCOPE, "k")
+            lease.cancel()
+            with pytest.raises(asyncio.CancelledError):
+                await lease
+
+    with connect(postgres_url) as queue:
+        assert [(job.state, job.attempts, job.lease_generation) for job in queue.list()] == [(JobState.PENDING, 0, 1)]
+
+
+def test_application_transactions(run, postgres):
+    from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
+
+    @run
+    async def _(queue):
+        engine, kept = create_async_engine(postgres.dsn.replace(":", "+psycopg:", 1)), []
+        for source in await psycopg.AsyncConnection.connect(postgres.dsn), AsyncSession(engine), engine.connect():
+            async with source:
+                await queue.using(source).enqueue(SCOPE, "dropped")
+                await source.rollback()
+                kept.append(await queue.using(source).enqueue(SCOPE, "kept"))
+                await source.commit()
+        await engine.dispose()
+        assert await queue.list() == kept
+
+
+def test_cancelled_enqueue_leaves_the_transaction_usable(run, postgres):
+    @run
+    async def _(queue):
+        open_connection = psycopg.AsyncConnection.connect
+        async with await open_connection(postgres.dsn) as first, await open_connection(postgres.dsn) as second:
+            await queue.using(first).enqueue(SCOPE, "k", idempotency_key="a")
+            kept = await queue.using(second).enqueue(SCOPE, "k")
+            blocked = asyncio.create_task(queue.using(second).enqueue(SCOPE, "k", idempotency_key="a"))
+            await asyncio.to_thread(wait_until_blocked, postgres)
+            blocked.cancel()
+            with pytest.raises(asyncio.CancelledError):
+                await blocked
+            await first.rollback()
+        assert await queue.list() == [kept]

@@ -1,0 +1,62 @@
+"""Wakeups between queues that share a schema."""
+
+import threading
+
+import pytest
+
+from telha_queue import Scope, connect
+from telha_queue.engines.postgres import notifications
+from tests.conftest import TIMEOUT_SECS
+from tests.postgres.activity import disconnect
+
+SCOPE = Scope.named("shop")
+TIMEOUT_US = TIMEOUT_SECS * 1_000_000
+
+
+@pytest.fixture(autouse=True)
+def no_polling(monkeypatch):
+    monkeypatch.setattr(notifications, "POLL_SECS", 3600)
+    monkeypatch.setattr(notifications, "_RECONNECT_SECS", 0.01)
+
+
+def assert_woken(queue, action=lambda: None, topic=notifications.READY):
+    """Check that `action` ends a wait. A queue's first wait ends once it is listening."""
+    ticket = queue._engine._ticket(topic)
+    action()
+    queue._engine._wait_for_event(topic, ticket, TIMEOUT_US)
+    assert queue._engine._ticket(topic) != ticket
+
+
+def enqueue_and_close(url):
+    with connect(url) as producer:
+        producer.enqueue(SCOPE, "k")
+
+
+def test_writes_wake_another_queue_and_closing_leaves_no_thread(postgres, postgres_url):
+    threads = set(threading.enumerate())
+    with connect(postgres_url) as queue, connect(postgres_url) as other:
+        assert_woken(queue, topic=notifications.FINISHED)
+        assert_woken(queue, lambda: enqueue_and_close(postgres_url))
+        assert_woken(queue, lambda: other.complete(other.lease_next(SCOPE, worker_id="w")), notifications.FINISHED)
+        assert_woken(queue, lambda: disconnect(postgres, "query LIKE 'LISTEN%'"))
+        assert_woken(queue, lambda: other.enqueue(SCOPE, "k"))
+    postgres.wait_until(lambda: set(threading.enumerate()) <= threads)
+
+
+@pytest.mark.parametrize("notify", [False, True])
+def test_application_commit_is_found_by_polling_or_notification(postgres, postgres_url, monkeypatch, notify):
+    with connect(postgres_url) as queue, postgres.connect(autocommit=False) as connection:
+        assert_woken(queue)
+        if not notify:
+            monkeypatch.setattr(notifications, "POLL_SECS", 0.01)
+            queue.wake()
+        queue.using(connection, notify=notify).enqueue(SCOPE, "k")
+        assert_woken(queue, connection.commit)
+
+
+@pytest.mark.matrix
+def test_listener_can_bypass_a_pooler(postgres, pgbouncer, postgres_schema):
+    url = pgbouncer.url(schema=postgres_schema, listen_host=postgres.directory)
+    with connect(url) as queue:
+        assert_woken(queue)
+        assert_woken(queue, lambda: enqueue_and_close(url))
