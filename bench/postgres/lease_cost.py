@@ -48,7 +48,7 @@ def backlog(options: Options) -> Iterator[Measurement]:
 
 
 def snapshot(options: Options) -> Iterator[Measurement]:
-    """Lease while an open transaction prevents the removal of dead row versions."""
+    """Lease while an open transaction prevents the removal of dead row versions, and compare with a new queue."""
     n = options.size(60_000, 20_000)
     with (
         Server(SETTINGS, parent=options.folder) as server,
@@ -62,7 +62,6 @@ def snapshot(options: Options) -> Iterator[Measurement]:
         reader.execute("SELECT 1")
         for _ in range(n // BATCH):
             _time_lease(subject, BATCH)
-            _time_lease(base, BATCH)
         yield from _compare(f"under a snapshot held for {n:,} jobs", subject, base, options)
 
 
