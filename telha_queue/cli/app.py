@@ -85,6 +85,11 @@ class RootGroup(LazyGroup):
             sys.stdout.flush()
         except exits.CommandError as error:
             raise _report(str(error), error.exit_code) from None
+        except click.UsageError as error:
+            if "://" in error.message:
+                advice = "\nPass a PostgreSQL URL with --server." if "argument (postgres" in error.message else ""
+                error.message = exits.hide_passwords(error.message) + advice  # type: ignore[misc, unused-ignore]
+            raise
         except JobError as error:
             raise _report(_explain(error), exits.code_of(error)) from None
         except KeyboardInterrupt:
@@ -159,6 +164,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "resume": "telha_queue.cli.pauses:resume",
         "paused": "telha_queue.cli.pauses:paused",
         "info": "telha_queue.cli.info:info",
+        "migrate": "telha_queue.cli.migrate:migrate",
         "recover": "telha_queue.cli.recover:recover",
         "fsck": "telha_queue.cli.fsck:fsck",
         "snapshot": "telha_queue.cli.snapshots:snapshot",
@@ -172,7 +178,8 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
 def telha() -> None:
     """Inspect and operate a job queue.
 
-    Most commands accept --path DIR (or TELHA_QUEUE_PATH) and --json.
+    Most commands accept --path DIR (or TELHA_QUEUE_PATH) and --json. For a queue on PostgreSQL, pass its URL with
+    --server (or TELHA_SERVER).
 
     \b
     Exit codes:

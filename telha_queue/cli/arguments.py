@@ -10,6 +10,7 @@ from typing import TypeVar
 
 import click
 
+from telha_queue._postgres_url import is_postgres_url
 from telha_queue._text import DURATION_EXAMPLES, parse_duration, unquote
 from telha_queue.cli.exits import CommandError, print_error
 from telha_queue.errors import InvalidArgument
@@ -85,6 +86,8 @@ def path(text: str) -> str:
     A path that exists as written is never changed, because it may hold jobs.
     """
     cleaned = os.path.expanduser(unquote(text))
+    if is_postgres_url(cleaned):  # not quoted in the error, since it may contain a password
+        raise click.BadParameter("expected a directory; pass a PostgreSQL URL with --server or TELHA_SERVER")
     if os.path.lexists(text):
         if cleaned != text:
             print_error(f"warning: using {text!r}, which exists and is not the same as {cleaned!r}")

@@ -1,4 +1,4 @@
-"""Resolve --path and --server, and open the queue in its directory or through a server."""
+"""Resolve --path and --server, and open the queue in its directory, on PostgreSQL or through a server."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, ExitStack, contextmanager
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
+from telha_queue._postgres_url import is_postgres_url
 from telha_queue._text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
@@ -27,9 +28,10 @@ SERVER_VARIABLE = "TELHA_SERVER"
 TOKEN_VARIABLE = "TELHA_TOKEN"
 TLS_CA_VARIABLE = "TELHA_TLS_CA"
 SERVER_KEY = "telha_queue.cli.server"  # holds the --server value in click's Context.meta
+CLOCK_KEY = "telha_queue.cli.clock"  # likewise, the clock of a queue on PostgreSQL
 
 _SOCKET_NAME = "telha.sock"  # the server's default socket, in the queue directory
-_SERVER_TIMEOUT_SECS = 5.0  # short, so that interactive commands fail quickly
+SERVER_TIMEOUT_SECS = 5.0  # short, so that interactive commands fail quickly
 _LEGACY_SST_NAME = re.compile(r"(/[0-9]{6,})\.ldb(?=:)")
 """RocksDB reports a missing SST file under the last name that it tried, which has LevelDB's .ldb suffix."""
 
@@ -46,6 +48,11 @@ def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextMa
 
 @contextmanager
 def _open(path: str | None, create: bool, use: Literal["brief", "lasting", "worker"]) -> Iterator[Queue]:
+    if (url := database_url()) is not None:
+        with _open_database(url, create, use) as queue:
+            click.get_current_context().meta[CLOCK_KEY] = queue._now_us
+            yield queue
+        return
     server = required_server(path)
     if server is None:
         from telha_queue.cli import sharing
@@ -61,6 +68,30 @@ def _open(path: str | None, create: bool, use: Literal["brief", "lasting", "work
                 return
     with _await_server(server) if use == "worker" else _connect(server) as queue:
         yield queue
+
+
+def database_url() -> str | None:
+    """Return the PostgreSQL URL that --server or its variable selects, or None."""
+    server = _configured_server()
+    return server if is_postgres_url(server) else None
+
+
+def _open_database(url: str, create: bool, use: str) -> Queue:
+    """Connect to PostgreSQL. A long-running command keeps the default patience, which outlasts a failover."""
+    from telha_queue import connect
+
+    log = logging.getLogger("telha_queue.cli")
+    if use != "brief" and environment_value(TOKEN_VARIABLE):
+        log.warning("%s does not apply, because --server is a PostgreSQL URL", TOKEN_VARIABLE)
+    options: dict[str, Any] = {"patience_secs": SERVER_TIMEOUT_SECS} if use == "brief" else {}
+    while True:
+        try:
+            return connect(url, create=create, **options)
+        except ServerUnreachable as error:
+            if use != "worker":
+                raise
+            log.warning("waiting for the database: %s", error)
+            time.sleep(1)
 
 
 def _server_for_token(path: str, *, warns: bool) -> str | None:
@@ -135,7 +166,10 @@ def _configured_server() -> str | None:
     if has_path_flag and has_server_flag:
         raise CommandError("pass --path or --server, not both")
     if not has_path_flag and ctx.meta.get(SERVER_KEY):  # --path overrides $TELHA_SERVER
-        return str(ctx.meta[SERVER_KEY])
+        server = str(ctx.meta[SERVER_KEY])
+        if not is_postgres_url(server) and re.match(r"(?!unix)[\w+]+://.*@|.*\bpassword=", server):
+            raise CommandError("only a URL that starts with postgresql:// can contain a user or password")
+        return server
     return None
 
 
@@ -183,7 +217,7 @@ def _connect(server: str) -> Queue:
     tls = unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
     token = environment_value(TOKEN_VARIABLE)
     try:
-        return connect(server, token=token, tls=tls, patience_secs=_SERVER_TIMEOUT_SECS)
+        return connect(server, token=token, tls=tls, patience_secs=SERVER_TIMEOUT_SECS)
     except Unauthenticated as error:
         message = f"{error}; check {TOKEN_VARIABLE}"
         if not token:
@@ -194,7 +228,7 @@ def _connect(server: str) -> Queue:
 def _await_server(server: str) -> Queue:
     """Connect, retrying after each timeout. The client logs why it is waiting."""
     while True:
-        deadline = time.monotonic() + _SERVER_TIMEOUT_SECS
+        deadline = time.monotonic() + SERVER_TIMEOUT_SECS
         try:
             return _connect(server)
         except ServerUnreachable:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import click
 
 from telha_queue.errors import (
@@ -48,7 +50,12 @@ class CommandError(Exception):
 
 def print_error(message: str) -> None:
     """Print one line to stderr, with control characters escaped."""
-    click.echo(f"telha: {printable(message)}", err=True)
+    click.echo(f"telha: {printable(hide_passwords(message))}", err=True)
+
+
+def hide_passwords(message: str) -> str:
+    """Mask the password of any URL, since an error may quote a URL that was passed in the wrong place."""
+    return re.sub(r"(://[^\s:/@]*:)\S*(?=@)|(\bpassword=)[^&\s]*", r"\1\2***", message)
 
 
 def warn_empty_scope(scope: Scope) -> None:

@@ -13,7 +13,7 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import arguments, exits
-from telha_queue.cli.connection import is_remote, open_queue
+from telha_queue.cli.connection import database_url, is_remote, open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
@@ -110,7 +110,7 @@ def _is_in_use(queue: Queue, path: str | None) -> bool:
     """Return whether a server, a worker or a program has the queue open, and so could finish a job."""
     from telha_queue.shared import launch
 
-    if is_remote(queue) or path is None or launch.is_in_use(path):
+    if is_remote(queue) or database_url() or path is None or launch.is_in_use(path):
         return True
     owner = launch.describe(path)
     return owner is not None and owner.role == "server"

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 
 import click
 
+from telha_queue._postgres_url import is_postgres_url, redact
 from telha_queue.cli.connection import SERVER_KEY
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
@@ -34,6 +35,8 @@ def _explicit_options(include: Callable[[str], bool]) -> Iterator[str]:
         if not isinstance(option, click.Option) or not is_explicit or not include(name):
             continue
         value = ctx.meta[SERVER_KEY] if name == "server" else ctx.params[name]
+        if name == "server" and is_postgres_url(value):
+            value = redact(value)
         for item in value if isinstance(value, tuple) else (value,):
             yield option.opts[0]
             if item is not True:

@@ -10,6 +10,7 @@ from typing import Any, TypeVar
 
 import click
 
+from telha_queue._postgres_url import is_postgres_url
 from telha_queue._text import environment_value
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
@@ -48,9 +49,15 @@ def _save_server(ctx: click.Context, param: click.Parameter, value: str | None) 
     ctx.meta[SERVER_KEY] = _inherit(ctx, param, value)
 
 
-def _reject_server(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
-    if _inherit(ctx, param, value):
-        raise directory_required("--server")
+def _save_database(ctx: click.Context, param: click.Parameter, value: str | None) -> None:
+    """Accept only a PostgreSQL URL. Another address in the environment is meant for other commands."""
+    value = _inherit(ctx, param, value)
+    if is_postgres_url(value):
+        ctx.meta[SERVER_KEY] = value
+    elif value and ctx.get_parameter_source("server") is click.core.ParameterSource.COMMANDLINE:
+        if any(other.name == "path" for other in ctx.command.params):
+            raise directory_required("--server")
+        raise click.BadParameter("expected a URL that starts with postgresql://")
 
 
 def _current_user() -> str:
@@ -75,7 +82,16 @@ server_option = click.option(
     envvar=SERVER_VARIABLE,
     callback=_save_server,
     expose_value=False,  # open_queue() reads it from the context
-    help=f"Server to use instead of a directory: unix:PATH or HOST:PORT (or ${SERVER_VARIABLE}).",
+    help=f"Server to use instead of a directory: unix:PATH, HOST:PORT or postgresql://... (or ${SERVER_VARIABLE}).",
+)
+database_option = click.option(
+    "--server",
+    metavar="URL",
+    cls=EnvironmentOption,
+    envvar=SERVER_VARIABLE,
+    callback=_save_database,
+    expose_value=False,  # database_url() reads it from the context
+    help=f"The postgresql:// URL of a queue on PostgreSQL (or ${SERVER_VARIABLE}).",
 )
 json_option = click.option("--json", "as_json", is_flag=True, callback=_inherit, help="Print JSON.")
 create_option = click.option("--create", is_flag=True, help="Create the queue if it does not exist.")
@@ -97,15 +113,14 @@ def queue_options(command: Command) -> Command:
     return path_option(server_option(json_option(command)))
 
 
-def directory_option(command: Command) -> Command:
-    """Add --path to a command that cannot use a server. A hidden --server option fails with an explanation."""
-    server = click.option("--server", callback=_reject_server, expose_value=False, hidden=True)
-    return path_option(server(command))
+def storage_option(command: Command) -> Command:
+    """Add --path and --server to a command that needs the storage itself, and cannot use telha serve."""
+    return path_option(database_option(command))
 
 
-def directory_options(command: Command) -> Command:
-    """Add `directory_option` and --json."""
-    return directory_option(json_option(command))
+def storage_options(command: Command) -> Command:
+    """Add `storage_option` and --json."""
+    return storage_option(json_option(command))
 
 
 def group_options(group: Command) -> Command:

@@ -1,24 +1,31 @@
-"""`telha recover`: point-in-time recovery of a corrupt queue."""
+"""`telha recover`: point-in-time recovery of a corrupt directory, or fencing of a restored database."""
 
 from __future__ import annotations
 
 import json
+from typing import Any, cast
 
 import click
 
-from telha_queue.cli.connection import explain_open_errors, require_path
-from telha_queue.cli.options import directory_options
+from telha_queue.cli.connection import database_url, explain_open_errors, open_queue, require_path
+from telha_queue.cli.options import storage_options
 from telha_queue.queue import Queue
-from telha_queue.render.text import printable
+from telha_queue.render.text import plural, printable
 
 
 @click.command()
-@directory_options
+@storage_options
 def recover(path: str | None, as_json: bool) -> None:
     """Recover what is readable from a corrupt queue and report what was lost.
 
     The loss becomes permanent, so copy the directory first.
+
+    On PostgreSQL, run this after a restore or a failover that lost writes. Leased jobs return to pending, and the queue
+    rejects all earlier leases and change feed positions.
     """
+    if database_url() is not None:
+        _recover_database(as_json)
+        return
     path = require_path(path)
     with explain_open_errors(path, is_recovering=True):
         queue = Queue.open(path, create=False, recover="point_in_time")
@@ -31,3 +38,14 @@ def recover(path: str | None, as_json: bool) -> None:
         return
     for sentence in damage or ["nothing is missing"]:
         click.echo(printable(sentence))
+
+
+def _recover_database(as_json: bool) -> None:
+    with open_queue(None) as queue:
+        from telha_queue.postgres import fence_lost_writes
+
+        floor, ended = fence_lost_writes(cast(Any, queue._engine), queue.now_us())
+    if as_json:
+        click.echo(json.dumps({"leases_ended": ended, "generation_floor": floor}))
+    else:
+        click.echo(f"{plural(ended, 'lease')} ended; leases start at generation {floor}")

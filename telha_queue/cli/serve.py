@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import explain_open_errors, require_path, server_at
+from telha_queue.cli.connection import database_url, explain_open_errors, open_queue, require_path, server_at
 from telha_queue.cli.exits import LOCKED, CommandError
-from telha_queue.cli.options import configure_logging, create_option, log_option, path_option
+from telha_queue.cli.options import configure_logging, create_option, log_option, storage_option
 from telha_queue.errors import StoreLocked
 
 if TYPE_CHECKING:
@@ -22,7 +22,7 @@ NO_ADDRESS = "none"
 
 
 @click.command()
-@path_option
+@storage_option
 @create_option
 @click.option(
     "--grpc",
@@ -57,6 +57,8 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
 
     Workers and programs that share the directory keep running when the server starts and when it stops.
 
+    Several servers can serve one queue on PostgreSQL. They have no default socket, so gRPC requires --grpc.
+
     An address reachable from other machines requires a TLS certificate and a token.
     """
     from telha_queue.server.serve import Server, import_listeners
@@ -68,14 +70,17 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
     overrides: dict[str, Any] = {name: value for name, value in options.items() if value is not None}
     if overrides.get("http") == NO_ADDRESS:
         overrides["http"] = None
-    default_addresses = () if NO_ADDRESS in grpc_addresses else (DEFAULT_GRPC,)
+    directory = None if database_url() else require_path(path)
+    if directory is None and "snapshots_dir" in overrides:
+        raise CommandError("--snapshots does not apply to PostgreSQL; back up with pg_dump or pg_basebackup")
+    default_addresses = () if directory is None or NO_ADDRESS in grpc_addresses else (DEFAULT_GRPC,)
     overrides["grpc"] = tuple(
         dict.fromkeys((*default_addresses, *(item for item in grpc_addresses if item != NO_ADDRESS)))
     )
-    path, settings = require_path(path), ServerSettings(**overrides)
+    settings = ServerSettings(**overrides)
     import_listeners(settings)  # slow, and clients wait from the takeover until the server has started
-    with _open(path, create) as queue:
-        server = Server(queue, path, settings)
+    with open_queue(None, create=create, is_brief=False) if directory is None else _open(directory, create) as queue:
+        server = Server(queue, directory, settings)
         for signum in (signal.SIGINT, signal.SIGTERM):
             signal.signal(signum, lambda *_: server.stop())
         with server:

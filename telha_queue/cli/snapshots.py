@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import click
 
 from telha_queue.cli import arguments
-from telha_queue.cli.connection import open_queue, positional_path, required_server, served_queue
+from telha_queue.cli.connection import database_url, open_queue, positional_path, required_server, served_queue
 from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import json_option, queue_options
 from telha_queue.render.text import plural, size, timestamp
@@ -34,7 +34,7 @@ def snapshot(path: str | None, as_json: bool, locations: tuple[str, ...]) -> Non
     if source and (server := required_server(positional_path(source[0]))) is not None:
         command = shlex.join(["telha", "snapshot", os.path.basename(name), "--server", server])
         raise CommandError(f"a server has {source[0]} open; to snapshot through it: {command}", LOCKED)
-    with open_queue(source[0]) if source else _connect(path, name) as queue:
+    with open_queue(source[0] if source else path) if source or database_url() else _connect(path, name) as queue:
         report = queue.snapshot(name)
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple
 
 import click
 
+from telha_queue.cli.connection import CLOCK_KEY
 from telha_queue.render.text import printable
 
 if TYPE_CHECKING:
@@ -58,8 +59,10 @@ class Table(NamedTuple):
 
 
 def now_us() -> int:
-    """Return the wall-clock time from which displayed ages are computed."""
-    return time.time_ns() // 1000
+    """Return the time from which displayed ages are computed: the database's, if any, or else the wall clock's."""
+    ctx = click.get_current_context(silent=True)
+    clock = None if ctx is None else ctx.meta.get(CLOCK_KEY)
+    return time.time_ns() // 1000 if clock is None else int(clock())
 
 
 def on_terminal() -> bool:

@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 import click
 
 from telha_queue.cli import arguments, tables
-from telha_queue.cli.connection import require_path
+from telha_queue.cli.connection import database_url, open_queue, require_path
 from telha_queue.cli.exits import REJECTED, CommandError
-from telha_queue.cli.options import directory_option, directory_options
+from telha_queue.cli.options import storage_option, storage_options
 from telha_queue.render.text import timestamp
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 @click.command()
-@directory_options
+@storage_options
 @click.argument("name")
 @click.option(
     "--scope", "scopes", metavar="SCOPE", type=arguments.scope, multiple=True, help="Scope to grant; repeatable."
@@ -52,7 +52,7 @@ def create(
     """
     if bool(scopes) == all_scopes:
         raise CommandError("pass either --all-scopes or at least one --scope")
-    tokens = Tokens(require_path(path))
+    tokens = _open_tokens(path)
     is_first = not tokens.is_enabled
     token = tokens.create(name, None if all_scopes else scopes, map(Permission, permissions), expires_secs=expires_secs)
     if is_first:
@@ -61,10 +61,10 @@ def create(
 
 
 @click.command("list")
-@directory_options
+@storage_options
 def list_tokens(path: str | None, as_json: bool) -> None:
     """List tokens with their permissions and scopes."""
-    tokens = Tokens(require_path(path)).read_all()
+    tokens = _open_tokens(path).read_all()
     if as_json:
         click.echo(json.dumps({"tokens": [_as_json(token) for token in tokens]}))
     elif tokens:
@@ -77,13 +77,19 @@ def list_tokens(path: str | None, as_json: bool) -> None:
 
 
 @click.command()
-@directory_option
+@storage_option
 @click.argument("name")
 def revoke(path: str | None, name: str) -> None:
     """Revoke the token called NAME, effective from the next request."""
-    if not Tokens(require_path(path)).revoke(name):
+    if not _open_tokens(path).revoke(name):
         raise CommandError(f"there is no token {name!r}", REJECTED)
     click.echo(f"revoked: {name}")
+
+
+def _open_tokens(path: str | None) -> Tokens:
+    if database_url() is None:
+        return Tokens(require_path(path))
+    return Tokens(click.get_current_context().with_resource(open_queue(path)))
 
 
 def _expiry(token: Token) -> str:

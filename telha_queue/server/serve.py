@@ -50,14 +50,20 @@ class Server:
     If the queue was opened exclusively, the server also admits processes that open it with `shared=True`.
     """
 
-    def __init__(self, queue: Queue, directory: str | os.PathLike[str], settings: ServerSettings | None = None) -> None:
-        """Create the listeners for a queue that is open in `directory`. Raises ConfigError."""
+    def __init__(
+        self, queue: Queue, directory: str | os.PathLike[str] | None = None, settings: ServerSettings | None = None
+    ) -> None:
+        """Create the listeners for a queue that is open in `directory`. Raises ConfigError.
+
+        A queue on PostgreSQL needs no directory: its tokens are in the database, and socket paths are then relative to
+        the working directory. Several servers can serve it at once.
+        """
         reserve_standard_descriptors()
         self._queue = queue
         self._settings = _with_effective_limits(settings if settings is not None else ServerSettings(), queue)
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
         self._exit_stack = ExitStack()
-        self.listeners = _create_listeners(queue, os.fspath(directory), self._settings)
+        self.listeners = _create_listeners(queue, None if directory is None else os.fspath(directory), self._settings)
         self.doors = self.listeners  # the name in release 0.1.0
         """The listeners: one per gRPC address, followed by the HTTP listener."""
 
@@ -138,10 +144,13 @@ def _with_effective_limits(settings: ServerSettings, queue: Queue) -> ServerSett
     )
 
 
-def _create_listeners(queue: Queue, directory: str, settings: ServerSettings) -> Sequence[Listener]:
+def _create_listeners(queue: Queue, directory: str | None, settings: ServerSettings) -> Sequence[Listener]:
     """Create the configured listeners. Their optional dependencies are imported only if needed."""
-    tokens = Tokens(directory)
-    sessions = SessionFactory(queue, tokens, Snapshots(directory, settings.snapshots_dir))
+    if directory is None or hasattr(queue._engine, "database"):
+        tokens, snapshots, directory = Tokens(queue), None, directory or os.curdir
+    else:
+        tokens, snapshots = Tokens(directory), Snapshots(directory, settings.snapshots_dir)
+    sessions = SessionFactory(queue, tokens, snapshots)
     grpc_addresses = _grpc_addresses(settings)
     listeners: list[Listener] = []
     try:

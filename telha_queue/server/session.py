@@ -241,6 +241,8 @@ class Session(Operations):
     def snapshot(self, name: str) -> SnapshotReport:  # type: ignore[override]
         """Create a named snapshot in the server's snapshot directory."""
         self.principal.require_scope(None)
+        if hasattr(self._target._engine, "database"):
+            return self._target.snapshot(name)  # raises the engine's advice, without creating a directory
         if self._snapshots is None:
             raise UnsupportedByEngine("this server has no snapshot directory")
         return self._snapshots.take(self._target, name)
@@ -267,6 +269,12 @@ class Session(Operations):
         """Read application data in key order. Requires all scopes."""
         self.principal.check(Permission.READ, None)
         return self._target.data(family).scan(prefix, **page)
+
+    def xmin_age(self) -> int | None:
+        """Return the age in transactions of PostgreSQL's oldest snapshot, or None. Requires all scopes."""
+        self.principal.check(Permission.READ, None)
+        read = getattr(self._target._engine, "xmin_age", None)
+        return None if read is None else int(read())
 
     def _find(self, job_id: UUID) -> JobRecord:
         """Search only the caller's scopes, so that another tenant's job is never read."""
@@ -310,9 +318,9 @@ class SessionTransaction:
 class SessionFactory:
     """Authenticates callers and opens their sessions."""
 
-    def __init__(self, queue: Queue, tokens: Tokens, snapshots: Snapshots) -> None:
+    def __init__(self, queue: Queue, tokens: Tokens, snapshots: Snapshots | None) -> None:
         self._queue = queue
-        self._tokens = tokens
+        self.tokens = tokens
         self._snapshots = snapshots
         self._wakeups = WakeupQueue(queue)
         self.throughput = ThroughputCounter()
@@ -333,8 +341,8 @@ class SessionFactory:
         A caller without a token counts as the owner on a Unix socket, and on loopback until the first token is created.
         """
         if token is not None:
-            principal = self._tokens.principal(token)
-        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self._tokens.is_enabled):
+            principal = self.tokens.principal(token)
+        elif exposure is Exposure.OWNER or (exposure is Exposure.MACHINE and not self.tokens.is_enabled):
             principal = OWNER
         else:
             raise Unauthenticated(

@@ -1,14 +1,15 @@
 """Monotonic counters of completed jobs and failed attempts since the server started.
 
 Throughput cannot be derived from job counts, because finished jobs are archived and purged. The counters wrap the
-engine, so they cover both remote clients and workers in the server's own process.
+engine, so they cover both remote clients and workers in the server's own process. On PostgreSQL, workers can bypass the
+server, so the engine keeps the counters instead; they start when the queue is created.
 """
 
 from __future__ import annotations
 
 import threading
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from telha_queue.job import JobRecord
@@ -38,11 +39,14 @@ class ThroughputCounter:
         self._lock = threading.Lock()
         self._completed: Counter[bytes | None] = Counter()  # by scope key; None is the total
         self._failed: Counter[bytes | None] = Counter()
+        self._read_stored: Callable[[bytes | None], tuple[int, int]] | None = None
 
     def watch(self, queue: Queue) -> None:
         """Start counting on `queue`, replacing any counter attached earlier."""
         engine: Any = queue._engine
-        if isinstance(engine, _CountingEngine):
+        if hasattr(engine, "throughput"):
+            self._read_stored = engine.throughput
+        elif isinstance(engine, _CountingEngine):
             engine._throughput = self  # keep the proxy alive: other threads read `queue._engine` without a lock
         else:
             queue._engine = cast(Any, _CountingEngine(engine, self))
@@ -50,6 +54,8 @@ class ThroughputCounter:
     def totals(self, scope: Scope | None) -> Totals:
         """Return the totals for a scope, or for all scopes if it is None."""
         key = None if scope is None else scope.key
+        if self._read_stored is not None:
+            return Totals(*self._read_stored(key))
         with self._lock:
             return Totals(self._completed[key], self._failed[key])
 

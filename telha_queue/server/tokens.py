@@ -1,11 +1,10 @@
-"""Access tokens. The token file maps each token's hash to a principal; the secrets themselves are never stored.
+"""Access tokens. A document maps each token's hash to a principal; the secrets themselves are never stored.
 
-The file is reloaded whenever it changes, so creating or revoking a token takes effect on the next call.
+The document is reloaded whenever it changes, so creating or revoking a token takes effect on the next call.
 """
 
 from __future__ import annotations
 
-import fcntl
 import hashlib
 import hmac
 import json
@@ -14,29 +13,22 @@ import os
 import secrets
 import threading
 import time
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
-from typing import Any, NamedTuple
+from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue import _arguments as check
-from telha_queue._directory import DirectoryHandle
-from telha_queue._process import reserve_standard_descriptors
-from telha_queue.errors import (
-    ConfigError,
-    InvalidArgument,
-    InvalidPath,
-    JobError,
-    StorageError,
-    Unauthenticated,
-    path_error,
-)
+from telha_queue.errors import ConfigError, InvalidArgument, JobError, StorageError, Unauthenticated
 from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
 from telha_queue.server.access import NAME_SEPARATOR, Permission, Principal
+from telha_queue.server.token_storage import FILE_NAME as FILE_NAME
+from telha_queue.server.token_storage import storage_of
+
+if TYPE_CHECKING:
+    from telha_queue.queue import Queue
 
 _log = logging.getLogger(__name__)
-FILE_NAME = "telha.tokens"
 MAX_TOKENS = 1000
 MAX_SCOPES = 64
 """Per token. Limited because a lookup by job id searches each of the token's scopes."""
@@ -68,24 +60,18 @@ class Token(NamedTuple):
 
 
 class Tokens:
-    """The tokens of one queue directory. Safe for concurrent use by threads and processes."""
+    """The tokens of a queue directory, or of a queue on PostgreSQL. Safe for use by several threads and processes."""
 
-    def __init__(self, directory: str | os.PathLike[str]) -> None:
-        self._directory = DirectoryHandle(directory)
-        self._path = self._directory.join(FILE_NAME)
+    def __init__(self, directory: str | os.PathLike[str] | Queue) -> None:
+        self.storage = storage_of(directory)
         self._lock = threading.Lock()
-        self._file_version: tuple[int, int, int] | None = None
+        self._version: object = None
         self._by_id: dict[str, tuple[Token, Principal]] = {}
-
-    @property
-    def _display_path(self) -> str:
-        """The file's path for error messages."""
-        return os.path.join(self._directory.path, FILE_NAME)
 
     @property
     def is_enabled(self) -> bool:
         """Whether a token was ever created. Revoking the last one does not restore anonymous access."""
-        return os.path.lexists(self._path)
+        return self.storage.exists()
 
     def principal(self, text: str) -> Principal:
         """Authenticate a token. Raises Unauthenticated, with the same message for every cause."""
@@ -100,7 +86,7 @@ class Tokens:
 
     def read_all(self) -> list[Token]:
         """Return all tokens, oldest first."""
-        return self._read()
+        return self._parse(self.storage.read())
 
     def create(
         self,
@@ -133,81 +119,56 @@ class Tokens:
         text = f"{_PREFIX}_{token_id}_{secrets.token_urlsafe(_SECRET_BYTES)}"
         digest = hashlib.sha256(text.encode()).hexdigest()
         record = Token(token_id, name, digest, scope_labels, permission_names, now_us, expires_at)
-        with self._edit() as tokens:
+
+        def add(tokens: list[Token]) -> list[Token]:
+            if record in tokens:  # an earlier attempt was stored, but its reply was lost
+                return tokens
             if any(name == token.name or token_id == token.token_id for token in tokens):
                 raise InvalidArgument(f"a token named {name!r} already exists; revoke it or choose another name")
             if len(tokens) >= MAX_TOKENS:
                 raise InvalidArgument(f"the limit of {MAX_TOKENS} tokens is reached: revoke some first")
-            tokens.append(record)
+            return [*tokens, record]
+
+        self._edit(add)
         return text
 
     def revoke(self, name: str) -> bool:
         """Revoke a token by name. Returns whether it existed."""
-        with self._edit() as tokens:
-            remaining = [token for token in tokens if token.name != name]
-            existed = len(remaining) < len(tokens)
-            tokens[:] = remaining
-        return existed
+        return self._edit(lambda tokens: [token for token in tokens if token.name != name])
 
     def _refresh(self) -> None:
-        """Reload the file if it has changed."""
-        try:
-            status = os.stat(self._path)
-        except FileNotFoundError:
-            file_version = None
-        else:
-            file_version = status.st_ino, status.st_mtime_ns, status.st_size
-        if file_version == self._file_version:
+        """Reload the document if it has changed."""
+        version = self.storage.version()
+        if version == self._version:
             return
         with self._lock:
             try:
-                self._by_id = {token.token_id: (token, token.principal) for token in self._read()}
+                self._by_id = {token.token_id: (token, token.principal) for token in self.read_all()}
             except JobError as error:
-                _log.error("cannot load the token file, so all tokens are rejected: %s", error)
-                raise StorageError("the server's token file cannot be read; see the server log") from error
-            self._file_version = file_version
+                _log.error("cannot load the %s, so all tokens are rejected: %s", self.storage.noun, error)
+                raise StorageError(f"the server's {self.storage.noun} cannot be read; see the server log") from error
+            self._version = version
 
-    def _read(self) -> list[Token]:
+    def _parse(self, document: bytes | None) -> list[Token]:
         try:
-            with open(self._path, encoding="utf-8") as file:
-                return [_token_of(entry) for entry in _entries(json.load(file))]
-        except FileNotFoundError:
-            return []
-        except OSError as error:
-            raise path_error(self._display_path, error.errno) from error
+            return [] if document is None else [_token_of(entry) for entry in _entries(json.loads(document.decode()))]
         except (ValueError, TypeError, KeyError, RecursionError) as error:
-            raise ConfigError(f"{self._display_path}: the token file is damaged: {error}") from error
+            raise ConfigError(f"{self.storage.location}: the {self.storage.noun} is damaged: {error}") from error
 
-    @contextmanager
-    def _edit(self) -> Iterator[list[Token]]:
-        """Yield the token list under an exclusive file lock. Changes are durable when the block exits."""
-        if not os.path.lexists(self._directory.join("CURRENT")):
-            raise InvalidPath(f"{self._directory.path}: there is no queue here")
-        directory = os.open(self._directory.join(""), os.O_RDONLY | os.O_DIRECTORY | os.O_CLOEXEC)
-        try:
-            fcntl.flock(directory, fcntl.LOCK_EX)
-            tokens = self._read()
-            before = list(tokens)
-            yield tokens
-            if tokens != before:
-                _replace(self._path, tokens)
-                os.fsync(directory)
-        except OSError as error:
-            raise path_error(self._display_path, error.errno) from error
-        finally:
-            os.close(directory)
+    def _edit(self, change: Callable[[list[Token]], list[Token]]) -> bool:
+        """Replace the token list atomically. Returns whether it changed."""
+        is_changed = False
 
+        def edit(document: bytes | None) -> bytes | None:
+            nonlocal is_changed
+            before = self._parse(document)
+            if (after := change(before)) == before:
+                return None
+            is_changed = True
+            return json.dumps({"version": _VERSION, "tokens": [token._asdict() for token in after]}, indent=1).encode()
 
-def _replace(path: str, tokens: Sequence[Token]) -> None:
-    """Replace the file atomically, by writing a temporary file and renaming it."""
-    temp_path = f"{path}.new"
-    reserve_standard_descriptors()
-    descriptor = os.open(temp_path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC | os.O_NOFOLLOW, 0o600)
-    with open(descriptor, "w", encoding="utf-8") as file:
-        json.dump({"version": _VERSION, "tokens": [token._asdict() for token in tokens]}, file, indent=1)
-        file.flush()
-        os.fsync(file.fileno())
-    os.rename(temp_path, path)
+        self.storage.update(edit)
+        return is_changed
 
 
 def _entries(document: Any) -> list[dict[str, Any]]:

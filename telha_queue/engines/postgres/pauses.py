@@ -29,7 +29,9 @@ class Pauses(Store):
         key = _key(scope, kind)
         rows = self.database.read("SELECT at FROM {schema}.pause WHERE scope = $1 AND kind = $2", key)
         if rows:
-            self.database.write("DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3", (*key, *rows[0]))
+            self.database.write(
+                "DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3", (*key, *rows[0])
+            )
             self.database.notify(ready=True, finished=False)
         return bool(rows)
 

@@ -19,12 +19,6 @@ _COUNTS = """
 _COUNTS_BY_KIND = """
     SELECT kind, state, sum(delta)::bigint FROM {schema}.count_delta WHERE scope = coalesce($1, scope) AND state >= 0
     GROUP BY kind, state HAVING sum(delta) <> 0 ORDER BY kind"""
-_ARCHIVED = """
-    SELECT CASE WHEN count(*) < $1 THEN count(*) ELSE greatest(
-        count(*),
-        pg_stat_get_live_tuples(max(tableoid))
-            - (SELECT coalesce(sum(delta), 0)::bigint FROM {schema}.count_delta WHERE state >= 0)
-    ) END FROM (SELECT tableoid FROM {schema}.job WHERE archived ORDER BY scope LIMIT $1) sample"""
 _XMIN_AGE = """
     SELECT coalesce(max(age(xid)), 0)::bigint FROM (
         SELECT unnest(ARRAY[backend_xmin, backend_xid]) FROM pg_stat_activity
@@ -62,7 +56,9 @@ class Statistics(Store):
 
     def describe(self) -> dict[str, object]:
         """Return the facts that `telha info` shows."""
-        settings = self.database.read("SELECT name, current_setting(name) FROM unnest($1::text[]) name", (_SERVER_SETTINGS,))
+        settings = self.database.read(
+            "SELECT name, current_setting(name) FROM unnest($1::text[]) name", (_SERVER_SETTINGS,)
+        )
         return {
             "url": self.database.name,
             "size_bytes": self._integer(_SIZE, self.database.schema),
@@ -73,7 +69,7 @@ class Statistics(Store):
         }
 
     def archived_estimate(self) -> int:
-        return self._integer(_ARCHIVED, _EXACT_ARCHIVED) or 0
+        return self._integer("SELECT {schema}.estimate_archived_v1($1)", _EXACT_ARCHIVED) or 0
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         return self._integer("SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable
 from typing import Annotated
 
 from fastapi import Depends
+from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
 
 from telha_queue.errors import InvalidArgument, TooBusy, short_repr
@@ -44,11 +45,14 @@ def session_of(request: Request) -> Session:
     return auth.session(request)
 
 
-async def _session(request: Request) -> Session:
+async def authenticate(request: Request) -> Session:
+    """Like `session_of`, but does not block the event loop while a database is unreachable."""
+    if request.app.state.auth.sessions.tokens.storage.is_networked:
+        return await run_in_threadpool(session_of, request)
     return session_of(request)  # Too cheap for the thread pool, where FastAPI runs synchronous dependencies.
 
 
-CurrentSession = Annotated[Session, Depends(_session)]
+CurrentSession = Annotated[Session, Depends(authenticate)]
 """Route parameter type that injects the caller's session."""
 
 

@@ -48,7 +48,7 @@ class QueueCollector:
     """Prometheus collector that reads the queue on each scrape. Metric names and labels are stable.
 
     `telha_queue_jobs{kind, state}`, `telha_queue_oldest_ready_seconds`, `telha_queue_paused`,
-    `telha_queue_ended_total{ending}`.
+    `telha_queue_ended_total{ending}`, and on PostgreSQL `telha_queue_postgres_xmin_age`.
     """
 
     def __init__(self, session: Session) -> None:
@@ -72,8 +72,16 @@ class QueueCollector:
         )
         yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(session.paused()))
         attempts = core.CounterMetricFamily(
-            "telha_queue_ended", "Attempts finished since this server started.", labels=["ending"]
+            "telha_queue_ended",
+            "Attempts finished since this server started or, on PostgreSQL, in all processes.",
+            labels=["ending"],
         )
         for outcome, count in session.throughput.totals(None)._asdict().items():
             attempts.add_metric([outcome], count)
         yield attempts
+        if (xmin_age := session.xmin_age()) is not None:
+            yield core.GaugeMetricFamily(
+                "telha_queue_postgres_xmin_age",
+                "Transactions since the oldest snapshot that keeps vacuum from removing dead rows.",
+                value=xmin_age,
+            )

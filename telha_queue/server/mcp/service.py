@@ -19,7 +19,7 @@ from starlette.types import Receive, Scope, Send
 
 from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
-from telha_queue.server.http.auth import session_of
+from telha_queue.server.http.auth import authenticate, session_of
 from telha_queue.server.mcp.tools import INSTRUCTIONS, Tool, allowed_tools
 from telha_queue.server.session import Session
 
@@ -31,13 +31,16 @@ def make_service(session_of_call: Callable[[Context], Session]) -> Server[Any]:
     """Build an MCP server that looks up the caller's session on every call."""
 
     async def list_tools(context: Context, params: Any) -> types.ListToolsResult:
-        tools = allowed_tools(session_of_call(context).principal)
+        session = await anyio.to_thread.run_sync(session_of_call, context)
+        tools = allowed_tools(session.principal)
         # The list depends on the caller's permissions, so shared caches must not store it.
         return types.ListToolsResult(tools=[_tool_definition(*item) for item in tools.items()], cache_scope="private")
 
     async def call_tool(context: Context, params: types.CallToolRequestParams) -> types.CallToolResult:
         try:
-            result = await anyio.to_thread.run_sync(_run, session_of_call(context), params.name, params.arguments or {})
+            result = await anyio.to_thread.run_sync(
+                lambda: _run(session_of_call(context), params.name, params.arguments or {})
+            )
         except JobError as error:
             text = json.dumps({"error": type(error).__name__, "message": str(error)})
             return types.CallToolResult(content=[types.TextContent(text=text)], is_error=True)
@@ -65,7 +68,7 @@ class McpEndpoint:
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Handle a request. Raises Unauthenticated before parsing the body."""
-        session_of(Request(scope))
+        await authenticate(Request(scope))
         await self._sessions.handle_request(scope, receive, send)
 
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import hashlib
 import hmac
-import secrets
 from collections.abc import Mapping
 from urllib.parse import parse_qsl
 
@@ -30,10 +29,10 @@ async def read_params(request: Request) -> dict[str, str]:
 
 
 class CsrfTokens:
-    """CSRF tokens derived from the sign-in cookie. They are valid until the server restarts."""
+    """CSRF tokens derived from the sign-in cookie and the server's secret."""
 
-    def __init__(self) -> None:
-        self._secret = secrets.token_bytes(32)
+    def __init__(self, secret: bytes) -> None:
+        self._secret = secret
 
     def token_for(self, request: Request) -> str:
         """Return the token to embed in this browser's forms."""

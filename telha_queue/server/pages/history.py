@@ -22,9 +22,9 @@ class Sample(NamedTuple):
 
     at_us: int
     completed: int
-    """Jobs completed since the server started."""
+    """Jobs completed so far."""
     failed: int
-    """Attempts failed since the server started."""
+    """Attempts failed so far."""
     wait_us: int
     """Wait time of the oldest ready job; 0 if no job is ready."""
 

@@ -76,7 +76,7 @@ class Site:
         self._sessions = sessions
         self._workers = [check_address(worker) for worker in workers]
         self.histories = Histories(sessions.open(None, Exposure.OWNER))
-        self._csrf = CsrfTokens()
+        self._csrf = CsrfTokens(sessions.tokens.storage.csrf_secret())
         self._templates = Environment(
             loader=PackageLoader("telha_queue.server.pages"),
             autoescape=True,

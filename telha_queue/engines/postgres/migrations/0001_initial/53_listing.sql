@@ -43,3 +43,13 @@ BEGIN
         RETURN NEXT v_scope;
     END LOOP;
 END $$;
+
+-- The number of archived jobs: exact below `p_exact`, and otherwise estimated from the table statistics.
+CREATE FUNCTION {schema}.estimate_archived_v1(p_exact bigint) RETURNS bigint
+LANGUAGE sql STABLE SET enable_sort = off SET jit = off AS $$
+    SELECT CASE WHEN count(*) < p_exact THEN count(*) ELSE greatest(
+        count(*),
+        pg_stat_get_live_tuples(max(tableoid))
+            - (SELECT coalesce(sum(delta), 0)::bigint FROM {schema}.count_delta WHERE state >= 0)
+    ) END FROM (SELECT tableoid FROM {schema}.job WHERE archived ORDER BY scope LIMIT p_exact) sample
+$$;
