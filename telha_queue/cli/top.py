@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
+from telha_queue._postgres_url import is_postgres_url
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
@@ -49,6 +50,8 @@ def top(
     health addresses (HOST:PORT or unix:PATH, as passed to telha worker --health or Worker(health=...)). Press Ctrl-C
     to exit.
     """
+    if any(map(is_postgres_url, addresses)):
+        raise CommandError("expected the health address of a worker; pass a PostgreSQL URL with --server")
     uses_interval = bool(addresses) or not once
     if uses_interval and not 0.001 <= every_secs <= 86_400:
         raise CommandError(f"--every-secs must be from 1ms to 1d, got {every_secs:g}; pass --once to print once")

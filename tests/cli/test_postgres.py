@@ -16,7 +16,7 @@ ACME = Scope.named("acme")
 MODULE = """
 from telha_queue.worker import periodic, task
 
-@task("shout", process=True)
+@task("shout", process=True, result=True)
 def shout(job):
     return job.payload.upper()
 
@@ -100,7 +100,7 @@ def test_password_is_never_printed(telha, jobs, postgres, postgres_schema):
         (("stats", "--path", url), "--server"),
         (("fsck", url), "--server"),
         (("migrate", url), "--server"),
-        (("top", url), "telha: "),
+        (("top", url), "--server"),
         (("stats", "--server", url.replace("postgresql", "postgress", 1)), "postgresql://"),
         (("stats", "--server", postgres.url(user="stranger", password="hunter2")), "stranger"),
     ]:
