@@ -33,7 +33,7 @@ ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
-MODULES = ("_rocks", "_codec", "_facade", "_loop", "_channel", "_keeper", "_pool", "_wire")
+MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_pool", "_wire")
 ROCKSDB_SCRIPT = "scripts/build-rocksdb.sh"
 PACKAGES_SCRIPT = "scripts/system-packages.sh"
 

@@ -19,11 +19,8 @@ from python.values cimport (
 from record.command cimport APPLIED, COALESCE, CoalescedFields, Command
 from record.record cimport (
     Bytes, RecordView, Row, archived_row_of, decode, is_nil, kOk, kProgressScale, kUnsupportedVersion, matches_key, nil,
-    row_of, text,
+    row_of,
 )
-
-cdef extern from "record/last_move.hpp" namespace "telha::record" nogil:
-    uint64_t last_move(const RecordView& view, Bytes* last_transition) noexcept
 
 cdef enum:
     EVENT_FIELDS = 5
@@ -456,32 +453,6 @@ def decode_record(bytes value not None):
         has_dependents=int_or_none(view.has_dependents),
         extra=read_values(view.extra, view.extra_count),
     )
-
-
-def record_in_scope(bytes scope not None, bytes value not None, source, bint is_new=False):
-    """Return the live JobRecord for an encoded record, deriving its key."""
-    cdef RecordView view
-    cdef char[keys.KEY_BYTES] key
-    require_length("scope", scope, keys.SCOPE_BYTES)
-    _decode(checked_bytes("value", value), &view)
-    keys.encode_key(key, PyBytes_AS_STRING(scope), view.state, view.priority, view.created_at, view.job_id.data)
-    cdef JobRecord job = JobRecord.__new__(JobRecord)
-    job._row = row_of(key, checked_bytes("value", value))
-    job._source = source
-    job._is_new = is_new
-    return job
-
-
-def summarize(JobRecord job not None):
-    """Return (kind in UTF-8, time, transition) without decoding the trail into objects.
-
-    The time is that of the last event other than a heartbeat or archiving, or 0. The transition is the name of the very
-    last event, in UTF-8.
-    """
-    cdef const RecordView* view = job.view()
-    cdef Bytes transition = text("")
-    cdef uint64_t moved_at = last_move(view[0], &transition)
-    return bytes_or_none(view.kind), moved_at, bytes_or_none(transition)
 
 
 # Transitions.

@@ -7,7 +7,7 @@ import pytest
 from telha_queue import JobState
 from telha_queue.engines.postgres import store
 from telha_queue.engines.postgres.lease_cache import LeaseCache
-from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
+from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.write import Write
 from telha_queue.errors import CorruptRecord, LeaseConflict, StorageError
 from tests.postgres.engines import NOW, SCOPE, TTL, enqueue, ids_of, lease, open_engine, token_of
@@ -98,6 +98,16 @@ def test_a_stale_cached_row_is_read_again(engine, postgres_url):
     assert counts(engine) == (1, 0, 1, 1)
 
 
+def test_a_batch_with_one_stale_row_writes_no_other(engine, postgres_url):
+    enqueue(engine, 3)
+    tokens = [token_of(job) for job in lease(engine, 3)]
+    with open_engine(postgres_url) as other:
+        other.release(tokens[1], 0, NOW)
+    with pytest.raises(LeaseConflict):
+        engine.complete_many(tokens, False, True, NOW)
+    assert [engine.find(token.job_id).state.name for token in tokens] == ["LEASED", "PENDING", "LEASED"]
+
+
 def test_a_write_that_loses_a_race_leaves_nothing(engine):
     enqueue(engine)
     row = read_row(engine.database.read(f"SELECT {ROW_COLUMNS} FROM {{schema}}.job")[0], engine)
@@ -152,7 +162,8 @@ def test_writers_fold_counts_and_delete_only_expired_receipts(engine, monkeypatc
 
 
 def test_the_lease_cache_evicts_its_oldest_rows(engine):
-    rows = [Row(job.job_id.bytes, SCOPE, 0, NOW, job) for job in enqueue(engine, 3)]
-    cache = LeaseCache(max_bytes=2500)
+    enqueue(engine, 3)
+    rows = [read_row(values, engine) for values in engine.database.read(f"SELECT {ROW_COLUMNS} FROM {{schema}}.job")]
+    cache = LeaseCache(max_bytes=5000)
     cache.update([rows[0], rows[1], rows[0], rows[2]])
-    assert [cache.get(row.id) for row in rows] == [rows[0], None, rows[2]]
+    assert [cache.rows.get(row.id) for row in rows] == [rows[0], None, rows[2]]

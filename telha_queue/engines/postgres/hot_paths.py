@@ -6,27 +6,26 @@ is based on may be out of date.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+import os
+from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from secrets import randbits
 from typing import cast
 
 from telha_queue._clock import MAX_TIME_US
-from telha_queue._codec import encode_record, make_job_id, record_in_scope, step
-from telha_queue.engines.interface import FailureInfo, JobUpdate, Kinds, LeaseToken, NewJob, Outcomes
+from telha_queue.engines.interface import FailureInfo, Kinds, LeaseToken, NewJob, Outcomes
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules.store import MAX_INLINE_BYTES
-from telha_queue.engines.rules.updates import with_result
+from telha_queue.engines.rules.updates import fenced, with_result
 from telha_queue.errors import JobError, ServerUnreachable
-from telha_queue.job import JobEvent, JobRecord, JobState
-from telha_queue.model.record import RecordFields
+from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.scope import SCOPE_BYTES
 
 _COMPLETE = Command(Operation.COMPLETE)
 _COMPLETE_LATE = Command(Operation.COMPLETE, accept_late=True)
-_PENDING = int(JobState.PENDING)
 
 
 class HotPaths(Leasing, Operations):
@@ -40,30 +39,12 @@ class HotPaths(Leasing, Operations):
             return self.enqueue_with_rules(scope, jobs, atomic, now_us)
         first_us = self._next_created_at(now_us, len(jobs))
         write = Write(min(first_us + len(jobs) - 1, MAX_TIME_US))
-        events = (JobEvent(now_us, "enqueued"),)
-        for reserved_us, job in enumerate(jobs, first_us):
-            created_at = min(reserved_us, MAX_TIME_US)
-            job_id, payload = make_job_id(created_at, self._id_bits(62)), job.payload
-            is_external = len(payload) > MAX_INLINE_BYTES
-            if is_external:
-                write.blobs[job_id, False] = payload
-            fields = RecordFields(
-                job_id,
-                job.kind,
-                None if is_external else payload,
-                job.priority,
-                created_at,
-                _PENDING,
-                not_before=job.not_before,
-                max_attempts=job.max_attempts,
-                events=events,
-                payload_bytes=len(payload),
-                headers=job.headers,
-                expires_at=job.expires_at,
-            )
-            write.insert(record_in_scope(scope, encode_record(fields), self, True))
+        stored = write.insert_new(scope, jobs, self._random_bits(len(jobs)), first_us, now_us, MAX_INLINE_BYTES, self)
+        for job, record in zip(jobs, stored, strict=True):
+            if len(job.payload) > MAX_INLINE_BYTES:
+                write.blobs[record.job_id.bytes, False] = job.payload
         self._commit(write)  # it has no conditions, so it cannot lose a race
-        return [job for _, job in write.stored]
+        return [*stored]
 
     def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.EXTEND, ttl_us=ttl_us), now_us)
@@ -89,9 +70,9 @@ class HotPaths(Leasing, Operations):
         return self._fenced_many(tokens, [_COMPLETE_LATE if accept_late else _COMPLETE] * len(tokens), atomic, now_us)
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
-        write = self._write_from_cache((token,), (_COMPLETE,), now_us, None)
-        if write is not None:
-            claim = Claim(write.stored[0][0].scope, 1, 0, kinds, token.worker_id, ttl_us, now_us)
+        write = Write(now_us)
+        if jobs := write.update_leased(self._leases.rows, (token,), (_COMPLETE,), now_us, self._policy):
+            claim = Claim(jobs[0].key[:SCOPE_BYTES], 1, 0, kinds, token.worker_id, ttl_us, now_us)
             try:
                 leased = self._commit_and_claim(write, claim)
             except JobError as error:
@@ -128,37 +109,21 @@ class HotPaths(Leasing, Operations):
         now_us: int,
         result: bytes | None = None,
     ) -> Outcomes:
-        write = self._write_from_cache(tokens, commands, now_us, result)
-        if write is not None:
+        """Apply one command per token. A `result` requires a single token."""
+        write = Write(now_us)
+        if result is not None:
+            commands = [with_result(commands[0], result)]
+            if commands[0].result is None:
+                write.blobs[tokens[0].job_id, True] = result
+        if jobs := write.update_leased(self._leases.rows, tokens, commands, now_us, self._policy):
             if self._commit(write):
-                return [job for _, job in write.stored]
+                return [*jobs]
             self._leases.update((), [token.job_id for token in tokens])
-        updates = [
-            JobUpdate(token.scope, token.job_id, _with_token(command, token), result)
-            for token, command in zip(tokens, commands, strict=True)
-        ]
+        updates = [fenced(token, command, result) for token, command in zip(tokens, commands, strict=True)]
         return self.update_with_rules(updates, atomic, now_us)
 
-    def _write_from_cache(
-        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], now_us: int, result: bytes | None
-    ) -> Write | None:
-        """Apply the commands to cached rows. Returns None if any of them needs a read."""
-        if not tokens or len({token.job_id for token in tokens}) < len(tokens):
-            return None
-        write = Write(now_us)
-        for token, command in zip(tokens, commands, strict=True):
-            row = self._leases.get(token.job_id)
-            if row is None or token.scope not in (row.scope, None) or row.job.has_dependents:
-                return None
-            fenced = with_result(_with_token(command, token), result)
-            value = step(row.job.value, fenced, max(now_us, row.moved_at), self._policy(row.job.kind))
-            if isinstance(value, int):
-                return None
-            write.update(row, record_in_scope(row.scope, value, self))
-            if result is not None and fenced.result is None:
-                write.blobs[row.id, True] = result
-        return write
-
-
-def _with_token(command: Command, token: LeaseToken) -> Command:
-    return Command(command.operation, token.worker_id, token.lease_generation, *command[3:])  # faster than _replace
+    def _random_bits(self, count: int) -> Iterable[int]:
+        """Return the random parts of new job ids, by default from one system call."""
+        if self._id_bits is randbits:
+            return memoryview(os.urandom(8 * count)).cast("Q")
+        return [self._id_bits(62) for _ in range(count)]

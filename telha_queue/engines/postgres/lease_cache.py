@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import threading
-from collections import OrderedDict
 from collections.abc import Iterable
 
 from telha_queue.engines.postgres.rows import Row
@@ -16,30 +15,29 @@ class LeaseCache:
     """A bounded, thread-safe cache. A row may be out of date: every write checks the version."""
 
     def __init__(self, max_bytes: int = MAX_BYTES) -> None:
-        self._lock = threading.Lock()
-        self._rows: OrderedDict[bytes, tuple[Row, int]] = OrderedDict()
-        self._free_bytes = max_bytes
-
-    def get(self, job_id: bytes) -> Row | None:
-        entry = self._rows.get(job_id)
-        return None if entry is None else entry[0]
+        self.rows: dict[bytes, Row] = {}
+        """The rows by id, least recently stored first. Lookups need no lock."""
+        self._lock = threading.RLock()  # a signal handler may use the queue
+        self._max_bytes = max_bytes
+        self._added_bytes = 0
 
     def update(self, leased: Iterable[Row], ended: Iterable[bytes] = ()) -> None:
-        """Store the leased rows and forget the jobs whose ids are in `ended`. Evicts the least recently stored."""
+        """Store the leased rows and forget the jobs whose ids are in `ended`."""
         with self._lock:
+            rows = self.rows
             for job_id in ended:
-                self._discard(job_id)
+                rows.pop(job_id, None)
             for row in leased:
-                self._discard(row.id)
-                size = len(row.job.value) + _ROW_OVERHEAD_BYTES
-                if row.job.payload_bytes > size:  # a record retains a separately stored payload once it is loaded
-                    size += row.job.payload_bytes
-                self._rows[row.id] = row, size
-                self._free_bytes -= size
-            while self._free_bytes < 0 and self._rows:
-                self._discard(next(iter(self._rows)))
+                rows.pop(row.id, None)
+                rows[row.id] = row
+                self._added_bytes += row.size + _ROW_OVERHEAD_BYTES
+            if self._added_bytes > self._max_bytes // 2:
+                self._evict()
 
-    def _discard(self, job_id: bytes) -> None:
-        entry = self._rows.pop(job_id, None)
-        if entry is not None:
-            self._free_bytes += entry[1]
+    def _evict(self) -> None:
+        """Keep the newest rows that fit in half of the limit. The other half is for rows added until the next call."""
+        self._added_bytes = kept_bytes = 0
+        for row in reversed(list(self.rows.values())):
+            kept_bytes += row.size + _ROW_OVERHEAD_BYTES
+            if kept_bytes > self._max_bytes // 2:
+                self.rows.pop(row.id, None)

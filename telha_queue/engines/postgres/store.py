@@ -15,11 +15,9 @@ from telha_queue._clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
-from telha_queue.engines.postgres.rows import Row
 from telha_queue.engines.postgres.scan_bounds import HORIZON_QUERY, ScanBounds
 from telha_queue.engines.postgres.write import Write
 from telha_queue.errors import JobError
-from telha_queue.job import JobState
 from telha_queue.model.transitions import Policy, policy_for
 from telha_queue.scope import Scope
 
@@ -30,7 +28,6 @@ RECEIPT_MARGIN_SECS = 600
 
 _MAX_LEAD_US = 4_000_000
 """Just under the limit of `write_v1` on how far a time may be ahead of the database's."""
-_PENDING, _LEASED = int(JobState.PENDING), int(JobState.LEASED)
 _log = logging.getLogger("telha_queue.postgres")
 
 
@@ -65,7 +62,7 @@ class Store(ABC):
     def trim_changes(self) -> None: ...
 
     def _reset_process_state(self) -> None:
-        self._created_lock = threading.Lock()
+        self._created_lock = threading.RLock()  # a signal handler may use the queue
         self._leases = LeaseCache()
 
     def _policy(self, kind: str) -> Policy:
@@ -104,22 +101,14 @@ class Store(ABC):
 
     def _after_commit(self, write: Write) -> None:
         """Update the caches and wake waiters."""
-        leased, ended, places = [], [], []
-        for columns, job in write.stored:
-            if columns.state == _LEASED:
-                leased.append(Row(columns.id, columns.scope, write.version, columns.moved_at, job))
-            else:
-                ended.append(columns.id)
-                if columns.state == _PENDING:
-                    places.append(columns.place)
         self._last_seen_us = max(self._last_seen_us, write.now_us)
-        if places:
-            self._bounds.include(min(places))
-        if ended:
-            self.database.notify(ready=bool(places), finished=len(ended) > len(places))
+        place = write.first_pending_place
+        if place is not None:
+            self._bounds.include(place)
+        self.database.notify(ready=place is not None, finished=write.has_finished)
         if self.database.is_borrowed:
             return
-        self._leases.update(leased, ended)
+        self._leases.update(write.leased, write.unleased_ids)
         self._writes_since_tidy += 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:

@@ -3,16 +3,12 @@
 from __future__ import annotations
 
 import os
-from collections import defaultdict
 from typing import Any
 
-from telha_queue._codec import summarize
-from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_job, pack_rows, pack_version
-from telha_queue.engines.postgres.rows import Columns, Row, columns_of
-from telha_queue.job import JobRecord, JobState
-
-COMPLETIONS, FAILURES = -1, -2
-"""The states under which `count_delta` keeps running totals of what workers have reported."""
+from telha_queue._postgres import COMPLETIONS as COMPLETIONS
+from telha_queue._postgres import FAILURES as FAILURES
+from telha_queue._postgres import JobWrites
+from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
 
 
 def new_version() -> int:
@@ -20,18 +16,17 @@ def new_version() -> int:
     return int.from_bytes(os.urandom(8), signed=True)
 
 
-class Write:
+class Write(JobWrites):
     """Changes that are applied together, provided that no job or key they were computed from has changed.
 
     Call at most one of `insert`, `update`, `delete` and `check` for each job. `now_us` is 0 if the call has no time.
     """
 
     def __init__(self, now_us: int) -> None:
+        super().__init__(new_version())
         self.now_us = now_us
-        self.version = new_version()
         self.call: bytes | None = None
         """The id of the receipt. It is set when the write is first sent."""
-        self.stored: list[tuple[Columns, JobRecord]] = []
         self.keys: list[tuple[bytes, bool, bytes, bytes | None, bytes | None]] = []
         """(scope, is_unique, key, expected owner, new owner), once per key."""
         self.blobs: dict[tuple[bytes, bool], bytes] = {}
@@ -43,54 +38,24 @@ class Write:
         self.data: dict[bytes, bytes | None] = {}
         self.changes: list[tuple[bytes, bytes, bytes, int, int, str]] | None = None
         """(scope, job id, kind, state, time, transition). None records the last event of each stored job."""
-        self._versions: list[bytes] = []
-        self._inserted: list[bytes] = []
-        self._updated: list[bytes] = []
-        self._deleted: list[bytes] = []
-        self._counts: dict[tuple[bytes, bytes, int], int] = defaultdict(int)
-        self._is_heartbeat = True
-
-    def insert(self, job: JobRecord) -> None:
-        self._inserted.append(self._store(job))
-
-    def update(self, before: Row, job: JobRecord) -> None:
-        self._remove(before)
-        self._updated.append(self._store(job))
-        if job.state is JobState.COMPLETED:
-            if before.job.state is not JobState.COMPLETED:
-                self._counts[before.scope, b"", COMPLETIONS] += 1
-        elif job.attempts > before.job.attempts and job.reaped_worker_id is None:
-            self._counts[before.scope, b"", FAILURES] += 1
-
-    def delete(self, before: Row) -> None:
-        """Delete a job with its separately stored payload and result."""
-        self._remove(before)
-        self._deleted.append(self._versions[-1])
-
-    def check(self, before: Row) -> None:
-        """Require that a job is unchanged."""
-        self._versions.append(pack_version(before.id, before.version))
 
     def arguments(self, checks_clock: bool) -> list[Any]:
         """Return the arguments of `write_v1`, without the optional ones if none is needed."""
-        # A difference of zero only records the time, which is not worth a row for each heartbeat.
-        counts = [(*group, delta) for group, delta in self._counts.items() if delta or not self._is_heartbeat]
+        needs_locks = self.keys or self.checked or self.deleted  # otherwise the update itself checks the versions
         arguments = [
             self.call,
             self.version,
             self.now_us,
             checks_clock,
-            array_of(sorted(self._versions)),
-            array_of(self._inserted),
-            array_of(self._updated),
-            pack_rows(counts, BYTEA, BYTEA, BIGINT, BIGINT),
+            array_of(sorted(self.versions())) if needs_locks else None,
+            array_of(self.inserted),
+            array_of(self.updated),
+            array_of(self.counts()),
         ]
-        if self.changes is not None or any(
-            (self._deleted, self.keys, self.blobs, self.links, self.releases, self.data)
-        ):
+        if needs_locks or self.changes is not None or self.blobs or self.links or self.releases or self.data:
             changes = [(*change[:-1], change[-1].encode()) for change in self.changes or ()]
             arguments += [
-                array_of(self._deleted),
+                array_of(self.deleted),
                 pack_rows(sorted(self.keys), BYTEA, BOOLEAN, BYTEA, BYTEA, BYTEA),
                 pack_rows([(*blob, value) for blob, value in self.blobs.items()], BYTEA, BOOLEAN, BYTEA),
                 pack_rows(sorted((*link, is_added) for link, is_added in self.links.items()), BYTEA, BYTEA, BOOLEAN),
@@ -100,18 +65,3 @@ class Write:
                 self.changes is None,
             ]
         return arguments
-
-    def _store(self, job: JobRecord) -> bytes:
-        columns, transition = columns_of(job), summarize(job)[2]
-        self.stored.append((columns, job))
-        if transition != b"extended":
-            self._is_heartbeat = False
-        if not columns.archived:
-            self._counts[columns.scope, columns.kind, columns.state] += 1
-        return pack_job(columns, transition)
-
-    def _remove(self, before: Row) -> None:
-        self.check(before)
-        job = before.job
-        if not job.is_archived:
-            self._counts[before.scope, job.kind.encode(), job.state] -= 1

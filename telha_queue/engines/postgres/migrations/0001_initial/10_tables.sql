@@ -18,6 +18,7 @@ CREATE TABLE {schema}.job (
     -- A stamp is a lease, granted at moved_at, that is not in the record yet. Readers apply it.
     stamp_ttl bigint,
     stamp_floor bigint,
+    claim bigint,  -- the version that the latest claim wrote, by which a resent claim finds its jobs
     state smallint NOT NULL,
     archived boolean NOT NULL,
     ready boolean NOT NULL,  -- pending, not blocked, and known to be due
@@ -79,8 +80,7 @@ CREATE TABLE {schema}.count_delta (
 -- Recent calls that took effect, so that a call that is sent again is not applied twice.
 CREATE TABLE {schema}.receipt (
     call bytea PRIMARY KEY,  -- the time at which the receipt may be deleted, then random bytes
-    leased bytea[],
-    leased_at bigint[]
+    leased integer  -- the number of jobs, if the call was a claim
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 50000, vacuum_truncate = false);
 
 CREATE TABLE {schema}.change (

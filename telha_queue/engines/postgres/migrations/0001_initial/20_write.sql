@@ -1,15 +1,14 @@
--- Stores rows that the client computed. write.py packs the arguments, so its formats must match these types.
+-- Stores rows that the client computed. write.py and ext/_postgres.pyx pack values of these types.
 --
--- Locks are taken in one order: the call, keys, jobs, then other rows. The client sorts each array.
+-- Locks are taken in one order: the call, keys, jobs, then other rows. The client sorts all arrays but those of jobs.
 
--- -1 stands for a time that is not set.
 CREATE TYPE {schema}.job_v1 AS (
-    id bytea, scope bytea, place bytea, state smallint, archived boolean, ready boolean, moved_at bigint,
-    payload_bytes bigint, not_before bigint, expires_at bigint, deadline bigint, kind bytea, transition bytea,
-    record bytea
+    id bytea, expected_version bigint, scope bytea, place bytea, state smallint, archived boolean, ready boolean,
+    moved_at bigint, payload_bytes bigint, not_before bigint, expires_at bigint, deadline bigint, kind bytea,
+    transition bytea, record bytea
 );
 CREATE TYPE {schema}.version_v1 AS (id bytea, version bigint);
-CREATE TYPE {schema}.count_v1 AS (scope bytea, kind bytea, state bigint, delta bigint);
+CREATE TYPE {schema}.count_v1 AS (scope bytea, kind bytea, state smallint, delta bigint);
 CREATE TYPE {schema}.key_v1 AS (scope bytea, is_unique boolean, key bytea, expected bytea, id bytea);
 CREATE TYPE {schema}.blob_v1 AS (id bytea, is_result boolean, value bytea);
 CREATE TYPE {schema}.link_v1 AS (dependency bytea, dependent bytea, is_added boolean);
@@ -51,6 +50,28 @@ BEGIN
         END IF;
     END LOOP;
     IF p_versions IS NOT NULL AND NOT {schema}.lock_jobs_v1(p_versions) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+
+-- Updates all the jobs and returns true, or none if one does not have its expected version.
+CREATE FUNCTION {schema}.update_jobs_v1(p_jobs {schema}.job_v1[], p_version bigint)
+RETURNS boolean LANGUAGE plpgsql AS $$
+DECLARE
+    v_count bigint;
+BEGIN
+    UPDATE {schema}.job j SET
+        version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+        moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before, expires_at = w.expires_at,
+        deadline = w.deadline, record = w.record, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    FROM (SELECT * FROM unnest(p_jobs) ORDER BY id) w
+    -- Without a plain equality, the only possible join is one primary key lookup per job.
+    WHERE j.id = ANY (ARRAY[w.id]) AND (j.version = w.expected_version) IS TRUE;
+    GET DIAGNOSTICS v_count = ROW_COUNT;
+    IF v_count < cardinality(p_jobs) THEN
         RAISE SQLSTATE 'TQ100';
     END IF;
     RETURN true;
@@ -100,7 +121,7 @@ CREATE FUNCTION {schema}.write_v1(
     p_version bigint,
     p_now bigint,
     p_checks_clock boolean,
-    p_versions {schema}.version_v1[],
+    p_versions {schema}.version_v1[],  -- of all existing jobs; may be NULL if they are all updated and no key is set
     p_inserted {schema}.job_v1[],
     p_updated {schema}.job_v1[],
     p_counts {schema}.count_v1[],
@@ -116,6 +137,7 @@ CREATE FUNCTION {schema}.write_v1(
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     v_is_current boolean := true;
+    w {schema}.job_v1;
 BEGIN
     IF p_call IS NOT NULL THEN
         -- This waits for an earlier attempt that is still running.
@@ -136,6 +158,18 @@ BEGIN
     ELSIF p_versions IS NOT NULL THEN
         v_is_current := {schema}.lock_jobs_v1(p_versions);
     END IF;
+    IF v_is_current AND cardinality(p_updated) = 1 THEN  -- needs no join and no subtransaction
+        w := p_updated[1];
+        UPDATE {schema}.job SET
+            version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+            moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before,
+            expires_at = w.expires_at, deadline = w.deadline, record = w.record,
+            stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        WHERE id = w.id AND version = w.expected_version;
+        v_is_current := FOUND;
+    ELSIF v_is_current AND p_updated IS NOT NULL THEN
+        v_is_current := {schema}.update_jobs_v1(p_updated, p_version);
+    END IF;
     IF NOT v_is_current THEN
         DELETE FROM {schema}.receipt WHERE call = p_call;
         RETURN false;
@@ -147,23 +181,8 @@ BEGIN
             not_before, expires_at, deadline
         )
         SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            nullif(not_before, -1), nullif(expires_at, -1), nullif(deadline, -1)
-        FROM unnest(p_inserted);
-    END IF;
-    IF p_updated IS NOT NULL THEN
-        -- Every row exists and is locked. Unlike UPDATE ... FROM, an upsert has no join that could be planned badly.
-        INSERT INTO {schema}.job (
-            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
             not_before, expires_at, deadline
-        )
-        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            nullif(not_before, -1), nullif(expires_at, -1), nullif(deadline, -1)
-        FROM unnest(p_updated)
-        ON CONFLICT (id) DO UPDATE SET
-            version = excluded.version, place = excluded.place, state = excluded.state, archived = excluded.archived,
-            ready = excluded.ready, moved_at = excluded.moved_at, payload_bytes = excluded.payload_bytes,
-            record = excluded.record, not_before = excluded.not_before, expires_at = excluded.expires_at,
-            deadline = excluded.deadline, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL;
+        FROM unnest(p_inserted);
     END IF;
     IF p_deleted IS NOT NULL THEN
         DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
@@ -177,7 +196,8 @@ BEGIN
     END IF;
 
     -- Read after writing to `job`, because enabling the feed locks that table to wait for running writes.
-    IF (SELECT changes_kept FROM {schema}.meta) > 0 THEN
+    PERFORM FROM {schema}.meta WHERE changes_kept > 0;
+    IF FOUND THEN
         INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
         SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
         UNION ALL

@@ -94,14 +94,16 @@ BEGIN
     RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
 END $$;
 
--- Locks up to p_n jobs in lease order and returns their ids. Skips jobs that are already locked.
+-- Locks up to p_n jobs in lease order and returns their locations. Skips jobs that are already locked.
 CREATE FUNCTION {schema}.lock_ready_v1(
     p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean
-) RETURNS bytea[] LANGUAGE plpgsql AS $$
+) RETURNS tid[] LANGUAGE plpgsql AS $$
 DECLARE
-    v_ids bytea[] := '{}';
+    v_rows tid[] := '{}';
     v_wanted bigint := p_n + 2;
     v_places bytea[];
+    v_seen bytea[] := '{}';
+    v_seen_before bytea[] := '{}';
     v_job record;
 BEGIN
     LOOP
@@ -112,30 +114,44 @@ BEGIN
         END IF;
         FOR v_job IN
             SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
-                SELECT j.id, j.payload_bytes FROM {schema}.job j
+                SELECT j.ctid, j.payload_bytes FROM {schema}.job j
                 -- CASE hides the conditions from the planner, which leaves it only the primary key.
                 WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
                     coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
                 END
                 FOR NO KEY UPDATE SKIP LOCKED
             ) locked
-            LIMIT p_n - cardinality(v_ids)
+            LIMIT p_n - cardinality(v_rows)
         LOOP
             p_max_bytes := p_max_bytes - v_job.payload_bytes;
-            IF p_max_bytes < 0 AND cardinality(v_ids) > 0 THEN
-                RETURN v_ids;
+            IF p_max_bytes < 0 AND cardinality(v_rows) > 0 THEN
+                RETURN v_rows;
             END IF;
-            v_ids := v_ids || v_job.id;
+            v_rows := v_rows || v_job.ctid;
         END LOOP;
-        EXIT WHEN cardinality(v_ids) = p_n OR cardinality(v_places) < v_wanted;
-        p_after := v_places[v_wanted];
-        v_wanted := least(v_wanted * 2, p_n + 256);
+        EXIT WHEN cardinality(v_rows) = p_n;
+        v_seen := v_seen || v_places;
+        IF cardinality(v_places) = v_wanted THEN
+            p_after := v_places[v_wanted];
+            v_wanted := least(v_wanted * 2, p_n + 256);
+        ELSE
+            -- If others took every candidate, newer jobs may have arrived meanwhile. Look again until none has.
+            EXIT WHEN cardinality(v_rows) > 0 OR v_seen <@ v_seen_before;
+            v_seen_before := v_seen;
+            v_seen := '{}';
+            p_after := '';
+        END IF;
     END LOOP;
-    RETURN v_ids;
+    RETURN v_rows;
 END $$;
 
+CREATE TYPE {schema}.claimed_v1 AS (
+    id bytea, version bigint, scope bytea, state smallint, place bytea, archived boolean, moved_at bigint, record bytea,
+    stamp_worker bytea, stamp_ttl bigint, stamp_floor bigint
+);
+
 -- Leases up to p_n jobs and returns their rows in no particular order. A call that has already been applied returns
--- those of its jobs that have not moved since. For the settings, see write_v1.
+-- those of its jobs that still have that lease. For the settings, see write_v1.
 CREATE FUNCTION {schema}.claim_v1(
     p_n bigint,
     p_call bytea,
@@ -150,7 +166,7 @@ CREATE FUNCTION {schema}.claim_v1(
     p_ttl bigint,
     p_after bytea,  -- see scan_bounds.py; empty for no bound
     p_due_after bigint
-) RETURNS SETOF {schema}.job LANGUAGE plpgsql
+) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
 DECLARE
@@ -159,8 +175,8 @@ DECLARE
     v_has_pauses boolean;
     v_skips_scopes boolean := false;
     v_prefix bytea;
-    v_ids bytea[];
-    v_times bigint[];
+    v_rows tid[];
+    v_count bigint;
     v_floor bigint;
     v_changes_kept bigint;
 BEGIN
@@ -173,19 +189,22 @@ BEGIN
     IF p_checks_clock AND p_now - {schema}.clock_v1() NOT BETWEEN -250000 AND 5000000 THEN
         p_now := {schema}.clock_v1();
     END IF;
-    SELECT EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
+    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
+    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
+    SELECT generation_floor, changes_kept, EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
         (
             SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
             ORDER BY not_before LIMIT 1
         ),
         EXISTS (SELECT FROM {schema}.pause)
-    INTO v_is_repeat, v_has_due, v_has_pauses;
+    INTO v_floor, v_changes_kept, v_is_repeat, v_has_due, v_has_pauses FROM {schema}.meta;
 
     IF v_is_repeat THEN
         -- The update makes this call wait for a synchronous standby, as in write_v1.
-        UPDATE {schema}.receipt SET leased = leased WHERE call = p_call RETURNING leased, leased_at INTO v_ids, v_times;
-        RETURN QUERY SELECT * FROM {schema}.job
-        WHERE id = ANY (v_ids) AND deadline IS NOT NULL AND moved_at = v_times[array_position(v_ids, id)];
+        UPDATE {schema}.receipt SET leased = leased WHERE call = p_call;
+        RETURN QUERY
+        SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        FROM {schema}.job WHERE state = 1 AND claim = p_version;
         RETURN;
     END IF;
     IF v_has_due THEN
@@ -207,35 +226,53 @@ BEGIN
         p_kinds := {schema}.unpaused_v1(p_scope, p_kinds);
         v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
     END IF;
-    v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now, v_skips_scopes);
-    IF cardinality(v_ids) < p_n AND p_after <> '' THEN
-        v_ids := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+
+    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND place > p_after
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > p_after
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
     END IF;
-    IF cardinality(v_ids) = 0 THEN
+    IF v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0 THEN
+        v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+    END IF;
+    IF cardinality(v_rows) < p_n AND p_after <> '' THEN
+        v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+    END IF;
+    v_count := cardinality(v_rows);
+    IF v_count = 0 THEN
         RETURN;
     END IF;
 
-    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
-    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
-    SELECT generation_floor, changes_kept INTO v_floor, v_changes_kept FROM {schema}.meta;
-    RETURN QUERY WITH stamped AS (
-        UPDATE {schema}.job SET
-            version = p_version, state = 1, ready = false, not_before = NULL, expires_at = NULL,
-            moved_at = greatest(p_now, moved_at),
-            deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
-            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
-        WHERE id = ANY (v_ids)
-        RETURNING *
-    ), counted AS (
+    INSERT INTO {schema}.receipt VALUES (p_call, v_count);
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        INSERT INTO {schema}.count_delta
+        VALUES (p_scope, p_kinds[1], 0, -v_count, p_now), (p_scope, p_kinds[1], 1, v_count, p_now);
+    ELSE
         INSERT INTO {schema}.count_delta
         SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
-        FROM stamped GROUP BY scope, kind
-    ), receipted AS (
-        INSERT INTO {schema}.receipt SELECT p_call, array_agg(id), array_agg(moved_at) FROM stamped
-    )
-    SELECT * FROM stamped;
+        FROM (SELECT scope, kind FROM {schema}.job WHERE ctid = ANY (v_rows) OFFSET 0) locked GROUP BY scope, kind;
+    END IF;
     IF v_changes_kept > 0 THEN
         INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
-        SELECT scope, id, kind, state, moved_at, 'leased' FROM {schema}.job WHERE id = ANY (v_ids) ORDER BY place;
+        SELECT scope, id, kind, 1, greatest(p_now, moved_at), 'leased' FROM {schema}.job
+        WHERE ctid = ANY (v_rows) ORDER BY place;
     END IF;
+    RETURN QUERY UPDATE {schema}.job SET
+        version = p_version, claim = p_version, state = 1, ready = false, not_before = NULL, expires_at = NULL,
+        moved_at = greatest(p_now, moved_at),
+        deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
+        stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
+    WHERE ctid = ANY (v_rows)
+    RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
 END $$;

@@ -1,0 +1,79 @@
+"""Type stubs for ext/_postgres.pyx: the per-job work of the PostgreSQL engine."""
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any, Final, final
+
+from typing_extensions import disjoint_base
+
+from telha_queue._codec import JobRecord, RecordSource
+from telha_queue._facade import LeaseToken, NewJob
+from telha_queue.model.transitions import Command, Policy
+
+COMPLETIONS: Final[int]
+FAILURES: Final[int]
+
+@final
+class Row:
+    id: bytes
+    scope: bytes
+    version: int
+    moved_at: int
+    job: JobRecord
+    size: int
+
+def read_row(values: Sequence[Any], source: RecordSource | None) -> Row: ...
+def derived_columns(job: JobRecord) -> tuple[bool, int, int | None, int | None]: ...
+
+@disjoint_base
+class JobWrites:
+    version: int
+    inserted: list[bytes]
+    updated: list[bytes]
+    deleted: list[bytes]
+    checked: list[bytes]
+    leased: list[Row]
+    """The stored jobs that are leased, with their new version."""
+    unleased_ids: list[bytes]
+    """The ids of the other updated jobs."""
+    first_pending_place: bytes | None
+    has_finished: bool
+
+    def __init__(self, version: int) -> None: ...
+    def insert(self, job: JobRecord) -> None: ...
+    def update(self, before: Row, job: JobRecord) -> None: ...
+    def delete(self, before: Row) -> None:
+        """Delete a job with its separately stored payload and result."""
+
+    def check(self, before: Row) -> None:
+        """Require that a job is unchanged."""
+
+    def insert_new(
+        self,
+        scope: bytes,
+        jobs: Sequence[NewJob],
+        random_bits: Iterable[int],
+        created_at: int,
+        now_us: int,
+        max_inline_bytes: int,
+        source: RecordSource,
+    ) -> list[JobRecord]:
+        """Insert jobs without keys or dependencies, created at consecutive times. The caller stores large payloads."""
+
+    def update_leased(
+        self,
+        rows: dict[bytes, Row],
+        tokens: Sequence[LeaseToken],
+        commands: Sequence[Command],
+        now_us: int,
+        policy_of: Callable[[str], Policy],
+    ) -> list[JobRecord] | None:
+        """Apply one fenced command per token to the rows, and return the updated jobs.
+
+        Returns None if a job is missing, repeated, rejected or has dependents. The write must then be discarded.
+        """
+
+    def versions(self) -> list[bytes]:
+        """Return the expected versions of all existing jobs, as elements of type `version_v1` that sort by id."""
+
+    def counts(self) -> list[bytes]:
+        """Return the count differences, as elements of type `count_v1`."""
