@@ -77,8 +77,11 @@ def test_leases_skip_dead_entries_under_an_old_snapshot(postgres, postgres_url):
         now += LIFETIME_US
         after_expiry = enqueue(other, priority=1)
         assert ids_of(lease(engine, now=now)) == ids_of(after_expiry)
-        in_short_batch = enqueue(other, priority=0)
-        assert ids_of(lease(engine, 20, now=now))[:1] == ids_of(in_short_batch)
+        assert len(lease(engine, 20, now=now)) == 8
+        enqueue(engine)
+        assert rows_read(engine, lambda: lease(engine, 20, now=now)) < 20
+        only_job = enqueue(other, priority=0)
+        assert ids_of(lease(engine, now=now)) == ids_of(only_job)
 
 
 def test_bounds_apply_only_while_the_horizon_stands_still():

@@ -2,7 +2,7 @@
 
 Every leased job leaves a dead entry at the head of the ready index, and each later lease would step over all of them.
 So while a snapshot is old, a lease starts where the previous one ended. That passes over jobs that another process
-puts ahead of this place. A lease therefore starts from the head once per second, and whenever it finds too few jobs.
+puts ahead of this place. A lease therefore starts from the head once per second, and whenever it finds no job.
 """
 
 from __future__ import annotations

@@ -245,9 +245,9 @@ BEGIN
     END IF;
     IF v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0 THEN
         v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, p_after, p_n, p_max_bytes, p_now, v_skips_scopes);
-    END IF;
-    IF cardinality(v_rows) < p_n AND p_after <> '' THEN
-        v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+        IF cardinality(v_rows) = 0 AND p_after <> '' THEN
+            v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+        END IF;
     END IF;
     v_count := cardinality(v_rows);
     IF v_count = 0 THEN
