@@ -42,8 +42,8 @@ class Store(ABC):
         self._id_bits = id_bits
         self._default_policy = policy_for(self._config, "")
         self._policies = {kind: policy_for(self._config, kind) for kind in self._config.backoff_base_secs_by_kind}
-        self._last_created_us = 0
         self._last_seen_us = 0
+        self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
         self._bounds = ScanBounds(lambda: database.read(HORIZON_QUERY, prepare=True))
         self._reset_process_state()
@@ -57,6 +57,9 @@ class Store(ABC):
 
     @abstractmethod
     def scope_of(self, scope: bytes) -> Scope: ...
+
+    @abstractmethod
+    def last_seen_us(self) -> int: ...
 
     @abstractmethod
     def trim_changes(self) -> None: ...
