@@ -1,5 +1,6 @@
 """Round trips, receipts, locks, clocks and corrupt rows in the PostgreSQL engine's two main statements."""
 
+from functools import partial
 from unittest.mock import patch
 
 import pytest
@@ -167,3 +168,18 @@ def test_the_lease_cache_evicts_its_oldest_rows(engine):
     cache = LeaseCache(max_bytes=5000)
     cache.update([rows[0], rows[1], rows[0], rows[2]])
     assert [cache.rows.get(row.id) for row in rows] == [rows[0], None, rows[2]]
+
+
+def test_competing_engines_lease_each_job_once(engine, postgres_url, run_concurrently):
+    jobs = enqueue(engine, 100, "a") + enqueue(engine, 100, "b")
+
+    def drain(kinds):
+        leased = []
+        with open_engine(postgres_url) as other:
+            while batch := lease(other, 3, kinds):
+                leased += other.complete_many([token_of(job) for job in batch], False, True, NOW)
+        return leased
+
+    results = run_concurrently(*(partial(drain, kinds) for kinds in (None, None, (("a", True),), (("b", False),))))
+    assert sorted(job_id for leased in results for job_id in ids_of(leased)) == ids_of(jobs)
+    assert counts(engine) == (0, 0, 200, 0)

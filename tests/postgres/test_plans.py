@@ -34,6 +34,8 @@ def test_a_backlog_is_not_read(postgres_url, statistics):
                 enqueue(engine, not_before=NOW + 1)
                 [job] = lease(engine, 1, kinds, scope=scope, now=NOW + 1)
                 engine.complete(token_of(job), False, None, NOW + 1)
+            enqueue(engine, 2)
+            engine.complete_many([token_of(job) for job in lease(engine, 2, MAIL)], False, True, NOW + 1)
 
         if statistics == "empty":
             engine.database.write("VACUUM ANALYZE {schema}.job")

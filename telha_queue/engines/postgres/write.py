@@ -9,6 +9,7 @@ from telha_queue._postgres import COMPLETIONS as COMPLETIONS
 from telha_queue._postgres import FAILURES as FAILURES
 from telha_queue._postgres import JobWrites
 from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
+from telha_queue.job import JobRecord
 
 
 def new_version() -> int:
@@ -38,6 +39,10 @@ class Write(JobWrites):
         self.data: dict[bytes, bytes | None] = {}
         self.changes: list[tuple[bytes, bytes, bytes, int, int, str]] | None = None
         """(scope, job id, kind, state, time, transition). None records the last event of each stored job."""
+
+    def insert(self, job: JobRecord) -> None:
+        self.now_us = max(self.now_us, job.created_at)  # the next engine continues from the latest stored time
+        super().insert(job)
 
     def arguments(self, checks_clock: bool) -> list[Any]:
         """Return the arguments of `write_v1`, without the optional ones if none is needed."""

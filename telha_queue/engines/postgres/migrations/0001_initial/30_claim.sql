@@ -174,6 +174,7 @@ DECLARE
     v_has_due boolean;
     v_has_pauses boolean;
     v_skips_scopes boolean := false;
+    v_exact_kinds bytea[] := p_kinds;
     v_prefix bytea;
     v_rows tid[];
     v_count bigint;
@@ -251,6 +252,16 @@ BEGIN
     END IF;
     v_count := cardinality(v_rows);
     IF v_count = 0 THEN
+        -- While others took the jobs of these kinds, a job of another kind may have arrived.
+        FOREACH v_prefix IN ARRAY p_prefixes LOOP
+            EXIT WHEN cardinality(p_kinds) = 0;
+            CONTINUE WHEN {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, v_prefix)) <@ p_kinds;
+            RETURN QUERY SELECT * FROM {schema}.claim_v1(
+                p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
+                p_worker, p_ttl, p_after, p_due_after
+            );
+            RETURN;
+        END LOOP;
         RETURN;
     END IF;
 
