@@ -16,7 +16,7 @@ ACME = Scope.named("acme")
 MODULE = """
 from telha_queue.worker import periodic, task
 
-@task("shout", process=True, result=True)
+@task("shout", process=True, keeps_result=True)
 def shout(job):
     return job.payload.upper()
 
@@ -137,7 +137,7 @@ def test_worker_runs_jobs_and_schedules_one_tick(telha, telha_process, jobs, tmp
     (tmp_path / "app.py").write_text(MODULE)
     job = jobs.enqueue(ACME, "shout", b"a" * 5000)
     worker = telha_process("worker", *options, "app", cwd=tmp_path)
-    assert telha("jobs", "wait", job.job_id).exit_code == 0
+    assert telha("jobs", "wait", job.job_id, "--timeout-secs", TIMEOUT_SECS).exit_code == 0
     worker.send_signal(signal.SIGTERM)
     assert worker.wait(TIMEOUT_SECS) == 0
     assert jobs.find(job.job_id).result == b"A" * 5000

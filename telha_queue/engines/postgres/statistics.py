@@ -36,7 +36,7 @@ class Statistics(Store):
     """The aggregate reads of `Engine`."""
 
     def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:
-        sums = dict(self.database.read(_COUNTS, (scope, None if kinds is None else kind_bounds(kinds))))
+        sums: dict[int, int] = dict(self.database.read(_COUNTS, (scope, None if kinds is None else kind_bounds(kinds))))
         return {state: sums.get(state, 0) for state in JobState}
 
     def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
@@ -47,7 +47,7 @@ class Statistics(Store):
 
     def throughput(self, scope: bytes | None) -> tuple[int, int]:
         """Return the numbers of completed jobs and failed attempts in all processes, since the queue was created."""
-        sums = dict(self.database.read(_COUNTS, (scope, None)))
+        sums: dict[int, int] = dict(self.database.read(_COUNTS, (scope, None)))
         return sums.get(COMPLETIONS, 0), sums.get(FAILURES, 0)
 
     def xmin_age(self) -> int:
