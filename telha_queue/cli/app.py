@@ -169,6 +169,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "fsck": "telha_queue.cli.fsck:fsck",
         "snapshot": "telha_queue.cli.snapshots:snapshot",
         "restore": "telha_queue.cli.snapshots:restore",
+        "copy": "telha_queue.cli.copy:copy",
     },
 )
 @group_options

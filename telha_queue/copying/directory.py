@@ -18,8 +18,8 @@ from telha_queue.errors import CorruptionError
 from telha_queue.job import JobState
 from telha_queue.reports import FsckReport
 
-_CONFIG = QueueConfig(durability="os")
-"""Closing the store makes the copy durable."""
+_CONFIG = QueueConfig(durability="os", memtable_bytes=16 << 20, block_cache_bytes=8 << 20)
+"""Closing the store makes the copy durable. Sequential scans need little cache."""
 _TOKENS_NAME = "telha.tokens"
 _UNUSED_FEED = (0).to_bytes(8) + (1).to_bytes(8)
 
