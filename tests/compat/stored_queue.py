@@ -14,6 +14,7 @@ from tempfile import TemporaryDirectory
 from uuid import UUID
 
 from telha_queue import Exact, JobRecord, Queue, QueueConfig, Scope, Unique, restore
+from telha_queue.errors import ChangesLost
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock
@@ -95,6 +96,13 @@ def as_json(value):
     return str(value) if isinstance(value, UUID) else value
 
 
+def retained_changes(queue):
+    try:
+        return queue.changes().changes
+    except ChangesLost as lost:
+        return queue.changes(lost.oldest).changes
+
+
 def contents(queue, fields):
     """Everything that the queue stores, as JSON values, with the given attributes of each job."""
     jobs = queue.list() + queue.list(archived=True)
@@ -104,11 +112,17 @@ def contents(queue, fields):
             "scopes": [(scope, scope.name) for scope in queue.scopes()],
             "counts": queue.counts_by_kind(),
             "pauses": queue.paused(),
-            "changes": queue.changes().changes,
+            "changes": retained_changes(queue),
             "data": queue.data("accounts").scan(),
             "clock": queue.last_seen_us(),
         }
     )
+
+
+def save_contents(queue, target):
+    fields = [name for name in dir(JobRecord) if not name.startswith("_")]
+    lines = [f"{json.dumps(key)}: {json.dumps(value)}" for key, value in contents(queue, fields).items()]
+    (target / "contents.json").write_text("{\n" + ",\n".join(lines) + "\n}\n")
 
 
 def record(target, scratch):
@@ -126,10 +140,8 @@ def record(target, scratch):
         queue.keep_changes()
         queue.fail(start(queue, "in backoff"), "connection reset")
     Tokens(target / "queue").create("reader", [ACME], [Permission.READ])  # only a hash is stored
-    fields = [name for name in dir(JobRecord) if not name.startswith("_")]
     with Queue.open(shutil.copytree(target / "queue", scratch / "copy"), CONFIG, clock) as queue:
-        lines = [f"{json.dumps(key)}: {json.dumps(value)}" for key, value in contents(queue, fields).items()]
-    (target / "contents.json").write_text("{\n" + ",\n".join(lines) + "\n}\n")
+        save_contents(queue, target)
     for path in target.glob("*/OPTIONS-*"):  # large, and never read
         path.unlink()
 

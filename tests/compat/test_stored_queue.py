@@ -5,14 +5,19 @@ import shutil
 
 import pytest
 
-from telha_queue import Exact, JobState, Queue, Unique, restore
+from telha_queue import Exact, JobState, Queue, Unique, connect, restore
+from telha_queue.engines.postgres.schema import latest_version, migrate
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import ManualClock
+from tests.compat.stored_postgres import dump, load
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
 
+DIRECTORIES = ["format_1"]
+SCHEMAS = [f"postgres_{version + 1}" for version in range(latest_version())]
 
-@pytest.fixture(params=["format_1"])
+
+@pytest.fixture(params=DIRECTORIES + SCHEMAS)
 def recording(request, tmp_path):
     return shutil.copytree(STORED / request.param, tmp_path / "recording")
 
@@ -28,8 +33,19 @@ def clock(expected):
 
 
 @pytest.fixture
-def queue(recording, clock):
-    with Queue.open(recording / "queue", CONFIG, clock, create=False) as queue:
+def upgraded_url(recording, postgres, postgres_schema, postgres_url):
+    load(postgres, postgres_schema, (recording / "queue.sql").read_text())
+    migrate(postgres_url)
+    return postgres_url
+
+
+@pytest.fixture
+def queue(request, recording, clock):
+    if (recording / "queue.sql").exists():
+        queue = connect(request.getfixturevalue("upgraded_url"), config=CONFIG, clock=clock, create=False)
+    else:
+        queue = Queue.open(recording / "queue", CONFIG, clock, create=False)
+    with queue:
         yield queue
         assert not queue.fsck().findings
 
@@ -79,11 +95,12 @@ def test_archived_job_can_be_retried(queue):
     assert lease(queue, "archived").payload == LARGE
 
 
-def test_token_file_is_readable(recording):
-    [token] = Tokens(recording / "queue").read_all()
+def test_tokens_are_readable(recording, queue):
+    [token] = Tokens(recording / "queue" if (recording / "queue").exists() else queue).read_all()
     assert (token.name, set(token.scopes), set(token.permissions)) == ("reader", {"acme"}, {Permission.READ})
 
 
+@pytest.mark.parametrize("recording", DIRECTORIES, indirect=True)
 def test_snapshot_restores(recording, expected, clock):
     restore(recording / "snapshot", recording / "restored", clock=clock)
     with Queue.open(recording / "restored", CONFIG, clock) as queue:
@@ -94,3 +111,14 @@ def test_snapshot_restores(recording, expected, clock):
     changed_later = {"job restored", "job running", "job dependent", "job proceeding dependent", "job in backoff"}
     for key in expected.keys() - changed_later - {"counts", "changes", "clock"}:
         assert restored[key] == expected[key], key
+
+
+@pytest.mark.parametrize("recording", SCHEMAS, indirect=True)
+def test_upgraded_schema_equals_new_schema(upgraded_url, postgres, postgres_schema):
+    with postgres.schema() as new:
+        migrate(postgres.url(schema=new))
+        upgraded, created = (dump(postgres, name, "--schema-only").splitlines() for name in (postgres_schema, new))
+    assert upgraded == created, (
+        "a recorded migration was edited; add a new one or, if it is unreleased, run "
+        "python -m tests.compat.stored_postgres"
+    )

@@ -1,0 +1,55 @@
+"""Record a PostgreSQL queue that uses every stored feature: `python -m tests.compat.stored_postgres`.
+
+This writes `stored/postgres_N` for the current schema version. Never regenerate the recording of a released version:
+it is the evidence of what that release wrote. Use the oldest supported PostgreSQL, whose dumps all later ones accept.
+"""
+
+import re
+import subprocess
+
+from telha_queue import connect
+from telha_queue.engines.postgres.recovery import fence_lost_writes
+from telha_queue.engines.postgres.schema import latest_version
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
+from telha_queue.testing import START_US, ManualClock
+from tests.compat import stored_queue
+from tests.compat.stored_queue import ACME, CONFIG, STORED, start
+from tests.postgres.programs import bin_directory
+from tests.postgres.servers import Server
+
+PLACEHOLDER = "stored_queue"
+
+
+def dump(server, schema, *options):
+    """Return a schema as SQL, renamed to PLACEHOLDER and without pg_dump's comments and psql commands."""
+    command = [bin_directory() / "pg_dump", "--no-owner", "--inserts", f"--schema={schema}", *options, server.dsn]
+    text = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True).stdout
+    return re.sub(r"(?m)^(--.*|\\.*|)\n", "", text).replace(schema, PLACEHOLDER)
+
+
+def load(server, schema, text):
+    server.execute(text.replace(PLACEHOLDER, schema))
+
+
+def record(server, target):
+    clock = ManualClock(START_US)
+    with connect(server.url(schema=PLACEHOLDER), config=CONFIG, clock=clock) as queue:
+        stored_queue.add_finished_jobs(queue, clock)
+        stored_queue.add_pending_jobs(queue)
+        start(queue, "restored")
+        fence_lost_writes(queue._engine, clock())
+        stored_queue.add_leased_job(queue, clock)
+        queue.keep_changes()
+        queue.fail(start(queue, "in backoff"), "connection reset")
+        start(queue, "just leased")  # its lease is stored beside the record until the next write
+        Tokens(queue).create("reader", [ACME], [Permission.READ])  # only a hash is stored
+        server.execute(f"UPDATE {PLACEHOLDER}.access_tokens SET csrf_secret = %s", [bytes(32)])  # record no secret
+        target.mkdir(exist_ok=True)
+        (target / "queue.sql").write_text(dump(server, PLACEHOLDER))
+        stored_queue.save_contents(queue, target)
+
+
+if __name__ == "__main__":
+    with Server() as temporary_server:
+        record(temporary_server, STORED / f"postgres_{latest_version()}")
