@@ -98,12 +98,13 @@ ENGINES: dict[str, Callable[[Any, QueueConfig], Engine]] = {
     "pgbouncer": _open_postgres,
 }
 """Register a new engine here. Every engine must pass tests/engine/."""
-SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served").split(",")
+SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served,postgres").split(",")
 SMOKE_TEST_FILES = {
     "tls": ("test_batches.py", "test_blocking_lease.py", "test_fencing.py"),
     "async": ("test_blocking_lease.py", "test_chains.py", "test_complete_and_lease.py", "test_data.py"),
+    "pgbouncer": ("test_batches.py", "test_blocking_lease.py", "test_changes.py", "test_transactions.py"),
 }
-"""Engines that differ from "served" only in transport run just these files, unless TELHA_ENGINES is set."""
+"""Engines that differ from another only in transport run just these files, unless TELHA_ENGINES is set."""
 
 SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24, "postgres": 24, "pgbouncer": 24}
 """Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""

@@ -188,7 +188,7 @@ def test_enabling_feed_during_writes_misses_no_change(queue, run_concurrently):
     def write(name):
         for _ in range(60):
             queue.enqueue(ACME, name)
-            queue.complete(queue.lease_next(ACME, worker_id=name))
+            queue.complete(queue.lease_next(ACME, name, worker_id=name))
 
     def begin():
         after = queue.keep_changes()

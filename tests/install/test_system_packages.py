@@ -68,6 +68,15 @@ def test_ubuntu_24_04_gets_system_rocksdb_and_no_browser(system: System) -> None
     assert output.endswith("\ninstalling g++ librocksdb-dev rocksdb-tools")
 
 
+@pytest.mark.parametrize(("version", "is_supported"), [("15+248", True), ("14+238", False)])
+def test_postgresql_is_installed_if_new_enough(system: System, version: str, is_supported: bool) -> None:
+    system.add_apt({"librocksdb-dev": "7.8.3-2", "postgresql": version})
+    code, output = system.run("auto", "postgresql")
+    assert code == 0
+    assert output.endswith("installing g++ librocksdb-dev postgresql") == is_supported
+    assert output.startswith("apt has no PostgreSQL 15 or newer") != is_supported
+
+
 def test_cached_rocksdb_needs_only_compression_libraries(system: System) -> None:
     system.add_apt({"librocksdb-dev": "7.8.3-2"})
     system.add("build-rocksdb.sh")
