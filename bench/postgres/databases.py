@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
 from uuid import uuid4
 
-from tests.postgres.servers import Server
+if TYPE_CHECKING:  # the tests of the docs import this module even where psycopg is not installed
+    from tests.postgres.servers import Server
 
 
 @contextmanager

@@ -6,10 +6,12 @@ import os
 import re
 import subprocess
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
+from bench.postgres.databases import database
 from tests.checks.pages import ROOT, page
 
 EXAMPLE = re.compile(r"```python\n(.*?)```\n(?:\n```text\n(.*?)```)?", re.DOTALL)
@@ -37,13 +39,21 @@ def shared_directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return tmp_path_factory.mktemp("examples")
 
 
+@pytest.fixture
+def database_url(postgres) -> Iterator[str]:
+    with database(postgres) as url:
+        yield url
+
+
 def test_all_examples_are_collected() -> None:
     assert len(EXAMPLES) == sum(text.count("```python") for text in PAGES.values()) > 0
     assert len(EXAMPLE.findall(README)) == README.count("```python") > 0
 
 
 @pytest.mark.parametrize(("program", "output"), EXAMPLES)
-def test_example_output(shared_directory: Path, program: str, output: str) -> None:
+def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
+    if "DATABASE_URL" in program:
+        monkeypatch.setenv("DATABASE_URL", request.getfixturevalue("database_url"))
     result = run_example(program, shared_directory)
     assert result.returncode == 0, result.stderr
     assert "Traceback" not in result.stderr
