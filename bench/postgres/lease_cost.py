@@ -19,7 +19,12 @@ from tests.postgres.servers import FAST_SETTINGS, Server
 SETTINGS = FAST_SETTINGS | {"max_wal_size": "1GB"}  # without fsync, whose constant cost would hide a slower query
 CONFIG = QueueConfig()
 BACKLOGS = {"delayed": {"delay_secs": 86_400}, "other-kind": {"kind": "other"}}
-LEASES = {"lease of 1": (1, 1), f"lease of {BATCH}": (BATCH, BATCH), "partial lease": (1, BATCH)}
+LEASES = {
+    "lease of 1": (1, 1),
+    f"lease of {BATCH}": (BATCH, BATCH),
+    "partial lease": (1, BATCH),
+    "empty poll": (0, BATCH),
+}
 """The numbers of jobs that are ready and requested. A worker that keeps up with its producers makes partial leases."""
 MAX_RATIO = 1.5
 MAX_EXTRA_MIB = 2

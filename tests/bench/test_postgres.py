@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 
+pytest.importorskip("psycopg")
+
 from bench.peers.adapters.postgresql import PostgresClient, PostgreSQL
 from bench.peers.measure import Workload
 from bench.peers.protocol import Durability

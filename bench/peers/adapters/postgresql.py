@@ -11,12 +11,9 @@ from contextlib import contextmanager
 from importlib.metadata import version
 from pathlib import Path
 
-import psycopg
-
 from bench.peers.protocol import LEASE_SECS, Client, Durability, Lease, Peer, Settings, expect, worker_name
 from bench.peers.server import read_version
 from tests.postgres.programs import bin_directory
-from tests.postgres.servers import Server
 
 SYNCHRONOUS_COMMIT = {Durability.SYNC: "on", Durability.OS: "off"}
 SERVER_SETTINGS = {
@@ -64,6 +61,8 @@ class PostgreSQL(Peer):
 
     @contextmanager
     def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
+        from tests.postgres.servers import Server
+
         settings = SERVER_SETTINGS | {"synchronous_commit": SYNCHRONOUS_COMMIT[durability]}
         with Server(settings, parent=directory) as server:
             PostgresClient(server.dsn).close()  # creates the table before clients connect concurrently
@@ -72,6 +71,8 @@ class PostgreSQL(Peer):
 
 class PostgresClient(Client):
     def __init__(self, url: str) -> None:
+        import psycopg
+
         options = " ".join(f"-c {name}=off" for name in DISABLED_PLANS)
         self.connection = psycopg.connect(url, autocommit=True, options=options)
         self.worker = worker_name()
