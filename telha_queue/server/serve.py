@@ -51,11 +51,11 @@ class Server:
     """
 
     def __init__(
-        self, queue: Queue, directory: str | os.PathLike[str] | None = None, settings: ServerSettings | None = None
+        self, queue: Queue, directory: str | os.PathLike[str] | None, settings: ServerSettings | None = None
     ) -> None:
         """Create the listeners for a queue that is open in `directory`. Raises ConfigError.
 
-        A queue on PostgreSQL needs no directory: its tokens are in the database, and socket paths are then relative to
+        For a queue on PostgreSQL, pass None: its tokens are in the database, and socket paths are then relative to
         the working directory. Several servers can serve it at once.
         """
         reserve_standard_descriptors()

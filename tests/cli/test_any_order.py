@@ -213,11 +213,11 @@ def test_worker_outwaits_connection_timeouts(telha: Telha, path: Path, monkeypat
     def start_server_late(address: str) -> Queue:
         attempts.append(address)
         if len(attempts) == 3:
-            monkeypatch.setattr(connection, "_SERVER_TIMEOUT_SECS", TIMEOUT_SECS)
+            monkeypatch.setattr(connection, "SERVER_TIMEOUT_SECS", TIMEOUT_SECS)
             stack.enter_context(Server(queue, path, ServerSettings(http=None)))
         return connect(address)
 
-    monkeypatch.setattr(connection, "_SERVER_TIMEOUT_SECS", 0.01)
+    monkeypatch.setattr(connection, "SERVER_TIMEOUT_SECS", 0.01)
     monkeypatch.setattr(connection, "_connect", start_server_late)
     with Queue.open(path, FAST_CONFIG) as queue, ExitStack() as stack:
         # The option is validated after connecting, and ends the command.

@@ -83,7 +83,7 @@ def test_server_and_path_precedence(telha: Telha, queue: Queue, path: Path, monk
 
 def test_unreachable_server_exits_4(telha: Telha, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("grpc")
-    monkeypatch.setattr("telha_queue.cli.connection._SERVER_TIMEOUT_SECS", 0.2)
+    monkeypatch.setattr("telha_queue.cli.connection.SERVER_TIMEOUT_SECS", 0.2)
     result = telha("stats", "--server", f"unix:{tmp_path}/none.sock")
     assert result.exit_code == exits.NO_QUEUE
     assert "cannot connect to" in result.stderr

@@ -35,7 +35,7 @@ def serve(postgres_url):
         def start():
             settings = ServerSettings(grpc="127.0.0.1:0", http="127.0.0.1:0", header_secs=TIMEOUT_SECS)
             queue = stack.enter_context(connect(postgres_url))
-            grpc, http = stack.enter_context(Server(queue, settings=settings)).listeners
+            grpc, http = stack.enter_context(Server(queue, None, settings)).listeners
             client = httpx2.Client(base_url=http.address, trust_env=False, timeout=TIMEOUT_SECS)
             return grpc.address, stack.enter_context(client)
 
