@@ -1,7 +1,7 @@
 """Type stubs for ext/_postgres.pyx: the per-job work of the PostgreSQL engine."""
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Any, Final, final
+from typing import Any, Final, Never, final
 
 from typing_extensions import disjoint_base
 
@@ -20,6 +20,8 @@ class Row:
     moved_at: int
     job: JobRecord
     size: int
+
+    def __init__(self, *args: Never, **kwargs: Never) -> None: ...
 
 def read_row(values: Sequence[Any], source: RecordSource | None) -> Row: ...
 def derived_columns(job: JobRecord) -> tuple[bool, int, int | None, int | None]: ...
