@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import stat
 from contextlib import suppress
 
@@ -22,6 +23,7 @@ IGNORED_NAMES = frozenset(
 )
 """Entries that file systems and version control put in a directory that is otherwise empty."""
 _GROUP_AND_OTHER_BITS = 0o077
+_DATABASE_URL = re.compile(r"\s*postgres(ql)?(\+\w+)?:/", re.IGNORECASE)  # pathlib drops the second slash
 
 
 def reject_nested(directory: str) -> None:
@@ -40,6 +42,8 @@ def validate_path(path: str | os.PathLike[str]) -> str:
     if not isinstance(path, (str, os.PathLike)):
         raise InvalidType(f"a queue path must be a str or os.PathLike, not {type(path).__name__}")
     directory = os.fspath(path)
+    if _DATABASE_URL.match(os.fsdecode(directory)):  # not quoted, because it may contain a password
+        raise InvalidPath("expected a directory, got a PostgreSQL URL; pass it to telha_queue.connect or --server")
     if not isinstance(directory, str) or not directory or "\0" in directory:
         raise InvalidPath(f"not a usable path: {directory!r:.200}")
     try:
