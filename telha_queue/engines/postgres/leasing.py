@@ -20,7 +20,10 @@ _WRITE_AND_CLAIM = f"""
 SELECT {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(14, 8)}) is_applied
 LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * is_applied::integer, {placeholders(2, 12)}) ON true WHERE is_applied
 """
-"""Returns no row if the write lost a race, and a row of nulls if no job was ready."""
+"""Returns no row if the write lost a race, and a row of nulls if no job was ready.
+
+Multiplying the number of jobs by `is_applied` makes the claim run after the write, and lease nothing if that lost.
+"""
 _MAX_BIGINT = 2**63 - 1
 _place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
 

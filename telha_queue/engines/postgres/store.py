@@ -10,6 +10,7 @@ from collections.abc import Callable
 from functools import cache
 from secrets import randbits
 from typing import Any
+from uuid import UUID
 
 from telha_queue._clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
@@ -127,7 +128,8 @@ class Store(ABC):
 
     def _set_aside(self, job_id: bytes, version: int) -> None:
         """Exclude a corrupt row from leasing, reaping and expiry, unless it has changed. Its record is kept."""
-        _log.error("the record of job %s is unreadable and will be skipped; run `telha fsck`", job_id.hex())
+        name = UUID(bytes=job_id) if len(job_id) == 16 else job_id.hex()
+        _log.error("the record of job %s is unreadable and will be skipped; run `telha fsck`", name)
         self.database.write("SELECT true FROM {schema}.set_aside_v1($1, $2)", (job_id, version))
 
 

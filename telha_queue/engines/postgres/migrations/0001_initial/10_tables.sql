@@ -19,7 +19,7 @@ CREATE TABLE {schema}.job (
     stamp_ttl bigint,
     stamp_floor bigint,
     claim bigint,  -- the version that the latest claim wrote, by which a resent claim finds its jobs
-    state smallint NOT NULL,
+    state smallint NOT NULL,  -- JobState: 0 pending, 1 leased, 2 completed, 4 dead
     archived boolean NOT NULL,
     ready boolean NOT NULL,  -- pending, not blocked, and known to be due
     id bytea PRIMARY KEY,
