@@ -32,25 +32,30 @@ _ARCHIVABLE = _CANDIDATES.format(_FINISHED, "moved_at")
 _PURGEABLE = _CANDIDATES.format(f"{_FINISHED} AND NOT {_MAY_BE_AWAITED}", "moved_at")
 _AWAITED = _CANDIDATES.format(f"{_FINISHED} AND {_MAY_BE_AWAITED}", "random()")
 _PENDING_RELEASES = "SELECT id FROM {schema}.pending_release WHERE id > $1 ORDER BY id LIMIT $2"
-_CORRUPT_LEASES = "SELECT count(*) FROM {schema}.job WHERE state = 1 AND kind = ''"
 
 
 class Reaping(Attempts):
     """Implements `Engine.reap_expired`."""
 
     def reap_expired(self, now_us: int) -> ReapReport:
-        reclaimed, dead = self._reclaim_leases(now_us)
+        reclaimed, dead, corrupt = self._reclaim_leases(now_us)
         expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, now_us), now_us))
         self._finish_releases()
         archived, purged = self._apply_retention(now_us)
         self._tidy()
-        corrupt = self.database.read(_CORRUPT_LEASES)[0][0]
         return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, archived, purged)
 
-    def _reclaim_leases(self, now_us: int) -> tuple[int, list[DeadJob]]:
+    def _reclaim_leases(self, now_us: int) -> tuple[int, list[DeadJob], int]:
+        """Return how many jobs are pending again, the jobs that died, and how many corrupt rows were found."""
+        corrupt: set[bytes] = set()
+
+        def reap(rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> tuple[int, list[DeadJob]]:
+            corrupt.update(rows.corrupt)
+            return updates.reap(rows, job_ids, now_us)
+
         overdue = self._scan(_OVERDUE, now_us - round(self._config.lease_grace_secs * 1_000_000))
-        pages = list(self._sweep(updates.reap, overdue, now_us))
-        return sum(reclaimed for reclaimed, _ in pages), [job for _, dead in pages for job in dead]
+        pages = list(self._sweep(reap, overdue, now_us))
+        return sum(reclaimed for reclaimed, _ in pages), [job for _, dead in pages for job in dead], len(corrupt)
 
     def _finish_releases(self) -> None:
         """Release the dependents left by this pass, by applications' transactions and by interrupted calls."""
