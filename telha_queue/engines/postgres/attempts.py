@@ -28,7 +28,7 @@ _TAKE_RECEIPT = """
     ON CONFLICT (call) DO UPDATE SET leased = NULL RETURNING xmax = 0
 """
 
-_log = logging.getLogger("telha_queue")
+_log = logging.getLogger("telha_queue.postgres")
 
 
 class _ReleaseCursor(NamedTuple):

@@ -52,7 +52,7 @@ class UnsettledJobs(Exception):
 class Context(NamedTuple):
     """What a working set needs from its engine."""
 
-    db: Database
+    database: Database
     source: RecordSource
     policy: Callable[[str], Policy]
     new_id: Callable[[int], tuple[bytes, int]]
@@ -87,7 +87,7 @@ class WorkingSet:
         new_keys = list({key for key in keys if key not in self._loaded_keys})
         if not new_ids and not new_keys:
             return
-        rows = self._context.db.read(_LOAD, (new_ids, *_key_columns(new_keys)), prepare=True)
+        rows = self._context.database.read(_LOAD, (new_ids, *_key_columns(new_keys)), prepare=True)
         for key_number, job_id, release_at, generation_floor, version, *values in rows:
             self._generation_floor = generation_floor
             if key_number is not None:
@@ -104,13 +104,15 @@ class WorkingSet:
 
     def pending_dependent_ids(self, job_id: bytes, after: bytes, limit: int) -> list[bytes]:
         """Return a page of a job's pending dependents, in id order."""
-        return [row[0] for row in self._context.db.read(_PENDING_DEPENDENTS, (job_id, after, limit), prepare=True)]
+        return [
+            row[0] for row in self._context.database.read(_PENDING_DEPENDENTS, (job_id, after, limit), prepare=True)
+        ]
 
     def lock(self) -> None:
         """Lock the rows that this attempt used and the current owners of its keys, in the same order as a write."""
-        db = self._context.db
-        owners = db.read(_LOCK_KEYS, _key_columns(list(self._keys))) if self._keys else []
-        db.read(_LOCK_JOBS, ([*self._jobs, *(row[0] for row in owners)],))
+        database = self._context.database
+        owners = database.read(_LOCK_KEYS, _key_columns(list(self._keys))) if self._keys else []
+        database.read(_LOCK_JOBS, ([*self._jobs, *(row[0] for row in owners)],))
 
     # Committing
 
@@ -218,7 +220,7 @@ class WorkingSet:
     def payload(self, job_id: bytes) -> bytes:
         payload = self._write.blobs.get((job_id, False))
         if payload is None and (row := self._loaded_rows[job_id]) is not None:
-            found = self._context.db.read(_PAYLOAD, (job_id, row.version))
+            found = self._context.database.read(_PAYLOAD, (job_id, row.version))
             if not found:
                 raise StaleRead
             payload = found[0][0]
