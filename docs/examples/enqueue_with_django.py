@@ -3,6 +3,7 @@
 import os
 from contextlib import suppress
 
+import django
 from django.conf import settings
 from django.db import connection, transaction
 from psycopg.conninfo import conninfo_to_dict
@@ -15,6 +16,7 @@ options = conninfo_to_dict(url)
 settings.configure(  # a project has this in settings.py
     DATABASES={"default": {"ENGINE": "django.db.backends.postgresql", "NAME": options["dbname"], "OPTIONS": options}}
 )
+django.setup()
 shop = Scope.named("shop")
 
 with telha_queue.connect(url) as queue, connection.cursor() as cursor:

@@ -116,7 +116,7 @@ def needs_begin(connection: AnyConnection) -> bool:
 def run_locked(database: Database, connection: AnyConnection, notifies: bool, work: Callable[[], T]) -> T:
     """Call `work` in an open transaction. Requires the connection's lock."""
     database.require_open()
-    session = Session(connection.pgconn, database.address, database.clock)
+    session = Session(connection.pgconn, database.address)
     [(name, isolation)] = session.execute("SELECT current_database(), current_setting('transaction_isolation')")
     if name != database.dbname:
         raise InvalidArgument(

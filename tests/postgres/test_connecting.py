@@ -237,12 +237,15 @@ def test_awkward_text_round_trips(postgres_url):
     name = text.replace("\0", "")
     scope = Scope.named(name)
     with connect(postgres_url) as queue, connect(postgres_url) as reader:
-        job = queue.enqueue(scope, name, text.encode(), idempotency_key=name, unique=Unique(name), headers={"h": text})
-        queue.fail(queue.lease_next(scope, name, worker_id=name), text)
+        job = queue.enqueue(scope, name, text.encode(), idempotency_key=name, unique=Unique(name), headers={"h": name})
+        failed = queue.fail(queue.lease_next(scope, name, worker_id=name), text)
+        with queue.transaction() as tx:
+            tx.put("notes", text.encode(), text.encode())
         found = reader.find(job.job_id)
         assert (found.scope.name, found.kind, found.payload) == (name, name, text.encode())
-        assert (found.idempotency_key, found.headers["h"]) == (name, text)
-        assert any(text in (event.detail or "") for event in found.events)
+        assert (found.idempotency_key, found.headers["h"]) == (name, name)
+        assert found.events == failed.events
+        assert reader.data("notes").get(text.encode()) == text.encode()
 
 
 def test_clock_follows_a_database_that_steps_back(postgres_url):

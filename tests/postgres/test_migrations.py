@@ -41,7 +41,7 @@ def test_concurrent_first_connections_create_one_queue(postgres_url):
 def test_printed_sql_creates_the_queue(postgres, postgres_url):
     sql = migration_sql(postgres_url)
     assert sql == migration_sql(postgres_url, after=0)
-    with pytest.raises(errors.ConfigError, match="has no queue"):
+    with pytest.raises(errors.InvalidPath, match="has no queue"):
         connect(postgres_url, create=False)
     postgres.execute(sql)
     assert (migration_sql(postgres_url), migrate(postgres_url)) == ("", [])

@@ -20,7 +20,6 @@ from telha_queue.engines.postgres import failures, migration
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.clock import DatabaseClock
 from telha_queue.engines.postgres.notifications import FINISHED, READY, Notifications
-from telha_queue.engines.postgres.parameters import NOW as NOW
 from telha_queue.engines.postgres.pool import Pool
 from telha_queue.engines.postgres.session import OwnedSession, Rows, Session, log
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable, StorageError, StoreClosed, short_repr
@@ -142,7 +141,7 @@ class Database:
     def connection(self) -> Iterator[psycopg.Connection[Any]]:
         """Open a separate psycopg connection in autocommit mode, for bulk work. Nothing is retried."""
         self.require_open()
-        with closing(OwnedSession(self.address, self.clock)) as session:
+        with closing(OwnedSession(self.address)) as session:
             try:
                 yield session.connection
             except psycopg.Error as error:
@@ -254,7 +253,7 @@ class Database:
     def _start(self) -> None:
         self._thread = _ThreadState()
         self._pool = Pool(self.address, self.clock)
-        self.notifications = Notifications(self.address, self.clock, self._pool)
+        self.notifications = Notifications(self.address, self._pool)
         self._finalizer = weakref.finalize(self, self.notifications.stop)  # the threads keep the connections alive
         self._finalizer.atexit = False
 

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.failures import sqlstate
 from telha_queue.engines.postgres.session import Session
-from telha_queue.errors import ConfigError, StorageError, UnsupportedVersion
+from telha_queue.errors import ConfigError, InvalidPath, StorageError, UnsupportedVersion
 
 DIRECTORY = Path(__file__).with_name("migrations")
 
@@ -43,9 +43,12 @@ class Migration(NamedTuple):
 
     def sql(self) -> str:
         """Return its statements. The first ones fail unless the schema has the previous version."""
-        previous = f"SELECT {self.version} FROM {{schema}}.migration WHERE telha_version = {self.version - 1}"
-        statements = [f"-- {self.path.name}", *([_BOOTSTRAP] if self.version == 1 else [])]
-        statements.append(f"INSERT INTO {{schema}}.migration VALUES ({1 if self.version == 1 else f'({previous})'});")
+        statements = [f"-- {self.path.name}"]
+        if self.version == 1:
+            statements += [_BOOTSTRAP, "INSERT INTO {schema}.migration VALUES (1);"]
+        else:
+            version = f"SELECT {self.version} FROM {{schema}}.migration WHERE telha_version = {self.version - 1}"
+            statements.append(f"INSERT INTO {{schema}}.migration VALUES (({version}));")
         statements.append("SET LOCAL search_path = {schema}, pg_temp;")
         return "\n".join(statements + [file.read_text("utf-8") for file in sorted(self.path.glob("*.sql"))])
 
@@ -79,7 +82,7 @@ def require_current(session: Session, address: Address, create: bool) -> None:
     version = stored_version(session, address)
     if version == 0:
         if not create:
-            raise ConfigError(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
+            raise InvalidPath(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
         apply(session, address, upgrades=False)
         version = stored_version(session, address)
     if version < latest_version():

@@ -21,7 +21,6 @@ import psycopg
 
 from telha_queue._green import wait_for_socket
 from telha_queue.engines.postgres.address import Address
-from telha_queue.engines.postgres.clock import DatabaseClock
 from telha_queue.engines.postgres.pool import Pool
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
 from telha_queue.errors import JobError
@@ -62,10 +61,9 @@ class Topic:
 class Notifications:
     """The topics of one queue, with a sending and a listening thread that start on first use."""
 
-    def __init__(self, address: Address, clock: DatabaseClock, pool: Pool) -> None:
+    def __init__(self, address: Address, pool: Pool) -> None:
         self.topics = {READY: Topic(), FINISHED: Topic()}
         self._address = address
-        self._clock = clock
         self._pool = pool
         self._channel = f"telha_{zlib.crc32(address.schema.encode()):08x}"  # the schema's name may be too long
         self._sender_id = os.urandom(8).hex()
@@ -148,7 +146,7 @@ class Notifications:
         level = logging.WARNING
         while not self._closing.is_set():
             try:
-                with closing(OwnedSession(self._address, self._clock, **self._address.listen_overrides)) as session:
+                with closing(OwnedSession(self._address, **self._address.listen_overrides)) as session:
                     if not session.is_direct and not self._address.listen_overrides:
                         log.info("%s is a pooler, so waits poll; set listen_host and listen_port", self._address.name)
                         return

@@ -2,12 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from struct import Struct
 from typing import Any
-
-NOW = object()
-"""A parameter that stands for the time at which the statement is sent or resent."""
 
 _TEXT, _BINARY = 0, 1
 _BYTEA_OID = 17
@@ -16,7 +13,7 @@ _length = Struct("!i").pack
 _NULL = _length(-1)
 
 
-def encode(parameters: Sequence[Any], now_us: Callable[[], int]) -> tuple[list[bytes | None], list[int]]:
+def encode(parameters: Sequence[Any]) -> tuple[list[bytes | None], list[int]]:
     """Return the values and their libpq formats."""
     values: list[bytes | None] = []
     formats = []
@@ -30,8 +27,6 @@ def encode(parameters: Sequence[Any], now_us: Callable[[], int]) -> tuple[list[b
             value, value_format = _array(value) if value else (b"{}", _TEXT)
         elif isinstance(value, str):
             value = _text(value)
-        elif value is NOW:
-            value = b"%d" % now_us()
         else:
             value, value_format = bytes(memoryview(value)), _BINARY
         values.append(value)

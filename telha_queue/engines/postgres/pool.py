@@ -123,7 +123,7 @@ class Pool:
         session = slot.session
         if session is None or not session.is_usable():
             slot.disconnect()
-            session = slot.session = OwnedSession(self._address, self._clock)
+            session = slot.session = OwnedSession(self._address)
             self._clock.invalidate()  # this may be another host
         if self._clock.is_stale():
             self._clock.sync(lambda: session.execute(TIME_QUERY)[0][0])

@@ -47,18 +47,17 @@ class Session:
     is_direct = False
     """No pooler is in between, so prepared statements and LISTEN work."""
 
-    def __init__(self, pgconn: PGconn, address: Address, now_us: Callable[[], int]) -> None:
+    def __init__(self, pgconn: PGconn, address: Address) -> None:
         self.pgconn = pgconn
         self.timeout_secs = math.inf
         """How long a statement may take."""
         self._address = address
-        self._now_us = now_us
         self._loader = Transformer()
         self._prepared: dict[str, bytes] = {}
 
     def execute(self, sql: str, parameters: Sequence[Any] = (), prepare: bool = False) -> Rows:
         """Run one statement and return its rows."""
-        values, formats = encode(parameters, self._now_us)
+        values, formats = encode(parameters)
         if prepare and self.is_direct:
             name = self._prepared.get(sql) or self._prepare(sql)
             result = self._exchange(self.pgconn.send_query_prepared, name, values, formats, Format.BINARY)
@@ -138,14 +137,14 @@ class _Connection(psycopg.Connection[Any]):
 class OwnedSession(Session):
     """A connection that the queue opened, to a primary, in autocommit mode."""
 
-    def __init__(self, address: Address, now_us: Callable[[], int], **overrides: str) -> None:
+    def __init__(self, address: Address, **overrides: str) -> None:
         reserve_standard_descriptors()
         parameters: dict[str, Any] = address.parameters | overrides
         try:
             self.connection = _Connection.connect(autocommit=True, prepare_threshold=None, **parameters)
         except (psycopg.Error, UnicodeError, OSError) as error:
             raise failures.connection_error(error, address.name) from None
-        super().__init__(self.connection.pgconn, address, now_us)
+        super().__init__(self.connection.pgconn, address)
         self.timeout_secs = _SETUP_SECS
         try:
             self._set_up()
