@@ -166,10 +166,7 @@ def _configured_server() -> str | None:
     if has_path_flag and has_server_flag:
         raise CommandError("pass --path or --server, not both")
     if not has_path_flag and ctx.meta.get(SERVER_KEY):  # --path overrides $TELHA_SERVER
-        server = str(ctx.meta[SERVER_KEY])
-        if not is_postgres_url(server) and re.match(r"(?!unix)[\w+]+://.*@|.*\bpassword=", server):
-            raise CommandError("only a URL that starts with postgresql:// can contain a user or password")
-        return server
+        return str(ctx.meta[SERVER_KEY])
     return None
 
 

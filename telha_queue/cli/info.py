@@ -17,6 +17,7 @@ from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.render.text import size
 
 if TYPE_CHECKING:
+    from telha_queue.postgres import PostgresEngine
     from telha_queue.shared.launch import OwnerInfo
 
 
@@ -36,7 +37,7 @@ def info(path: str | None, as_json: bool) -> None:
 
 def _show_database(as_json: bool) -> None:
     with open_queue(None) as queue:
-        facts, settings = cast(Any, queue._engine).describe(), _settings(queue.config)
+        facts, settings = cast("PostgresEngine", queue._engine).describe(), _settings(queue.config)
     if as_json:
         click.echo(json.dumps(facts | {"config": settings}))
         return

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from typing import Any, cast
+from typing import cast
 
 import click
 
@@ -42,9 +42,9 @@ def recover(path: str | None, as_json: bool) -> None:
 
 def _recover_database(as_json: bool) -> None:
     with open_queue(None) as queue:
-        from telha_queue.postgres import fence_lost_writes
+        from telha_queue.postgres import PostgresEngine, fence_lost_writes
 
-        floor, ended = fence_lost_writes(cast(Any, queue._engine), queue.now_us())
+        floor, ended = fence_lost_writes(cast(PostgresEngine, queue._engine), queue.now_us())
     if as_json:
         click.echo(json.dumps({"leases_ended": ended, "generation_floor": floor}))
     else:

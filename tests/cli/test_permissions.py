@@ -73,13 +73,13 @@ def queue(path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Queue]:
 
 
 def commands(group: click.Command, *names: str) -> Iterator[str]:
-    """Yield the name of every command that accepts --server."""
+    """Yield the name of every command that accepts the address of a queue server."""
     if isinstance(group, click.Group):
         for name in group.list_commands(click.Context(group)):
             command = group.get_command(click.Context(group), name)
             assert command is not None
             yield from commands(command, *names, name)
-    elif any("--server" in param.opts and not getattr(param, "hidden", False) for param in group.params):
+    elif any("--server" in param.opts and param.metavar == "ADDRESS" for param in group.params):
         yield " ".join(names)
 
 

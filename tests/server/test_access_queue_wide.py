@@ -30,6 +30,7 @@ QUEUE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
     "data_get": (Permission.READ, lambda session: session.data_get("notes", b"a")),
     "data_scan": (Permission.READ, lambda session: session.data_scan("notes")),
     "archived_estimate": (Permission.READ, lambda session: session.archived_estimate()),
+    "xmin_age": (Permission.READ, lambda session: session.xmin_age()),
     "keep_changes": (Permission.ADMIN, lambda session: session.keep_changes()),
     "reap_expired": (Permission.ADMIN, lambda session: session.reap_expired()),
     "reopen": (Permission.ADMIN, lambda session: session.reopen()),

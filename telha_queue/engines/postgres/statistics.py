@@ -54,7 +54,7 @@ class Statistics(Store):
         """Return the age, in transactions, of the oldest snapshot that keeps vacuum from removing dead rows."""
         return self._integer(_XMIN_AGE) or 0
 
-    def describe(self) -> dict[str, object]:
+    def describe(self) -> dict[str, Any]:
         """Return the facts that `telha info` shows."""
         settings = self.database.read(
             "SELECT name, current_setting(name) FROM unnest($1::text[]) name", (_SERVER_SETTINGS,)
