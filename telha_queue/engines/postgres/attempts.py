@@ -80,7 +80,8 @@ class Attempts(Store):
             if unsettled := rows.unsettled_ids():
                 raise UnsettledJobs(*unsettled)
             # The application's transaction locks even a duplicate, so that it cannot run before that commits.
-            if (rows.has_writes or self.database.is_borrowed) and not self._commit(rows.build_write()):
+            # Elsewhere a duplicate writes a receipt, to wait until the synchronous standby has the job that it found.
+            if (rows.has_writes or keys or self.database.is_borrowed) and not self._commit(rows.build_write()):
                 raise StaleRead
             return result, rows
 
