@@ -9,7 +9,7 @@ import subprocess
 
 from telha_queue import connect
 from telha_queue.engines.postgres.recovery import fence_lost_writes
-from telha_queue.engines.postgres.schema import latest_version
+from telha_queue.postgres import latest_version
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock

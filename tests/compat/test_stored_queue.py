@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from telha_queue import Exact, JobState, Queue, Unique, connect, restore
-from telha_queue.engines.postgres.schema import latest_version, migrate
+from telha_queue.postgres import latest_version, migrate
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import ManualClock

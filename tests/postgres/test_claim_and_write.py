@@ -6,7 +6,7 @@ from unittest.mock import patch
 import pytest
 
 from telha_queue import JobState
-from telha_queue.engines.postgres import store
+from telha_queue.engines.postgres import base
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.write import Write
@@ -153,8 +153,8 @@ def test_a_wrong_time_does_no_harm(postgres_url):
 
 
 def test_writers_fold_counts_and_delete_only_expired_receipts(engine, monkeypatch):
-    monkeypatch.setattr(store, "TIDY_WRITES", 4)
-    with patch.object(store, "RECEIPT_MARGIN_SECS", -3600):
+    monkeypatch.setattr(base, "TIDY_WRITES", 4)
+    with patch.object(base, "RECEIPT_MARGIN_SECS", -3600):
         enqueue(engine)
     for _ in range(3):
         enqueue(engine, 2)

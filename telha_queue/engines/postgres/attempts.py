@@ -10,7 +10,7 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 
 from telha_queue._codec import make_job_id
-from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
 from telha_queue.engines.rules import updates
 from telha_queue.engines.rules.store import JobKey
@@ -39,7 +39,7 @@ class _ReleaseCursor(NamedTuple):
     """The job's trail at the time. If it has changed, the job may have been retried and have finished again."""
 
 
-class Attempts(Store):
+class Attempts(EngineBase):
     """Reads rows, applies a rule, and writes the result if the rows are unchanged; otherwise starts again."""
 
     def release_dependents(self, job_ids: Iterable[bytes]) -> None:

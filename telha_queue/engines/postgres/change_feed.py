@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.errors import ChangesLost, ChangesNotKept
 from telha_queue.job import JobState
 from telha_queue.reports import Changes, JobChange
@@ -22,7 +22,7 @@ _PAGE = """
     ) page ON true ORDER BY seq"""
 
 
-class ChangeFeed(Store):
+class ChangeFeed(EngineBase):
     """The change feed operations of `Engine`."""
 
     def keep_changes(self, kept: int) -> int:

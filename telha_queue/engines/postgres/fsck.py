@@ -10,9 +10,9 @@ from uuid import UUID
 
 from telha_queue._codec import decode_record, make_job_id
 from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, columns_of, read_row
-from telha_queue.engines.postgres.store import Store
 from telha_queue.errors import CorruptRecord, InvalidScope, UnsupportedVersion
 from telha_queue.job import HOLD, UNTIL_DONE, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
@@ -66,7 +66,7 @@ class _Repair(NamedTuple):
     """The id and version of the job that the repair was derived from. It is skipped if that job has changed."""
 
 
-class Fsck(Store):
+class Fsck(EngineBase):
     """The consistency check of `Engine`."""
 
     def fsck(self, repair: bool) -> FsckReport:

@@ -9,8 +9,8 @@ from operator import itemgetter
 from typing import Any, NamedTuple
 
 from telha_queue.engines.interface import JobRecords, Kinds
+from telha_queue.engines.postgres.base import EngineBase, placeholders
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
-from telha_queue.engines.postgres.store import Store, placeholders
 from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
 from telha_queue.job import JobRecord
@@ -40,7 +40,7 @@ class Claim(NamedTuple):
     now_us: int
 
 
-class Leasing(Store):
+class Leasing(EngineBase):
     """Leases jobs in one round trip. See `Engine` for the contract of each public method."""
 
     def lease_next(

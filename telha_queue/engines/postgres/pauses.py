@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.reports import MAX_PAUSES, Pause
 
 _HAS_ROOM = "SELECT count(*) < $3 FROM {schema}.pause WHERE (scope, kind) <> ($1, $2)"
 _PAUSE = "INSERT INTO {schema}.pause VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING"
 
 
-class Pauses(Store):
+class Pauses(EngineBase):
     """The pause operations of `Engine`."""
 
     def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:

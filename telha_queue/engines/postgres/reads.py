@@ -10,9 +10,9 @@ from uuid import UUID
 
 from telha_queue._codec import prefix_successor
 from telha_queue.engines.interface import JobRecords, Kinds
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.filters import kind_bounds
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
-from telha_queue.engines.postgres.store import Store
 from telha_queue.errors import CorruptRecord, JobNotFound
 from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import SCOPE_BYTES
@@ -31,7 +31,7 @@ _DATA_PAGE = """
     ) page WHERE n = 1 OR bytes <= $4 ORDER BY key"""
 
 
-class Reads(Store):
+class Reads(EngineBase):
     """The lookups and listings of `Engine`."""
 
     def get(self, scope: bytes | None, job_id: bytes) -> JobRecord:

@@ -8,7 +8,7 @@ from functools import cached_property
 from uuid import UUID
 
 from telha_queue.engines.interface import ScopeNames
-from telha_queue.engines.postgres.store import Store
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 
@@ -22,7 +22,7 @@ _SCOPES = """
     ORDER BY scope"""
 
 
-class Scopes(Store):
+class Scopes(EngineBase):
     """The scope operations of `Engine`."""
 
     def set_scope_name(self, scope: bytes, name: str) -> None:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 
 from telha_queue.engines.interface import Kinds
+from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.filters import kind_bounds
-from telha_queue.engines.postgres.store import Store
 from telha_queue.engines.postgres.write import COMPLETIONS, FAILURES
 from telha_queue.job import JobState
 
@@ -32,7 +32,7 @@ _SIZE = """
 _SERVER_SETTINGS = ("server_version", "fsync", "synchronous_commit", "synchronous_standby_names")
 
 
-class Statistics(Store):
+class Statistics(EngineBase):
     """The aggregate reads of `Engine`."""
 
     def counts(self, scope: bytes | None, kinds: Kinds) -> dict[JobState, int]:

@@ -32,7 +32,7 @@ _MAX_LEAD_US = 4_000_000
 _log = logging.getLogger("telha_queue.postgres")
 
 
-class Store(ABC):
+class EngineBase(ABC):
     """The base class of the engine's parts. `id_bits(62)` supplies the random bits of a job id."""
 
     def __init__(
