@@ -22,6 +22,8 @@ AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
 START_TRANSACTION = "SELECT"
 """Any statement makes psycopg begin a transaction with the application's settings."""
+# Text would arrive in the application's client encoding.
+_SETTINGS = "SELECT convert_to(current_database(), 'UTF8'), current_setting('transaction_isolation')"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
 
@@ -117,7 +119,8 @@ def run_locked(database: Database, connection: AnyConnection, notifies: bool, wo
     """Call `work` in an open transaction. Requires the connection's lock."""
     database.require_open()
     session = Session(connection.pgconn, database.address)
-    [(name, isolation)] = session.execute("SELECT current_database(), current_setting('transaction_isolation')")
+    [(utf8_name, isolation)] = session.execute(_SETTINGS)
+    name = utf8_name.decode()
     if name != database.dbname:
         raise InvalidArgument(
             f"the connection uses database {name!r}, but the queue is in {database.dbname!r}; they must be the same"

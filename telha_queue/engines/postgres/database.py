@@ -35,7 +35,8 @@ _FIRST_PAUSE_SECS = 0.005
 _MAX_PAUSE_SECS = 0.5
 # The timeout frees the row locks of a client that has stopped.
 _BEGIN = "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '10s'"
-_BEGIN_SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"
+_BEGIN_SNAPSHOT = """BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
+SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"""
 
 
 class _ThreadState(threading.local):

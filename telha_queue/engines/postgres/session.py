@@ -186,7 +186,8 @@ class OwnedSession(Session):
         self.is_direct = pid == self.pgconn.backend_pid  # a pooler announces a process id of its own
         if isolation != "read committed":
             self._require("default_transaction_isolation = 'read committed'")
-        if synchronous_commit == "off":
+        # Setting "on" again keeps a configuration reload from turning it off.
+        if synchronous_commit == "off" or (synchronous_commit == "on" and self.is_direct):
             self._require("synchronous_commit = on")
 
     def _require(self, setting: str) -> None:

@@ -4,7 +4,7 @@
 CREATE FUNCTION {schema}.ready_kinds_v1(p_scope bytea, p_prefix bytea) RETURNS bytea[] LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_kinds bytea[] := '{}';
-    v_kind bytea := p_prefix || '\xff'::bytea;  -- never occurs in UTF-8
+    v_kind bytea := p_prefix || E'\\xff'::bytea;  -- never occurs in UTF-8
 BEGIN
     -- In descending order, because dead index entries collect at the start of each kind.
     LOOP
