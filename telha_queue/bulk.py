@@ -46,6 +46,8 @@ class JobFilter(NamedTuple):
     """A substring of the last error, the `dead_reason`, or that reason's label, such as "out of attempts"."""
     archived: bool = False
     """Select archived jobs instead of live ones."""
+    group: str | None = None
+    """The `group` that the jobs were enqueued with."""
 
 
 class BulkReport(NamedTuple):
@@ -127,6 +129,7 @@ class Bulk:
         self._states = states if which.state is None else (which.state,)
         self._scope = None if which.scope is None else scope_key(which.scope)
         self._kinds = check.kind_filter(which.kinds)
+        self._group = check.group_name(which.group)
         self._error = None if which.error is None else check.error_filter(which.error)
         self._before_us = self._cutoff_us(which)
         self._after = None if after is None else self._read_cursor(after)
@@ -175,7 +178,7 @@ class Bulk:
             after = None
 
     def _matches(self, job: JobRecord) -> bool:
-        if job.created_at >= self._before_us:
+        if job.created_at >= self._before_us or (self._group is not None and job.group != self._group):
             return False
         return self._error is None or has_error(job, self._error)
 

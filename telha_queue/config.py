@@ -16,6 +16,7 @@ ENV_PREFIX = "TELHA_JOBS_"
 # Kubernetes and Docker links set these for any service whose name is, or starts with, telha-jobs.
 _SERVICE_VARIABLE = r"(.+_)?(service_host|service_port(_.+)?|port(_[0-9]+_(tcp|udp|sctp).*)?|name|env_.+)"
 DURABILITIES = ("sync", "group", "os")
+FAIRNESS_MODES = ("priority", "fair")
 
 MAX_SECS = 10 * 365 * 24 * 3600
 """Upper limit for any duration in a setting or argument: ten years."""
@@ -23,6 +24,7 @@ MAX_KIND_BYTES = 128
 MAX_WORKER_ID_BYTES = 128
 MAX_IDEMPOTENCY_KEY_BYTES = 255
 MAX_UNIQUE_KEY_BYTES = 255
+MAX_GROUP_BYTES = 255
 MAX_DETAIL_BYTES = 4096
 MAX_HEADERS = 16
 MAX_HEADERS_BYTES = 1024
@@ -53,6 +55,7 @@ class _Settings(NamedTuple):
     archive_after_secs: float = 0
     purge_after_secs: float = 0
     idempotency_secs: float = 0
+    fairness: str = "priority"
 
 
 class QueueConfig(_Settings):
@@ -85,6 +88,8 @@ class QueueConfig(_Settings):
         0, disables purging. Must exceed `archive_after_secs` if both are set.
     idempotency_secs: how long after enqueue an idempotency key stays valid. With the default, 0, it is valid for as
         long as the job exists.
+    fairness: the order of leases across scopes. "priority": by priority and then age, as within a scope. "fair": scopes
+        take turns, weighted by `Queue.set_weight`.
     """
 
     __slots__ = ()
@@ -181,11 +186,10 @@ def _validate(config: QueueConfig) -> dict[str, Any]:
             f"idempotency_secs must be at most purge_after_secs ({config.purge_after_secs}), "
             f"not {config.idempotency_secs}: purging a job deletes its key"
         )
-    durability = exact_text(config.durability)
-    if durability not in DURABILITIES:
-        raise ConfigError(f"durability must be one of {', '.join(DURABILITIES)}, not {short_repr(config.durability)}")
+    durability = _check_choice(config, "durability", DURABILITIES)
+    fairness = _check_choice(config, "fairness", FAIRNESS_MODES)
     by_kind = MappingProxyType(_validate_backoff_bases(config.backoff_base_secs_by_kind))
-    return config._asdict() | {"durability": durability, "backoff_base_secs_by_kind": by_kind}
+    return config._asdict() | {"durability": durability, "fairness": fairness, "backoff_base_secs_by_kind": by_kind}
 
 
 def _validate_backoff_bases(by_kind: Mapping[str, int]) -> dict[str, int]:
@@ -207,6 +211,14 @@ def _validate_backoff_bases(by_kind: Mapping[str, int]) -> dict[str, int]:
             )
         bases[text] = base
     return bases
+
+
+def _check_choice(config: QueueConfig, field: str, choices: tuple[str, ...]) -> str:
+    value = getattr(config, field)
+    text = exact_text(value)
+    if text is None or text not in choices:
+        raise ConfigError(f"{field} must be one of {', '.join(choices)}, not {short_repr(value)}")
+    return text
 
 
 def _check_range(config: QueueConfig, field: str, low: float, high: float, *, integer: bool = True) -> None:

@@ -123,6 +123,18 @@ class UniqueConflict(JobError):
         self.state = state
 
 
+class BacklogFull(JobError):
+    """A new job would exceed a limit on pending jobs. Nothing was stored.
+
+    `limit` is the name of the limit, and `waiting` is the number of pending jobs that it allows per key.
+    """
+
+    def __init__(self, limit: str, *, waiting: int) -> None:
+        super().__init__(f"the backlog of limit {limit!r} is full (waiting={waiting}); retry later or raise the limit")
+        self.limit = limit
+        self.waiting = waiting
+
+
 class JobAwaited(JobError):
     """A dead job cannot be purged while it blocks other jobs. Retry it or cancel them. Nothing was changed."""
 

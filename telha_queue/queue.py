@@ -34,7 +34,7 @@ from telha_queue._waiting import (
 from telha_queue.bulk import Bulk, BulkReport, JobFilter, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS, QueueConfig
 from telha_queue.data import Data
-from telha_queue.engines.interface import Engine, LeaseToken, NewJob, TransactionResult
+from telha_queue.engines.interface import Engine, LeaseToken, LimitSpec, NewJob, TransactionResult
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -46,6 +46,7 @@ from telha_queue.errors import (
 )
 from telha_queue.job import (
     ID_BYTES,
+    Exact,
     JobRecord,
     JobRecords,
     JobSpec,
@@ -57,6 +58,7 @@ from telha_queue.job import (
     Recovered,
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
+from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitUsage, WaitReason
 from telha_queue.reaper import Reaper
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored
@@ -478,12 +480,20 @@ class Queue(QueueBase):
         limit: int = 100,
         after: JobRecord | bytes | None = None,
         archived: bool = False,
+        group: str | None = None,
+        ready: bool = False,
     ) -> JobRecords:
         """Return up to `limit` (1 to 1,000) jobs, ordered by scope, state, priority and `created_at`.
 
         `archived=True` lists the archive instead of live jobs. To get the next page, pass the last record or its `key`
         as `after`. A job that changes state between pages may appear twice or be missed.
+
+        `group` selects the jobs of one group. `ready=True` selects the jobs that `ready_count(scope, kinds)` counts.
         """
+        if check.flag("ready", ready):
+            if check.state(state) not in (None, JobState.PENDING) or check.flag("archived", archived):
+                raise InvalidArgument("only live, pending jobs can be ready; omit ready, or omit state and archived")
+            state = JobState.PENDING
         return self._engine.list(
             None if scope is None else scope_key(scope),
             check.state(state),
@@ -491,6 +501,7 @@ class Queue(QueueBase):
             check.integer("limit", limit, 1, MAX_LIST),
             check.page_key(after),
             check.flag("archived", archived),
+            *((check.group_name(group), self._now_us() if ready else None) if ready or group is not None else ()),
         )
 
     def dependents(
@@ -527,12 +538,26 @@ class Queue(QueueBase):
         """Return `counts` for each kind that has jobs, sorted by kind. Corrupt rows are counted under ""."""
         return self._engine.counts_by_kind(None if scope is None else scope_key(scope))
 
+    def ready_count(self, scope: Scope | None = None, kinds: KindArgument = None) -> int:
+        """Return exactly how many jobs could be leased now, given enough workers for this scope and these kinds.
+
+        This excludes jobs that are delayed, expired, paused or blocked by dependencies, and counts only as many as the
+        limits allow, in priority order: of 1,000 jobs under `running=2` with one running, one is ready.
+        """
+        return sum(self.ready_counts_by_kind(scope, kinds).values())
+
+    def ready_counts_by_kind(self, scope: Scope | None = None, kinds: KindArgument = None) -> dict[str, int]:
+        """Return `ready_count` split by kind, sorted by kind. Kinds without a ready job are omitted."""
+        key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
+        return self._engine.ready_counts(key, kind_filter, self._now_us())
+
     def oldest_ready(self, scope: Scope | None = None, kinds: KindArgument = None) -> int | None:
         """Return the timestamp at which the longest-waiting ready job became ready, or None if no job is ready.
 
         A job becomes ready at the later of `created_at` and `not_before`, which after a failure is the end of the
-        backoff. Jobs that cannot be leased now, such as paused jobs, are ignored. The first call scans the head of the
-        queue; after that the cost does not depend on the number of jobs. See docs/guides/counts.md.
+        backoff. Paused, expired and dependency-blocked jobs are ignored, but jobs that wait only for a limit count. The
+        first call scans the head of the queue; after that the cost does not depend on the number of jobs. See
+        docs/guides/counts.md.
         """
         key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
         return self._engine.oldest_ready(key, kind_filter, self._now_us())
@@ -713,8 +738,7 @@ class Queue(QueueBase):
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
         now_us = self._now_us()
-        if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
-            self._store_scope_name(scope.key, scope.name)
+        self._ensure_scope_name(scope)
         if not self._engine.pause(*key, actor, now_us):
             raise InvalidArgument(f"the limit of {MAX_PAUSES} paused scopes and kinds is reached; resume some first")
 
@@ -729,6 +753,100 @@ class Queue(QueueBase):
         """Return all pauses, starting with those that apply to every scope."""
         self._now_us()  # raises StoreForked in a forked child
         return self._engine.paused()
+
+    # Limits and fairness
+
+    def set_limit(
+        self,
+        name: str,
+        *,
+        scope: Scope | None = None,
+        kinds: KindArgument = None,
+        by: str = "all",
+        running: int | None = None,
+        rate: tuple[int, float] | None = None,
+        ordered: bool = False,
+        waiting: int | None = None,
+    ) -> None:
+        """Create or replace a limit on the jobs that match `scope` and `kinds`. It is stored in the queue.
+
+        `by` is the key that jobs are counted by: each "group" of a scope, each "scope", each "kind", or "all" together.
+        Jobs without a group are exempt from a limit by "group". Each key is allowed:
+        - `running` leased jobs. Lowering it leaves existing leases alone.
+        - `rate=(600, 60)`: 600 leases, including retries, in any 60 seconds. At most 1,000,000 per window.
+        - `waiting` pending jobs. Beyond that, creating a job raises BacklogFull; retries and releases never do.
+
+        With `ordered`, which requires `running=1`, a job that was leased before holds back the other jobs of its key
+        until it ends, even during its backoff.
+
+        A job is leased when every matching limit allows it. Replacing a limit keeps its recent starts unless `scope`,
+        `kinds` or `by` changes. Raises InvalidArgument if 64 other limits exist.
+        """
+        spec, now_us = check.limit_spec(name, scope, kinds, by, running, rate, ordered, waiting), self._now_us()
+        self._ensure_scope_name(scope)
+        if not self._engine.set_limit(spec, now_us):
+            raise InvalidArgument(f"a queue can have at most {MAX_LIMITS} limits; remove one first")
+
+    def remove_limit(self, name: str) -> bool:
+        """Remove a limit and return whether it existed. Waiting lease calls are woken."""
+        return self._engine.remove_limit(check.limit_name(name), self._now_us())
+
+    def limits(self) -> builtins.list[Limit]:
+        """Return all limits, sorted by name."""
+        self._now_us()  # raises StoreForked in a forked child
+        return [self._limit_of(spec) for spec in self._engine.limits()]
+
+    def limit_usage(self, name: str, *, max_keys: int = 100) -> builtins.list[LimitUsage]:
+        """Return up to `max_keys` (1 to 1,000) keys of a limit that have leased jobs or recent starts, busiest first.
+
+        The list is empty if there is no such limit.
+        """
+        check.integer("max_keys", max_keys, 1, MAX_LIST)
+        rows = self._engine.limit_usage(check.limit_name(name), max_keys, self._now_us())
+        return [
+            LimitUsage(None if scope is None else self._engine.scope_of(scope), key, running, starts)
+            for scope, key, running, starts in rows
+        ]
+
+    def why_waiting(self, job: JobRecord) -> builtins.list[WaitReason]:
+        """Return every reason why a job cannot be leased now. The job is read again, so the record may be out of date.
+
+        The list is empty if the job is not pending, or waits only for a worker or for the jobs ahead of it.
+        """
+        if type(job) is not JobRecord:
+            raise InvalidType(f"job must be a JobRecord, not {type(job).__name__}; read it with get() or find()")
+        now_us, key, id_bytes = self._now_us(), job.scope.key, job.job_id.bytes
+        job = self._engine.get(key, id_bytes)
+        if job.state != JobState.PENDING:
+            return []
+        reasons = []
+        if job.expires_at is not None and job.expires_at <= now_us:
+            reasons.append(WaitReason("expired"))
+        if job.not_before is not None and job.not_before > now_us:
+            reasons.append(WaitReason("delay", until=job.not_before))
+        if any(pause.scope in (None, job.scope) and pause.kind in (None, job.kind) for pause in self._engine.paused()):
+            reasons.append(WaitReason("pause"))
+        if job.is_held:
+            reasons.append(WaitReason("dependencies", jobs=job.waits_for))
+        for name, rule, until_us, holder in self._engine.blocking_limits(key, id_bytes, now_us):
+            reasons.append(WaitReason(rule, name, until_us, () if holder is None else (UUID(bytes=holder),)))
+        return reasons
+
+    def set_weight(self, scope: Scope, weight: int) -> None:
+        """Give a scope `weight` (1 to 1,000) consecutive leases in each turn, instead of one.
+
+        The weight is stored in the queue. It affects only leases across scopes with `QueueConfig(fairness="fair")`.
+        """
+        key = scope_key(scope)
+        check.integer("weight", weight, 1, MAX_WEIGHT)
+        self._now_us()  # raises StoreForked in a forked child
+        self._ensure_scope_name(scope)
+        self._engine.set_weight(key, weight)
+
+    def weights(self) -> dict[Scope, int]:
+        """Return the weights other than the default of 1, in the order in which their scopes take turns."""
+        self._now_us()  # raises StoreForked in a forked child
+        return {self._engine.scope_of(key): weight for key, weight in self._engine.weights()}
 
     # Reaping and retention
 
@@ -886,6 +1004,16 @@ class Queue(QueueBase):
         """Record a scope's name. Called before this instance first writes to the scope."""
         self._engine.set_scope_name(key, name)
         self._named_scopes.add(key)
+
+    def _ensure_scope_name(self, scope: Scope | None) -> None:
+        if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
+            self._store_scope_name(scope.key, scope.name)
+
+    def _limit_of(self, spec: LimitSpec) -> Limit:
+        scope = None if spec.scope is None else self._engine.scope_of(spec.scope)
+        kinds = None if spec.kinds is None else tuple(Exact(text) if exact else text for text, exact in spec.kinds)
+        rate = (spec.rate_count, spec.rate_us / 1_000_000) if spec.rate_count and spec.rate_us else None
+        return Limit(spec.name, scope, kinds, spec.by, spec.running, rate, spec.ordered, spec.waiting)
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:

@@ -31,6 +31,11 @@ Kinds = tuple[tuple[str, bool], ...] | None
 TransactionResult = tuple[JobRecords, list[JobRecords]]
 """The updated jobs, and the new jobs of each group."""
 ScopeNames = list[tuple[bytes, str | None]]
+Weights = list[tuple[bytes, int]]
+LimitBlocks = list[tuple[str, str, int | None, bytes | None]]
+"""(limit name, "running", "rate" or "ordered", when a rate allows the next start, id of the job that must go first)."""
+KeyUsages = list[tuple[bytes | None, str | None, int, int]]
+"""(scope, group or kind, leased jobs, starts in the rate window). Parts that are not in the limit's key are None."""
 
 
 class Capabilities(NamedTuple):
@@ -85,6 +90,20 @@ class DataWrite(NamedTuple):
     value: bytes | None
 
 
+class LimitSpec(NamedTuple):
+    """The validated arguments of `Queue.set_limit`."""
+
+    name: str
+    scope: bytes | None
+    kinds: Kinds
+    by: str
+    running: int | None
+    rate_count: int | None
+    rate_us: int | None
+    ordered: bool
+    waiting: int | None
+
+
 class Engine(Protocol):
     """A thread-safe job store. After `close`, operations raise StoreClosed.
 
@@ -107,7 +126,8 @@ class Engine(Protocol):
         """Store a pending job, or return the job in this scope that owns its idempotency key or unique key.
 
         Raises IdempotencyConflict if the owner of an unexpired idempotency key has a different kind or payload. A
-        conflict on the unique key is resolved in the same write, as `Unique` describes.
+        conflict on the unique key is resolved in the same write, as `Unique` describes. Raises BacklogFull if a new
+        job would exceed a `waiting` limit.
         """
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
@@ -120,9 +140,11 @@ class Engine(Protocol):
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecord | None:
-        """Lease the first job that is due, unexpired and matches `kinds`, or return None.
+        """Lease the first job that is due, unexpired, allowed by every limit and matches `kinds`, or return None.
 
-        Jobs are ordered by (priority, created_at, job_id), both within a scope and across scopes.
+        Jobs are ordered by (priority, created_at, job_id), both within a scope and across scopes. With "fair" fairness
+        and no scope, scopes instead take turns in key order, with `weight` consecutive leases each. A scope without an
+        eligible job loses its turn. Each kind filter has its own position, which need not survive a restart.
         """
 
     def lease_many(
@@ -215,8 +237,13 @@ class Engine(Protocol):
         limit: int,
         after: bytes | None,
         archived: bool = False,
+        group: str | None = None,
+        ready_at_us: int | None = None,
     ) -> JobRecords:
         """Return live or archived jobs after the key `after`, ordered by (scope, state, priority, created_at, id).
+
+        `ready_at_us` selects the jobs that `ready_counts(scope, kinds, ready_at_us)` counts, before `group` is applied.
+        It requires `state` to be PENDING and `archived` to be false.
 
         Corrupt rows are skipped; the RocksDB engine counts them in `corrupt_rows`.
         """
@@ -242,7 +269,13 @@ class Engine(Protocol):
         """Return `counts` for each kind that has jobs, in UTF-8 byte order. Corrupt rows have the kind ""."""
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        """Return the minimum of max(created_at, not_before) over all jobs that can be leased now, or None."""
+        """Return the minimum of max(created_at, not_before) over the ready jobs, ignoring limits, or None."""
+
+    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
+        """Count the jobs that an unbounded `lease_many(scope, kinds)` in priority order would return, by kind.
+
+        Kinds are in UTF-8 byte order, and those without a ready job are omitted.
+        """
 
     def keep_changes(self, kept: int) -> int:
         """Retain at least the newest `kept` changes, also after a restart. 0 disables and clears the feed.
@@ -269,6 +302,7 @@ class Engine(Protocol):
         """Return the earliest due time of the matching jobs that were delayed at `now_us`, or None.
 
         This must include jobs that have become due since `now_us`, even if another call has already noticed them.
+        A job that a rate limit held back at `now_us` is due when the window allows the next start.
         """
 
     def finished_ticket(self, job_id: bytes) -> int:
@@ -321,6 +355,39 @@ class Engine(Protocol):
 
     def paused(self) -> builtins.list[Pause]:
         """Return all pauses, sorted by scope and kind with None first."""
+
+    # Limits and fairness
+
+    def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
+        """Create or replace a limit and wake waiters. Returns False if a new limit would exceed `MAX_LIMITS`.
+
+        Recorded starts are kept if the limit still has a rate and the same `scope`, `kinds` and `by`. Starts that had
+        left the previous window may or may not count in a longer one.
+        """
+
+    def remove_limit(self, name: str, now_us: int) -> bool:
+        """Remove a limit and its recorded starts, and wake waiters. Returns whether the limit existed."""
+
+    def limits(self) -> builtins.list[LimitSpec]:
+        """Return all limits, in the UTF-8 byte order of their names."""
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        """Return a limit's keys that have leased jobs or starts, or nothing if there is no such limit.
+
+        They are sorted by leased jobs and then starts, both descending, and then by key.
+        """
+
+    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+        """Return every rule that forbids leasing a job now, due or not, or nothing if the job is not pending.
+
+        They are sorted by limit name, and within a limit as "running", "rate", "ordered".
+        """
+
+    def set_weight(self, scope: bytes, weight: int) -> None:
+        """Store the number of consecutive fair leases that a scope gets in its turn."""
+
+    def weights(self) -> Weights:
+        """Return the weights other than 1, in key order."""
 
     # Reaping and retention
 
