@@ -279,6 +279,11 @@ cdef class JobRecord:
         return int_or_none(self.view().result_bytes)
 
     @property
+    def group(self):
+        """The job's group within its scope, such as a customer, or None. Limits can apply per group."""
+        return text_or_none(self.view().group)
+
+    @property
     def unique_key(self):
         """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
         return text_or_none(self.view().unique_key)
@@ -451,6 +456,7 @@ def decode_record(bytes value not None):
         waits_for=bytes_or_none(view.waits_for),
         held_not_before=int_or_none(view.held_not_before),
         has_dependents=int_or_none(view.has_dependents),
+        group=text_or_none(view.group),
         extra=read_values(view.extra, view.extra_count),
     )
 

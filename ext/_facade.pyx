@@ -13,7 +13,7 @@ from libcpp.string cimport string
 
 from python.values cimport append_value, checked_bytes, checked_utf8, int_or_none, read_values, text_or_none
 from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
-from record.record cimport Bytes, is_printable_ascii, kMaxKindBytes, read_lease_owner
+from record.record cimport Bytes, is_printable_ascii, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
 from telha_queue._codec cimport JobRecord
 
 cdef extern from *:
@@ -35,7 +35,7 @@ cdef enum:
     MAX_WORKER_ID_BYTES = 128
     MAX_IDEMPOTENCY_KEY_BYTES = 255
     MAX_BATCH_JOBS = 1000
-    SPEC_FIELDS = 13
+    SPEC_FIELDS = 14
     MAX_BATCH_BYTES = 16 << 20
 
 
@@ -94,7 +94,7 @@ cdef class NewJob:
 
     def __init__(self, str kind not None, bytes payload not None, uint8_t priority, not_before, str idempotency_key,
                  max_attempts, tuple headers=None, expires_at=None, tuple unique=None, bytes depends_on=None,
-                 uint8_t dependency_policy=0):
+                 uint8_t dependency_policy=0, str group=None):
         cdef string value
         if self.kind is not None:
             raise TypeError("NewJob is already initialized")
@@ -109,6 +109,7 @@ cdef class NewJob:
             self.unique_key, self.unique_until, self.on_conflict = unique
         self.depends_on = depends_on
         self.dependency_policy = dependency_policy
+        self.group = group
         if headers is not None:
             append_value(&value, headers, 1)
             self.headers_value = PyBytes_FromStringAndSize(value.data(), <Py_ssize_t>value.size())
@@ -209,19 +210,20 @@ cpdef object worker(worker_id):
 
 cpdef object new_job(
     kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at, expires_secs,
-    unique, depends_on, dependency_policy, int64_t max_payload_bytes, now_us
+    unique, depends_on, dependency_policy, group, int64_t max_payload_bytes, now_us
 ):
     job = None
     if expires_at is None and expires_secs is None and unique is None and depends_on is None \
             and dependency_policy is HOLD:
         job = _fast_new_job(
-            kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, max_payload_bytes
+            kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group,
+            max_payload_bytes
         )
     if job is not None:
         return job
     return _checks().new_job(
         kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-        expires_secs, unique, depends_on, dependency_policy, max_payload_bytes, now_us
+        expires_secs, unique, depends_on, dependency_policy, group, max_payload_bytes, now_us
     )
 
 
@@ -239,7 +241,7 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
                     or spec[12] is not HOLD:
                 break
             job = _fast_new_job(
-                spec[0], spec[1], spec[2], spec[3], spec[4], spec[5], spec[6], spec[7], max_payload_bytes
+                spec[0], spec[1], spec[2], spec[3], spec[4], spec[5], spec[6], spec[7], spec[13], max_payload_bytes
             )
             if job is None:
                 break
@@ -305,6 +307,7 @@ cdef class QueueBase:
         unique: Unique | None = None,
         depends_on: Iterable[UUID | JobRecord] | None = None,
         dependency_policy: str = "hold",
+        group: str | None = None,
         durability: str | None = None,
     ) -> JobRecord:
         """Add a job to the queue and return its record.
@@ -327,12 +330,14 @@ cdef class QueueBase:
             depends_on: Up to 1,000 jobs in this scope that must complete before this job can be leased.
             dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
                 "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
+            group: Up to 255 bytes that name related jobs in this scope, such as a customer's. See `set_limit`.
             durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
 
         Raises:
             IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
             UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
             JobNotFound: A job in `depends_on` does not exist in this scope.
+            BacklogFull: The job would exceed the `waiting` bound of a limit.
 
         """
         cdef bint needs_fsync = durability is not None and _checks().requires_sync(durability)
@@ -340,7 +345,7 @@ cdef class QueueBase:
         now_us = self._time_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-            expires_secs, unique, depends_on, dependency_policy, self._max_payload_bytes, now_us
+            expires_secs, unique, depends_on, dependency_policy, group, self._max_payload_bytes, now_us
         )
         if key not in self._named_scopes and _scope_name(scope) is not None:
             self._store_scope_name(key, scope.name)
@@ -442,7 +447,8 @@ cdef class QueueBase:
 
 
 cdef NewJob _fast_new_job(
-    kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, int64_t max_payload_bytes
+    kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group,
+    int64_t max_payload_bytes
 ):
     """Build a NewJob, or return None if the arguments need full validation."""
     cdef NewJob job
@@ -455,6 +461,7 @@ cdef NewJob _fast_new_job(
         or not _is_simple_int(priority, 0, 255)
         or (idempotency_key is not None and not _is_simple_text(idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))
         or (max_attempts is not None and not _is_simple_int(max_attempts, 1, UINT32_MAX))
+        or (group is not None and not _is_simple_text(group, kMaxGroupBytes))
     ):
         return None
     job = NewJob.__new__(NewJob)
@@ -465,6 +472,8 @@ cdef NewJob _fast_new_job(
     job.idempotency_key = idempotency_key
     job.attempt_limit = -1 if max_attempts is None else max_attempts
     job.expires_at_us = -1
+    if group is not None:
+        job.group = group
     return job
 
 

@@ -12,7 +12,7 @@ from libcpp.string cimport string
 
 cimport record.keys as keys
 from python.values cimport (
-    bytes_or_none, checked_bytes, int_or_none, make_error, read_command, read_policy, require_length,
+    bytes_or_none, checked_bytes, checked_utf8, int_or_none, make_error, read_command, read_policy, require_length,
 )
 from record.backoff cimport Policy
 from record.command cimport APPLIED, LEASE, Command
@@ -176,6 +176,7 @@ cdef class JobWrites:
             view.payload_bytes = <uint64_t>len(job.payload)
             view.payload = _optional(None if view.payload_bytes > max_inline_bytes else job.payload)
             view.headers = _optional(job.headers_value)
+            view.group = checked_utf8("group", job.group)
             view.priority, view.max_attempts = job.priority, job.attempt_limit
             view.not_before, view.expires_at = job.not_before_us, job.expires_at_us
             keys.make_job_id(job_id, view.created_at, bits)

@@ -436,6 +436,7 @@ def new_job(
     unique: Unique | None,
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None,
     dependency_policy: str,
+    group: str | None,
     max_payload_bytes: int,
     now_us: int,
     position: int = 0,
@@ -455,6 +456,7 @@ def new_job(
         None if unique is None else _unique(unique, now_us),
         None if depends_on is None else _dependency_ids(depends_on, position, batch),
         choice("dependency_policy", dependency_policy, POLICIES),
+        group_name(group),
     )
 
 

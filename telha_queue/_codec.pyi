@@ -172,6 +172,10 @@ class JobRecord:
         """The result's length in bytes, or None if there is no result. Does not load the result."""
 
     @property
+    def group(self) -> str | None:
+        """The job's group within its scope, such as a customer, or None. Limits can apply per group."""
+
+    @property
     def unique_key(self) -> str | None:
         """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
 

@@ -19,6 +19,7 @@ cdef class NewJob:
     cdef uint8_t on_conflict
     cdef readonly bytes depends_on  # concatenated 16-byte job ids, or None
     cdef readonly uint8_t dependency_policy
+    cdef readonly str group
 
 
 cdef class LeaseToken:

@@ -45,6 +45,7 @@ class NewJob:
         unique: tuple[str, int, int] | None = None,
         depends_on: bytes | None = None,
         dependency_policy: int = 0,
+        group: str | None = None,
     ) -> None: ...
     @property
     def kind(self) -> str: ...
@@ -68,6 +69,8 @@ class NewJob:
     def depends_on(self) -> bytes | None: ...
     @property
     def dependency_policy(self) -> int: ...
+    @property
+    def group(self) -> str | None: ...
 
 @final
 class LeaseToken:
@@ -110,6 +113,7 @@ class QueueBase:
         unique: Unique | None = None,
         depends_on: Iterable[UUID | JobRecord] | None = None,
         dependency_policy: str = "hold",
+        group: str | None = None,
         durability: str | None = None,
     ) -> JobRecord:
         """Add a job to the queue and return its record.
@@ -132,12 +136,14 @@ class QueueBase:
             depends_on: Up to 1,000 jobs in this scope that must complete before this job can be leased.
             dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
                 "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
+            group: Up to 255 bytes that name related jobs in this scope, such as a customer's. See `set_limit`.
             durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
 
         Raises:
             IdempotencyConflict: The job that has this idempotency key has a different kind or payload.
             UniqueConflict: Another job holds the unique key, and `unique.on_conflict` does not resolve the conflict.
             JobNotFound: A job in `depends_on` does not exist in this scope.
+            BacklogFull: The job would exceed the `waiting` bound of a limit.
 
         """
 
@@ -216,6 +222,7 @@ def new_job(
     unique: Unique | None,
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None,
     dependency_policy: str,
+    group: str | None,
     max_payload_bytes: int,
     now_us: int,
 ) -> NewJob: ...

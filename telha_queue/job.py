@@ -87,6 +87,7 @@ class JobSpec(NamedTuple):
     unique: Unique | None = None
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None = None
     dependency_policy: str = "hold"
+    group: str | None = None
 
 
 class Lease(NamedTuple):

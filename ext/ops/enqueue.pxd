@@ -262,6 +262,7 @@ cdef inline void _stage_job(
     record.idempotency_key = job.idempotency_key
     record.max_attempts = job.max_attempts
     record.headers = job.headers
+    record.group = job.group
     record.expires_at = job.expires_at
     if dependencies != NULL:
         fill_constraints(job, dependencies, &record)

@@ -12,8 +12,9 @@ from record.record cimport Bytes, is_nil
 cdef struct NewJobView:
     Bytes kind
     Bytes payload
-    Bytes idempotency_key  # nil if unset, as is headers
+    Bytes idempotency_key  # nil if unset, as are headers and group
     Bytes headers
+    Bytes group
     uint8_t priority
     int64_t not_before  # -1 if unset, as are max_attempts and expires_at
     int64_t max_attempts

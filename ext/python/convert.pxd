@@ -115,6 +115,9 @@ cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
     out.headers.size = 0
     if job.headers_value is not None:
         out.headers = borrow_bytes(job.headers_value)
+    out.group = nil()
+    if job.group is not None:
+        out.group = borrow_utf8(job.group)
     out.unique_key.data = NULL
     out.unique_key.size = 0
     if job.unique_key is not None:

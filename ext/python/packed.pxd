@@ -90,4 +90,5 @@ cdef inline bint is_plain(NewJob job) noexcept:
         and job.headers_value is None
         and job.unique_key is None
         and job.depends_on is None
+        and job.group is None
     )

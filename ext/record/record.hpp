@@ -15,9 +15,10 @@ namespace telha::record {
 using msgpack::Reader;
 using msgpack::Writer;
 
-constexpr uint32_t kOptionalFields = 13;
+constexpr uint32_t kOptionalFields = 14;
 constexpr uint64_t kProgressScale = 1'000'000;
 constexpr uint64_t kMaxOptionalNumber = INT64_MAX;
+constexpr size_t kMaxGroupBytes = 255;
 constexpr size_t kListedIdBytes = 16;  // size of each id in depends_on and waits_for
 
 // The trailing fields of a record, which few jobs use. Trailing nils are not written, so a job without these fields
@@ -36,11 +37,16 @@ struct OptionalFields {
   Bytes unique_key;
   Bytes depends_on;  // concatenated job ids
   Bytes waits_for;   // concatenated job ids
+  Bytes group;
 };
 
 // Reads a list of job ids.
 inline bool optional_ids(Reader& in, Bytes* out) noexcept {
   return in.optional_binary(out) && out->size % kListedIdBytes == 0;
+}
+
+inline bool optional_group(Reader& in, Bytes* out) noexcept {
+  return in.optional_text(out) && (is_nil(*out) || (out->size > 0 && out->size <= kMaxGroupBytes));
 }
 
 // Reads up to `count` optional fields. Returns null on success, or the name of the invalid field. Like
@@ -60,6 +66,7 @@ inline bool optional_ids(Reader& in, Bytes* out) noexcept {
   if (count > 10 && !optional_ids(in, &out->waits_for)) return "waits_for";
   if (count > 11 && !in.optional_uint(&out->held_not_before, kMaxOptionalNumber)) return "held_not_before";
   if (count > 12 && !in.optional_uint(&out->has_dependents, kMaxOptionalNumber)) return "has_dependents";
+  if (count > 13 && !optional_group(in, &out->group)) return "group";
   return nullptr;
 }
 
@@ -70,6 +77,7 @@ inline bool has_external_result(const OptionalFields& fields) noexcept {
 
 // Returns the number of optional fields to write: all up to the last one that is not nil.
 inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
+  if (!is_nil(fields.group)) return 14;
   const bool has_bytes = !is_nil(fields.progress_text) || !is_nil(fields.durable_continuation) ||
                          !is_nil(fields.result) || !is_nil(fields.unique_key) || !is_nil(fields.depends_on) ||
                          !is_nil(fields.waits_for);
@@ -93,7 +101,7 @@ inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
 
 inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   return fields.progress_text.size + fields.durable_continuation.size + fields.result.size + fields.unique_key.size +
-         fields.depends_on.size + fields.waits_for.size;
+         fields.depends_on.size + fields.waits_for.size + fields.group.size;
 }
 
 // Takes and returns the writer by value, so that the caller can keep it in a register.
@@ -112,6 +120,7 @@ inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   if (count > 10) writer.optional_binary(fields.waits_for);
   if (count > 11) writer.optional_uint(fields.held_not_before);
   if (count > 12) writer.optional_uint(fields.has_dependents);
+  if (count > 13) writer.optional_text(fields.group);
   return writer;
 }
 

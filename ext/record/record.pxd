@@ -18,6 +18,7 @@ cdef extern from "record/bytes.hpp" namespace "telha" nogil:
 cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     enum:
         kMaxKindBytes
+        kMaxGroupBytes
         kProgressScale
 
     ctypedef struct NewEvent:
@@ -47,6 +48,7 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
         Bytes unique_key
         Bytes depends_on
         Bytes waits_for
+        Bytes group
         Bytes extra
         uint64_t created_at
         uint64_t lease_generation

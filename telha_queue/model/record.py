@@ -15,6 +15,7 @@ from telha_queue.job import JobEvent, JobState
 VALUE_VERSION = 1
 JOB_ID_BYTES = 16
 MAX_KIND_BYTES = 128
+MAX_GROUP_BYTES = 255
 MAX_DEPTH = 8
 REQUIRED_FIELDS = 15
 """Every record has at least this many fields. Later fields take their default value if absent."""
@@ -65,6 +66,7 @@ class RecordFields(NamedTuple):
     waits_for: bytes | None = None
     held_not_before: int | None = None
     has_dependents: int | None = None
+    group: str | None = None
     extra: tuple[Any, ...] = ()
 
 
@@ -223,5 +225,6 @@ _FIELDS: dict[str, Callable[[Any], bool]] = {
     "waits_for": _is_optional(_is_packed_ids),
     "held_not_before": _is_optional(_is_time),
     "has_dependents": _is_optional(_is_time),
+    "group": _is_optional(lambda value: type(value) is str and 0 < len(value.encode()) <= MAX_GROUP_BYTES),
 }
 _EVENTS_INDEX = RecordFields._fields.index("events")

@@ -178,7 +178,7 @@ def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
     depends_on = [UUID(bytes=job_id) for job_id in unpack_ids(packed_ids)] or None
     valid = check.new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, headers, None, None,
-        None, depends_on, _POLICY_NAMES[job.dependency_policy], limit_bytes, 0,
+        None, depends_on, _POLICY_NAMES[job.dependency_policy], job.group, limit_bytes, 0,
     )  # fmt: skip
     if job.unique is not None:
         key, until, on_conflict = job.unique
@@ -188,7 +188,7 @@ def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
     return NewJob(
         valid.kind, valid.payload, valid.priority, check_optional(_time, job.not_before), valid.idempotency_key,
         valid.max_attempts, valid.headers, check_optional(_time, job.expires_at), job.unique, valid.depends_on,
-        valid.dependency_policy,
+        valid.dependency_policy, valid.group,
     )  # fmt: skip
 
 

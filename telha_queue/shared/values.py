@@ -26,7 +26,7 @@ _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     Scope: attrgetter("key", "name"),
     NewJob: attrgetter(
         *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),
-        *("unique", "depends_on", "dependency_policy"),
+        *("unique", "depends_on", "dependency_policy", "group"),
     ),
 }
 """For each type, a function that returns the arguments of its constructor."""

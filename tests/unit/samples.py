@@ -110,5 +110,6 @@ def records(draw: st.DrawFn) -> RecordFields:
         waits_for=draw(mostly_none(ids)),
         held_not_before=draw(mostly_none(times)),
         has_dependents=draw(mostly_none(times)),
+        group=draw(mostly_none(st.text(min_size=1, max_size=63))),
         extra=draw(extras),
     )

@@ -72,6 +72,7 @@ WITH_TAIL = fresh(
     expires_at=NOW, progress=7, progress_text="a", durable_continuation=b"b", result=b"c", result_bytes=1,
     unique_key="d", unique_until=2, depends_on=b"e" * 32, dependency_policy=1, waits_for=b"f" * 16, held_not_before=3,
     has_dependents=1,
+    group="customer-7",
 )  # fmt: skip
 
 
@@ -102,7 +103,8 @@ def test_trailing_null_fields_are_omitted(codec):
     [("expires_at", 2**63), ("progress", 1_000_001), ("progress_text", b"a"), ("durable_continuation", "b"),
      ("result", "c"), ("result_bytes", 2**63), ("expires_at", "soon"), ("progress", -1),
      ("unique_key", b"d"), ("unique_until", 2**63), ("depends_on", b"e" * 15), ("dependency_policy", "hold"),
-     ("waits_for", "f" * 16), ("held_not_before", -1), ("has_dependents", True)],
+     ("waits_for", "f" * 16), ("held_not_before", -1), ("has_dependents", True), ("group", ""), ("group", b"g"),
+     ("group", "é" * 128)],
 )  # fmt: skip
 def test_decode_rejects_invalid_trailing_field(codec, name, invalid):
     _, decode = codec

@@ -38,6 +38,7 @@ RICH = reference.encode(
         waits_for=b"i" * 16,
         held_not_before=2**40,
         has_dependents=1,
+        group="g",
         events=(JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"), JobEvent(3, "extended", None, 9, 12)),
         extra=(None, True, -(2**40), "tail", (1, (2, ("x", b"y")))),
     )
@@ -46,14 +47,14 @@ RICH = reference.encode(
 
 def with_tail(raw: bytes, count: int = 1) -> bytes:
     """Return a record with `raw` appended after the known fields and declared as `count` more fields."""
-    packed = reference.encode(fresh(has_dependents=1))[1:]
+    packed = reference.encode(fresh(group="g"))[1:]
     assert packed[:3] == b"\xdc\x00\x23"
     return b"\x01\xdc" + (35 + count).to_bytes(2) + packed[3:] + raw
 
 
 def with_field(name: str, raw: bytes) -> bytes:
     """Return a record with the encoding of one field replaced by `raw`."""
-    packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(has_dependents=1))[1:])]
+    packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(group="g"))[1:])]
     packed[RecordFields._fields.index(name)] = raw
     return b"\x01\xdc\x00\x23" + b"".join(packed)
 

@@ -62,6 +62,7 @@ def new_fields(job: NewJob, job_id: bytes, created_at: int, now_us: int) -> Reco
         headers=job.headers,
         expires_at=job.expires_at,
         unique_key=unique_key,
+        group=job.group,
         unique_until=unique_until,
     )
 

@@ -161,7 +161,8 @@ def invalid_jobs(queue: Queue) -> Iterator[str]:
                 check.scope_key(job.scope)
                 check.new_job(
                     job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, job.headers,
-                    None, None, None, job.depends_on, job.dependency_policy or "hold", CONFIG.max_payload_bytes, 0,
+                    None, None, None, job.depends_on, job.dependency_policy or "hold", job.group,
+                    CONFIG.max_payload_bytes, 0,
                 )  # fmt: skip
                 for event in job.events:
                     check.detail(event.detail or "")
