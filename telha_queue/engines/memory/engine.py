@@ -22,23 +22,29 @@ from telha_queue.engines.interface import (
     JobGroup,
     JobRecords,
     JobUpdate,
+    KeyUsages,
     Kinds,
     LeaseToken,
+    LimitBlocks,
+    LimitSpec,
     NewJob,
     Outcomes,
     ScopeNames,
     TransactionResult,
+    Weights,
 )
+from telha_queue.engines.memory.fairness import RoundRobin
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.memory.store import MemoryStore
 from telha_queue.engines.rules import enqueue, retention, updates
+from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.engines.rules.store import StoredJob, get
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState, ReapReport
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
 from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
-from telha_queue.scope import SCOPE_BYTES, Scope, warn_if_lookalike
+from telha_queue.scope import Scope, warn_if_lookalike
 
 
 class MemoryEngine:
@@ -56,6 +62,8 @@ class MemoryEngine:
         self._monitor = Monitor()
         self._store = MemoryStore(self._config, self._monitor, id_bits)
         self._rows = self._store.rows
+        self._limits = self._store.limits
+        self._round_robin = RoundRobin()
         self._pauses: dict[tuple[bytes | None, str | None], tuple[int, str]] = {}
 
     # Enqueueing and leasing
@@ -70,7 +78,9 @@ class MemoryEngine:
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         with self._store.writing() as store:
-            return enqueue.enqueue_many(store, self._config, JobGroup(scope, list(jobs)), atomic, now_us)
+            return enqueue.enqueue_many(
+                store, self._config, JobGroup(scope, list(jobs)), atomic, now_us, self._limits.backlog()
+            )
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
@@ -82,20 +92,21 @@ class MemoryEngine:
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         command = Command(Operation.LEASE, worker_id=worker_id, ttl_us=ttl_us)
+        is_fair = scope is None and self._config.fairness == "fair"
         with self._store.writing() as store:
             leased: list[StoredJob] = []
-            for key in self._rows.live.pending(scope):
+            for job in self._ready_in_turns(kinds, now_us) if is_fair else self._ready(scope, kinds, now_us):
                 if len(leased) >= n:
                     break
-                record = self._rows[key]
-                if not _matches_kind(record.kind, kinds) or self._is_paused(key[:SCOPE_BYTES], record.kind):
-                    continue
-                updated = store.step(record, command, now_us)
+                updated = store.step(job.fields, command, now_us)
                 if isinstance(updated, RecordFields):
-                    max_bytes -= record.payload_bytes
+                    max_bytes -= updated.payload_bytes
                     if leased and max_bytes < 0:
                         break
-                    leased.append(StoredJob(key[:SCOPE_BYTES], updated))
+                    leased.append(StoredJob(job.scope, updated))
+                    if is_fair:
+                        self._round_robin.advance(kinds, job.scope)
+            self._limits.record_starts(leased, now_us)
             return [store.record(updates.save(store, job, now_us)) for job in leased]
 
     # Fenced operations
@@ -147,7 +158,7 @@ class MemoryEngine:
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
         with self._store.writing() as store:
-            return enqueue.transact(store, self._config, changes, groups, puts, now_us)
+            return enqueue.transact(store, self._config, changes, groups, puts, now_us, self._limits.backlog())
 
     def data_get(self, key: bytes) -> bytes | None:
         with self._monitor.locked():
@@ -181,11 +192,18 @@ class MemoryEngine:
         limit: int,
         after: bytes | None,
         archived: bool = False,
+        group: str | None = None,
+        ready_at_us: int | None = None,
     ) -> JobRecords:
         with self._monitor.locked():
             keys = (self._rows.archive if archived else self._rows.live).keys(scope, state, after or b"")
-            matching = (key for key in keys if _matches_kind(self._rows[key].kind, kinds))
-            return [self._store.record(self._rows.at(key)) for key in islice(matching, limit)]
+            jobs = (job for job in map(self._rows.at, keys) if matches_kind(job.fields.kind, kinds))
+            if ready_at_us is not None:
+                ready = {job.fields.job_id for job in self._ready(scope, kinds, ready_at_us)}
+                jobs = (job for job in jobs if job.fields.job_id in ready)
+            if group is not None:
+                jobs = (job for job in jobs if job.fields.group == group)
+            return [self._store.record(job) for job in islice(jobs, limit)]
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         with self._monitor.locked():
@@ -206,7 +224,7 @@ class MemoryEngine:
         with self._monitor.locked():
             if kinds is None:
                 return {state: self._rows.live.count(scope, state) for state in JobState}
-            return {state: sum(_matches_kind(kind, kinds) for kind in self._kinds(scope, state)) for state in JobState}
+            return {state: sum(matches_kind(kind, kinds) for kind in self._kinds(scope, state)) for state in JobState}
 
     def counts_by_kind(self, scope: bytes | None) -> dict[str, dict[JobState, int]]:
         with self._monitor.locked():
@@ -216,9 +234,12 @@ class MemoryEngine:
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         with self._monitor.locked():
-            rows = self._leasable(scope, kinds, now_us)
-            ready_times = (max(row.created_at, row.not_before or 0) for row in rows if (row.not_before or 0) <= now_us)
-            return min(ready_times, default=None)
+            rows = (job.fields for job in self._due(scope, kinds, now_us))
+            return min((max(row.created_at, row.not_before or 0) for row in rows), default=None)
+
+    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
+        with self._monitor.locked():
+            return dict(sorted(Counter(job.fields.kind for job in self._ready(scope, kinds, now_us)).items()))
 
     def keep_changes(self, kept: int) -> int:
         with self._monitor.locked():
@@ -240,8 +261,8 @@ class MemoryEngine:
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         # Includes due times that have already passed. Omitting them could let the caller sleep while a job is ready.
         with self._monitor.locked():
-            rows = self._leasable(scope, kinds, now_us)
-            return min((row.not_before for row in rows if row.not_before), default=None)
+            times = map(self._limits.usage(now_us).due_us, self._leasable(scope, kinds, now_us))
+            return min(filter(None, times), default=None)
 
     def finished_ticket(self, job_id: bytes) -> int:
         with self._monitor.locked():
@@ -296,6 +317,39 @@ class MemoryEngine:
                 Pause(None if scope is None else self.scope_of(scope), kind, at, actor)
                 for (scope, kind), (at, actor) in rows
             ]
+
+    # Limits and fairness
+
+    def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
+        with self._monitor.locked():
+            self._monitor.notify_ready()
+            return self._limits.set(spec)
+
+    def remove_limit(self, name: str, now_us: int) -> bool:
+        with self._monitor.locked():
+            self._monitor.notify_ready()
+            return self._limits.remove(name)
+
+    def limits(self) -> builtins.list[LimitSpec]:
+        with self._monitor.locked():
+            return self._limits.specs()
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        with self._monitor.locked():
+            return self._limits.usage(now_us).by_key(name)[:max_keys]
+
+    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+        with self._monitor.locked():
+            job = get(self._store, scope, job_id)
+            return self._limits.usage(now_us).blocks(job) if job.fields.state == JobState.PENDING else []
+
+    def set_weight(self, scope: bytes, weight: int) -> None:
+        with self._monitor.locked():
+            self._round_robin.weights[scope] = weight
+
+    def weights(self) -> Weights:
+        with self._monitor.locked():
+            return sorted((scope, weight) for scope, weight in self._round_robin.weights.items() if weight != 1)
 
     # Reaping and retention
 
@@ -370,18 +424,25 @@ class MemoryEngine:
             paused in self._pauses for paused in ((scope, None), (None, kind), (scope, kind))
         )
 
-    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[RecordFields]:
-        """Yield the pending jobs that can be leased once they are due."""
-        for key in self._rows.live.pending(scope):
-            row = self._rows[key]
-            if not _matches_kind(row.kind, kinds) or is_expired(row, now_us) or row.waits_for:
+    def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
+        """Yield, in priority order, the pending jobs that can be leased once they are due and the limits allow it."""
+        for job in map(self._rows.at, self._rows.live.pending(scope)):
+            row = job.fields
+            if not matches_kind(row.kind, kinds) or is_expired(row, now_us) or row.waits_for:
                 continue
-            if not self._is_paused(key[:SCOPE_BYTES], row.kind):
-                yield row
+            if not self._is_paused(job.scope, row.kind):
+                yield job
+
+    def _due(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
+        return (job for job in self._leasable(scope, kinds, now_us) if (job.fields.not_before or 0) <= now_us)
+
+    def _ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
+        return self._limits.usage(now_us).admit(self._due(scope, kinds, now_us))
+
+    def _ready_in_turns(self, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
+        usage = self._limits.usage(now_us)
+        by_scope = {scope: usage.admit(self._due(scope, kinds, now_us)) for scope in self._rows.live.scopes()}
+        return self._round_robin.interleave(kinds, by_scope)
 
     def _kinds(self, scope: bytes | None, state: JobState) -> Iterator[str]:
         return (self._rows[key].kind for key in self._rows.live.keys(scope, state))
-
-
-def _matches_kind(kind: str, kinds: Kinds) -> bool:
-    return kinds is None or any(kind == text if is_exact else kind.startswith(text) for text, is_exact in kinds)

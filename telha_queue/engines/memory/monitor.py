@@ -23,7 +23,7 @@ class Monitor:
         self._condition = threading.Condition()
         self._is_open = True
         self.ready_count = 0
-        """Increases whenever a job becomes pending, even if it is delayed."""
+        """Increases whenever a job becomes pending, even if it is delayed, or a limit may allow another lease."""
         self.finished_count = 0
         """Increases whenever a job becomes completed or dead."""
 

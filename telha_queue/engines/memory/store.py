@@ -12,6 +12,7 @@ from telha_queue._codec import encode_record, make_job_id
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory.change_feed import ChangeFeed
 from telha_queue.engines.memory.job_table import JobTable
+from telha_queue.engines.memory.limits import Limits
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.rules import updates
 from telha_queue.engines.rules.store import JobKey, Store, StoredJob, get
@@ -29,6 +30,7 @@ class MemoryStore:
 
     def __init__(self, config: QueueConfig, monitor: Monitor, id_bits: Callable[[int], int]) -> None:
         self.rows = JobTable()
+        self.limits = Limits(self.rows)
         self.feed = ChangeFeed()
         self.data: dict[bytes, bytes] = {}
         self.scope_names: dict[bytes, str] = {}
@@ -123,6 +125,8 @@ class MemoryStore:
             self._monitor.notify_ready()
         elif job.fields.state != JobState.LEASED:
             self._monitor.notify_finished()
+            if self.limits.limits_running(job):
+                self._monitor.notify_ready()
 
     def publish_retention(self, job: StoredJob, transition: str, kind: str) -> None:
         self.feed.append(self.scope_of(job.scope), job.fields, self.last_seen_us, transition, kind)

@@ -8,20 +8,23 @@ from uuid import UUID
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import DataWrite, JobGroup, JobUpdate, NewJob, Outcomes, TransactionResult
 from telha_queue.engines.rules import dependencies, keys, updates
+from telha_queue.engines.rules.limits import Backlog
 from telha_queue.engines.rules.store import MAX_INLINE_BYTES, Store, StoredJob, get
-from telha_queue.errors import CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
+from telha_queue.errors import BacklogFull, CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
 from telha_queue.job import CANCEL, COALESCE, FINISHED_STATES, REPLACE, RETURN, JobEvent, JobRecord, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation
 
 
-def enqueue_many(store: Store, config: QueueConfig, group: JobGroup, atomic: bool, now_us: int) -> Outcomes:
+def enqueue_many(
+    store: Store, config: QueueConfig, group: JobGroup, atomic: bool, now_us: int, backlog: Backlog | None = None
+) -> Outcomes:
     """See `Engine.enqueue_many`."""
     outcomes: Outcomes = []
     for job in group.jobs:
         try:
-            outcomes.append(_enqueue(store, config, group.scope, job, now_us, outcomes))
-        except (IdempotencyConflict, UniqueConflict, JobNotFound, CorruptRecord) as error:
+            outcomes.append(_enqueue(store, config, group.scope, job, now_us, outcomes, backlog))
+        except (IdempotencyConflict, UniqueConflict, JobNotFound, CorruptRecord, BacklogFull) as error:
             if atomic:
                 raise
             outcomes.append(error)
@@ -35,10 +38,11 @@ def transact(
     groups: Sequence[JobGroup],
     puts: Sequence[DataWrite],
     now_us: int,
+    backlog: Backlog | None = None,
 ) -> TransactionResult:
     """See `Engine.transact`."""
     updated = updates.records(updates.update_many(store, changes, True, now_us))
-    stored = [updates.records(enqueue_many(store, config, group, True, now_us)) for group in groups]
+    stored = [updates.records(enqueue_many(store, config, group, True, now_us, backlog)) for group in groups]
     for key, value in puts:
         store.put_data(key, value)
     return updated, stored
@@ -67,7 +71,15 @@ def new_fields(job: NewJob, job_id: bytes, created_at: int, now_us: int) -> Reco
     )
 
 
-def _enqueue(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_us: int, earlier: Outcomes) -> JobRecord:
+def _enqueue(
+    store: Store,
+    config: QueueConfig,
+    scope: bytes,
+    job: NewJob,
+    now_us: int,
+    earlier: Outcomes,
+    backlog: Backlog | None,
+) -> JobRecord:
     """Store a job or return the owner of its key. Raises only before its first write.
 
     `earlier` has the outcomes of the preceding jobs in the batch.
@@ -79,7 +91,11 @@ def _enqueue(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_u
     owner = keys.unique_owner(store, scope, unique_key, now_us)
     if owner is not None and on_conflict != REPLACE:
         return store.record(_resolve_conflict(store, owner, job, on_conflict, now_us))
-    stored = _insert(store, scope, job, dependencies.resolve(store, scope, job, earlier), now_us)
+    depends_on = dependencies.resolve(store, scope, job, earlier)
+    dies_at_once = job.dependency_policy == CANCEL and any(other.state == JobState.DEAD for other in depends_on)
+    if backlog is not None and not dies_at_once:
+        backlog.require_room(scope, job, owner)
+    stored = _insert(store, scope, job, depends_on, now_us)
     if owner is not None and owner.fields.state not in FINISHED_STATES:
         cancel = Command(Operation.CANCEL, detail=f"replaced by {UUID(bytes=stored.fields.job_id)}")
         # Read the owner again: it has changed if the new job depends on it.
