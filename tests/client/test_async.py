@@ -52,7 +52,7 @@ def test_async_api_matches_blocking_signatures(blocking: type, asynchronous: typ
             assert [*inspect.signature(async_method).parameters.values()] == [
                 *inspect.signature(method).parameters.values()
             ]
-            assert inspect.iscoroutinefunction(async_method) == (name not in ("transaction", "data", "keeper"))
+            assert inspect.iscoroutinefunction(async_method) == (name not in ("transaction", "data", "keeper", "using"))
 
 
 def test_async_job_life_cycle(run_async: Callable[..., None], served: RestartableServer) -> None:

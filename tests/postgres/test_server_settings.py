@@ -1,8 +1,10 @@
 """The queue under unusual settings of the server, the role or the application's connection."""
 
 import psycopg
+import pytest
 
 from telha_queue import Scope, connect
+from telha_queue.errors import ConfigError
 from tests.postgres.servers import Server
 
 SCOPE = Scope.named("shop")
@@ -41,3 +43,9 @@ def test_application_connection_with_another_encoding(postgres):
             assert queue.lease_next(SCOPE, worker_id="w").kind == "日本"
     finally:
         postgres.execute('DROP DATABASE "café" WITH (FORCE)')
+
+
+@pytest.mark.parametrize("parameters", [{"schema": "information_schema"}, {"options": "-cfoo"}, {"options": "foo"}])
+def test_unusable_parameters_are_configuration_errors(postgres, parameters):
+    with pytest.raises(ConfigError, match=r"information_schema|foo"):
+        connect(postgres.url(**parameters), patience_secs=1)

@@ -72,6 +72,8 @@ def parse_url(url: str) -> Address:
             "schema must be 1 to 63 ASCII letters, digits, underscores or hyphens and must not start with pg_, "
             f"not {short_repr(own['schema'])}"
         )
+    if own["schema"] == "information_schema":
+        raise ConfigError("schema must not be information_schema, which pg_dump omits; choose another name")
     if not re.fullmatch("[1-9][0-9]{0,3}", own["pool_size"]) or int(own["pool_size"]) > _MAX_POOL_SIZE:
         raise ConfigError(
             f"pool_size must be an integer from 1 to {_MAX_POOL_SIZE}, not {short_repr(own['pool_size'])}"

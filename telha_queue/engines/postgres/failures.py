@@ -62,7 +62,7 @@ _CONNECTION_MESSAGES = {
     r"too many (clients|connections)|connection slots|no more connections": TOO_MANY_CONNECTIONS,
     r"read-only|hot standby": READ_ONLY,
     r"invalid .*value|bad value|invalid port|could not match|certificate|does not support SSL|service (file )?\""
-    r"|unrecognized configuration|unsupported startup": "22023",
+    r"|unrecognized configuration|unsupported startup|requires a value|invalid command-line": "22023",
 }
 
 
