@@ -5,7 +5,8 @@ Each file in golden/ was generated once, as format version 1 gained fields:
 - record_v1.json: before headers.
 - record_v1_headers.json: with headers, before the optional trailing fields (the tail).
 - record_v1_tail.json: with the tail, before the uniqueness and dependency fields.
-- record_v1_links.json: all current fields.
+- record_v1_links.json: with those fields, before the group.
+- record_v1_group.json: all current fields.
 
 A failure here means that the format has changed; see docs/internals/format.md. Never regenerate a file to make a test
 pass. The keys of JOBS must match the names in those files.
@@ -30,9 +31,10 @@ ORIGINAL = json.loads((GOLDEN_DIR / "record_v1.json").read_text())
 HEADERS = json.loads((GOLDEN_DIR / "record_v1_headers.json").read_text())
 TAIL = json.loads((GOLDEN_DIR / "record_v1_tail.json").read_text())
 LINKS = json.loads((GOLDEN_DIR / "record_v1_links.json").read_text())
+GROUP = json.loads((GOLDEN_DIR / "record_v1_group.json").read_text())
 # These samples put placeholder future fields at positions that the tail has since taken.
-del HEADERS["later fields"], TAIL["later fields"]
-CURRENT = HEADERS | TAIL | LINKS
+del HEADERS["later fields"], TAIL["later fields"], LINKS["later fields"]
+CURRENT = HEADERS | TAIL | LINKS | GROUP
 
 STATS_EVENTS = tuple(JobEvent(NOW + at, "stats", f"page {at}") for at in range(256))
 
@@ -97,6 +99,7 @@ JOBS = {
         ),
     ),
     "depended on": (Scope.named("acme"), leased(has_dependents=1)),
+    "group": (Scope.named("acme"), fresh(group="São Paulo")),
     "later fields": (
         Scope.named("acme"),
         fresh(
@@ -121,7 +124,9 @@ def test_encoding_matches_golden_bytes(name):
         assert {"key": key.hex(), "value": encode(fields).hex()} == CURRENT[name]
 
 
-@pytest.mark.parametrize(("name", "golden"), [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items()])
+@pytest.mark.parametrize(
+    ("name", "golden"), [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items(), *GROUP.items()]
+)
 def test_golden_bytes_decode(name, golden):
     scope, fields = JOBS[name]
     key, value = bytes.fromhex(golden["key"]), bytes.fromhex(golden["value"])

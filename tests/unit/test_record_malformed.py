@@ -48,15 +48,15 @@ RICH = reference.encode(
 def with_tail(raw: bytes, count: int = 1) -> bytes:
     """Return a record with `raw` appended after the known fields and declared as `count` more fields."""
     packed = reference.encode(fresh(group="g"))[1:]
-    assert packed[:3] == b"\xdc\x00\x23"
-    return b"\x01\xdc" + (35 + count).to_bytes(2) + packed[3:] + raw
+    assert packed[:3] == b"\xdc\x00\x24"
+    return b"\x01\xdc" + (36 + count).to_bytes(2) + packed[3:] + raw
 
 
 def with_field(name: str, raw: bytes) -> bytes:
     """Return a record with the encoding of one field replaced by `raw`."""
     packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(group="g"))[1:])]
     packed[RecordFields._fields.index(name)] = raw
-    return b"\x01\xdc\x00\x23" + b"".join(packed)
+    return b"\x01\xdc\x00\x24" + b"".join(packed)
 
 
 def try_decode(decode, value: bytes):
