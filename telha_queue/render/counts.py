@@ -19,6 +19,7 @@ class Countable(Protocol):
     def counts(self, scope: Scope, /) -> dict[JobState, int]: ...
     def counts_by_kind(self, scope: Scope, /) -> dict[str, dict[JobState, int]]: ...
     def oldest_ready(self, scope: Scope, kinds: str | None = None, /) -> int | None: ...
+    def ready_counts_by_kind(self, scope: Scope, /) -> dict[str, int]: ...
 
 
 class ScopeCounts(NamedTuple):
@@ -44,6 +45,19 @@ def of_kinds(queue: Countable, scope: Scope, now_us: int) -> list[ScopeCounts]:
     ]
 
 
+def ready_by_scope(queue: Countable, entries: Iterable[ScopeCounts]) -> dict[Scope, dict[str, int]]:
+    """Return each scope's ready jobs by kind. Scopes that share a limit each count its free slots."""
+    return {
+        entry.scope: queue.ready_counts_by_kind(entry.scope) if entry.counts[JobState.PENDING] else {}
+        for entry in entries
+    }
+
+
+def ready_of(entry: ScopeCounts, ready: dict[str, int]) -> int:
+    """Return an entry's ready jobs, given those of its scope by kind."""
+    return sum(ready.values()) if entry.kind is None else ready.get(entry.kind, 0)
+
+
 def total_of(entries: Iterable[ScopeCounts]) -> dict[JobState, int]:
     """Sum the counts by state."""
     items = list(entries)
@@ -55,18 +69,17 @@ def by_state_name(counts: dict[JobState, int]) -> dict[str, int]:
     return {str(state): counts[state] for state in STATES}
 
 
-def as_json(entry: ScopeCounts, kinds: list[ScopeCounts] | None) -> dict[str, object]:
-    """Return a scope's counts as a JSON object, with a per-kind breakdown if `kinds` is given."""
-    document: dict[str, object] = {
-        **scopes.as_json(entry.scope),
-        **by_state_name(entry.counts),
-        "wait_us": entry.wait_us,
-    }
-    if kinds is None:
-        return document
-    return document | {
-        "kinds": [{"kind": row.kind, **by_state_name(row.counts), "wait_us": row.wait_us} for row in kinds]
-    }
+def as_json(
+    entry: ScopeCounts, kinds: list[ScopeCounts] | None, ready: dict[str, int] | None = None
+) -> dict[str, object]:
+    """Return a scope's counts as a JSON object, with a per-kind breakdown and ready counts if those are given."""
+
+    def numbers(row: ScopeCounts) -> dict[str, object]:
+        extra = {} if ready is None else {"ready": ready_of(row, ready)}
+        return {**by_state_name(row.counts), "wait_us": row.wait_us, **extra}
+
+    document = {**scopes.as_json(entry.scope), **numbers(entry)}
+    return document if kinds is None else document | {"kinds": [{"kind": row.kind, **numbers(row)} for row in kinds]}
 
 
 def _wait_us(queue: Countable, scope: Scope, kind: Exact | None, now_us: int) -> int | None:

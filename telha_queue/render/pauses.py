@@ -16,5 +16,4 @@ def label(pause: Pause) -> str:
 
 def as_json_of(pause: Pause) -> dict[str, Any]:
     """Return a pause as a JSON object. A null scope or kind matches all scopes or kinds."""
-    scope = {"scope": None, "scope_name": None} if pause.scope is None else scopes.as_json(pause.scope)
-    return {**scope, "kind": pause.kind, "at": pause.at, "actor": pause.actor}
+    return {**scopes.as_json(pause.scope), "kind": pause.kind, "at": pause.at, "actor": pause.actor}

@@ -61,6 +61,8 @@ def fields(scope: Scope) -> list[tuple[str, str]]:
     return [("scope", name)] if name == key_form(scope) else [("scope", name), ("tenant", key_form(scope))]
 
 
-def as_json(scope: Scope) -> dict[str, str | None]:
-    """Return the scope fields included in JSON objects."""
+def as_json(scope: Scope | None) -> dict[str, str | None]:
+    """Return the scope fields included in JSON objects. Both are null for None, which stands for all scopes."""
+    if scope is None:
+        return {"scope": None, "scope_name": None}
     return {"scope": key_form(scope), "scope_name": scope.name}

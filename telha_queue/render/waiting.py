@@ -1,0 +1,71 @@
+"""Explain why pending jobs are not being leased."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any, Protocol
+from uuid import UUID
+
+from telha_queue.errors import JobNotFound, UnsupportedByEngine
+from telha_queue.job import JobRecord, JobState
+from telha_queue.limits import WaitReason
+from telha_queue.render.text import duration, plural
+
+UNBLOCKED = "for a worker, or for the jobs ahead of it"
+"""Completes "waiting ..." for a pending job without any wait reason."""
+
+
+class Explainable(Protocol):
+    """A queue or a server session."""
+
+    def why_waiting(self, job: JobRecord, /) -> list[WaitReason]: ...
+
+
+def reasons_of(queue: Explainable, job: JobRecord) -> list[WaitReason] | None:
+    """Return a job's wait reasons, or None if it is not pending or the server is too old to report them."""
+    try:
+        return queue.why_waiting(job) if job.state == JobState.PENDING else None
+    except (JobNotFound, UnsupportedByEngine):
+        return None
+
+
+def explain(reason: WaitReason, now_us: int) -> str:
+    """Describe a reason as a phrase that completes "waiting ..."."""
+    left = duration(max((reason.until or 0) - now_us, 0))
+    holder = f"job {reason.jobs[0]}" if reason.jobs else "an earlier job"
+    phrases = {
+        "expired": "for the reaper, because it has expired",
+        "delay": f"until it is due, in {left}",
+        "pause": "until its scope or kind is resumed",
+        "dependencies": f"for {plural(len(reason.jobs), 'job')} that it depends on",
+        "running": f"for a free slot of limit {reason.limit}",
+        "rate": f"until limit {reason.limit} allows another start, in {left}",
+        "ordered": f"under ordered limit {reason.limit} for {holder}",
+    }
+    return phrases.get(reason.reason, f"because of {reason.reason}")  # a newer server may report other reasons
+
+
+def notes(queue: Explainable, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
+    """Name the pause and limits that hold back each pending job of a list. Its other reasons are in its record."""
+    by_job: dict[UUID, str] = {}
+    cache: dict[object, str] = {}
+    for job in jobs:
+        if job.state != JobState.PENDING:
+            continue
+        # Similar jobs share one lookup, except that a job that was leased before may hold an ordered key.
+        key = job.job_id if job.lease_generation else (job.scope, job.kind, job.group)
+        if key not in cache:
+            cache[key] = _note(reasons_of(queue, job) or [])
+        by_job[job.job_id] = cache[key]
+    return by_job
+
+
+def _note(reasons: list[WaitReason]) -> str:
+    paused = ["paused" for reason in reasons if reason.reason == "pause"]
+    limits = dict.fromkeys(f"at limit {reason.limit}" for reason in reasons if reason.limit is not None)
+    return ", ".join([*paused, *limits])
+
+
+def as_json_of(reason: WaitReason) -> dict[str, Any]:
+    """Return a reason as a JSON object."""
+    return reason._asdict() | {"jobs": [str(job_id) for job_id in reason.jobs]}
