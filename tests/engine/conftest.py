@@ -1,9 +1,10 @@
-"""Fixtures for the lease keeper tests, which run on both a manual clock and the system clock."""
+"""Fixtures for wakeups, and for the lease keeper tests, which run on both a manual clock and the system clock."""
 
 from __future__ import annotations
 
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -107,3 +108,22 @@ def renewals(keeper_queue):
     return lambda lease: sum(
         event.count for event in keeper_queue.find(lease.job_id).events if event.transition == "extended"
     )
+
+
+@pytest.fixture
+def assert_wakes(queue):
+    """assert_wakes(scope, kinds, action): assert that the action ends a wait for jobs, then lease and return them."""
+
+    def check(scope, kinds, action):
+        ticket = queue.ready_ticket(scope)
+        assert queue.lease_many(scope, 10, kinds, worker_id="w") == []
+        with ThreadPoolExecutor(1) as pool:
+            waiter = pool.submit(queue.wait_ready, scope, kinds, ticket, 2 * TIMEOUT_SECS)
+            try:
+                action()
+                waiter.result(TIMEOUT_SECS)
+            finally:
+                queue.wake()
+        return queue.lease_many(scope, 10, kinds, worker_id="w")
+
+    return check

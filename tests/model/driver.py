@@ -50,6 +50,8 @@ PROFILES = {
     "graph": Profile(("graph",), CONFIG.replace(max_attempts=1, archive_after_secs=30, purge_after_secs=60), 40),
 }
 PROFILES["joins"] = PROFILES["graph"]._replace(groups=("graph", "joins"))
+PROFILES["limits"] = PROFILES["full"]._replace(groups=("core", "extended", "limits"))
+PROFILES["fair"] = PROFILES["limits"]._replace(config=PROFILES["full"].config.replace(fairness="fair"))
 
 
 class Step(NamedTuple):

@@ -75,7 +75,7 @@ def lease_order(jobs: list[JobRecord], kinds: object, paused: set[tuple], now_us
         if job.state == PENDING
         and not job.is_held
         and (job.not_before or 0) <= now_us < (job.expires_at or now_us + 1)
-        and _matches(job.kind, kinds)
+        and matches_kind(job.kind, kinds)
         and paused.isdisjoint({(job.scope, None), (None, job.kind), (job.scope, job.kind)})
     ]
     return sorted(ready, key=lambda job: (job.priority, job.created_at))
@@ -88,7 +88,7 @@ def describe(job: JobRecord) -> str:
     )
 
 
-def _matches(kind: str, kinds: object) -> bool:
+def matches_kind(kind: str, kinds: object) -> bool:
     if kinds is None:
         return True
     patterns = kinds if isinstance(kinds, tuple) else (kinds,)
@@ -96,4 +96,4 @@ def _matches(kind: str, kinds: object) -> bool:
 
 
 def _immutable_fields(job: JobRecord) -> tuple[object, ...]:
-    return job.kind, job.created_at, job.idempotency_key, job.max_attempts, job.payload_bytes, job.scope
+    return job.kind, job.created_at, job.idempotency_key, job.max_attempts, job.payload_bytes, job.scope, job.group

@@ -13,6 +13,7 @@ from telha_queue.errors import IdempotencyConflict, JobError, LeaseConflict, Uni
 from telha_queue.job import ReapReport
 from telha_queue.testing import ManualClock
 from tests.model import invariants
+from tests.model.limit_oracle import LimitOracle
 from tests.stats_checks import assert_stats_match, changes_by_job
 
 MAX_UUID = UUID(int=2**128 - 1)
@@ -21,6 +22,7 @@ FAMILIES = ("f", "g")
 """The families of application data that transactions write to."""
 RANDOM_ID_MASK = 2**62 - 1
 PAGE_JOBS = 1000
+LEASE_CALLS = ("lease_next", "lease_next_any", "lease_many", "complete_and_lease")
 
 
 class ObservedClock(ManualClock):
@@ -48,6 +50,7 @@ class Machine:
         """Every job as of the end of the previous step."""
         self.leases: list[Lease] = []
         """Every lease so far, including stale and forged ones."""
+        self.limits = LimitOracle()
         self.calls: list[tuple[str, tuple, dict]] = []
         self.acknowledged = 0
         self._engines = engines
@@ -88,6 +91,8 @@ class Machine:
         else:
             assert _comparable(actual) == _comparable(expected), f"{name} returned {actual!r}, expected {expected!r}"
             assert not self._id_bits, f"{name} created fewer jobs in the reference"
+        if name in LEASE_CALLS:
+            self.limits.record_starts(_records(actual), self.now_us())
         self.acknowledged += not isinstance(actual, JobError)
         self._lease_conflict = isinstance(actual, LeaseConflict)
         return actual
@@ -95,12 +100,17 @@ class Machine:
     def record_leases(self, result: Any, scope: Scope | None, kinds: object, limit: int = 1) -> None:
         """Assert that a lease call returned the first ready jobs, and keep the leases for later steps."""
         assert not isinstance(result, JobError), f"the lease call raised {result!r}"
-        candidates = [job for job in self.jobs.values() if scope in (None, job.scope)]
-        paused = {(pause.scope, pause.kind) for pause in self.reference.paused()}
-        expected = invariants.lease_order(candidates, kinds, paused, self.now_us())[:limit]
         jobs = _records(result)
-        _assert_equal("lease order", [job.job_id for job in jobs], [job.job_id for job in expected])
+        if scope is not None or self._config.fairness == "priority":  # turns are compared only with the reference
+            _assert_equal("lease order", [job.job_id for job in jobs], self.ready_ids(scope, kinds)[:limit])
         self.leases += [Lease(job.scope, job.job_id, job.worker_id, job.lease_generation) for job in jobs]
+
+    def ready_ids(self, scope: Scope | None, kinds: object) -> list[UUID]:
+        """Return the jobs that were ready when this step began, in priority order."""
+        jobs = list(self.jobs.values())
+        paused = {(pause.scope, pause.kind) for pause in self.reference.paused()}
+        due = invariants.lease_order([job for job in jobs if scope in (None, job.scope)], kinds, paused, self.now_us())
+        return [job.job_id for job in self.limits.allowed(due, jobs, self.now_us())]
 
     def now_us(self) -> int:
         """Return the time that a call made now must use. The caller must then make such a call."""
@@ -117,6 +127,7 @@ class Machine:
         newest_us = max((job.created_at for job in self.jobs.values()), default=0)
         if self._engine.capabilities.durable:
             self._engine = getattr(self._engines, how, self._engines.reopen)(self._engine)
+            self._memory._round_robin._turns.clear()  # turns are not stored
         assert self._engine.last_seen_us() >= newest_us, "the restored clock is behind the newest job"
         # A restart forgets timestamps at which nothing was stored, including those used up by a rejected call, so
         # continue from one that neither queue has used. If the newest job has the latest timestamp, none is forgotten.
@@ -127,6 +138,7 @@ class Machine:
     def check_step(self, max_transitions: int | None, *, may_purge: bool) -> None:
         """Compare all stored state after a step, and check the invariants on what changed."""
         self._steps += 1
+        self.limits.end_step()
         jobs, expected = _all_jobs(self.queue), _all_jobs(self.reference)
         _assert_equal("number of jobs", len(jobs), len(expected))
         for job, other in zip(jobs, expected, strict=True):
@@ -165,6 +177,8 @@ class Machine:
         scope = (None, *SCOPES)[self._steps % (1 + len(SCOPES))]
         _assert_equal("counts of one kind", queue.counts(scope, "a"), reference.counts(scope, "a"))
         _assert_equal("counts_by_kind", queue.counts_by_kind(scope), reference.counts_by_kind(scope))
+        if self.limits.by_name:
+            _assert_equal("ready counts", queue.ready_counts_by_kind(scope), reference.ready_counts_by_kind(scope))
         if self.all_features:
             _assert_equal("oldest_ready", queue.oldest_ready(scope), reference.oldest_ready(scope))
 

@@ -14,11 +14,15 @@ from uuid import UUID
 from telha_queue import Exact, JobRecord, JobSpec, JobState, Lease, Queue, Scope, Unique
 from telha_queue.bulk import JobFilter
 from telha_queue.job import Failure
+from telha_queue.limits import Limit
 from tests.model.machine import FAMILIES, SCOPES, Machine
 
 ACME = SCOPES[1]
 SCOPES_OR_ALL = (None, *SCOPES)
 KIND_FILTERS = (None, None, None, "a", Exact("a"), ("b", Exact("ab")), "nothing")
+GROUPS = (None, "g", "g", "g2")
+LIMIT_WINDOWS_SECS = {"x": 1, "y": 5, "z": 60}
+"""Each limit keeps its window, because engines may differ on which old starts a longer one counts."""
 WORKERS = ("w1", "w2")
 PRIORITIES = (0, 1, 1, 2, 255)
 DELAYS_SECS = (None, None, None, 0, 1, 7.5)
@@ -34,7 +38,7 @@ class Rule(NamedTuple):
     weight: float
     """Relative frequency."""
     group: str = "core"
-    """One of "core", "extended", "graph" and "joins". Each profile in driver.py selects groups."""
+    """One of "core", "extended", "graph", "joins" and "limits". Each profile in driver.py selects groups."""
     max_transitions: int | None = 1
     """How many job transitions a step may make: 0, 1, or None for any number."""
     may_purge: bool = False
@@ -112,6 +116,7 @@ class Draw(Random):
             headers=self.choice((None, None, {"traceparent": "00-1"})),
             expires_secs=self.choice((1, 3, 6, 30)) if self.flag(0.4) else None,
             unique=unique,
+            group=self.choice(GROUPS) if self.flag() else None,
         )
 
     def dependent(self, spec: JobSpec, depends_on: list[Any]) -> JobSpec:
@@ -531,3 +536,67 @@ def join_maintenance(machine, draw):
             machine.call(draw.choice((purge_jobs, "archive")), ACME, list(join.depends_on))
         case _:
             machine.restart(action)
+
+
+# Limits and fairness. These rules keep a few keys busy, so that limits are reached often.
+
+
+@rule(16, "limits", max_transitions=0)
+def set_limit(machine, draw):
+    name, ordered = draw.choice(list(LIMIT_WINDOWS_SECS)), draw.flag(0.3)
+    by = draw.choice(("group", "group", "scope", "kind", "all"))
+    limit = Limit(name, draw.choice((None, None, ACME)), draw.choice(KIND_FILTERS), by)
+    if draw.flag(0.4):
+        limit = machine.limits.by_name.get(name, limit)
+    rate = (draw.randint(1, 4), LIMIT_WINDOWS_SECS[name]) if draw.flag(0.4) else None
+    running, waiting = 1 if ordered else draw.choice((None, None, 1, 2, 3)), draw.choice((None, None, None, 2, 8))
+    limit = limit._replace(running=running, rate=rate, ordered=ordered, waiting=waiting)
+    if machine.call("set_limit", **limit._asdict()) is None:
+        machine.limits.set(limit)
+    machine.call("limits")
+
+
+@rule(4, "limits", max_transitions=0)
+def remove_limit(machine, draw):
+    if machine.call("remove_limit", name := draw.choice(list(LIMIT_WINDOWS_SECS))):
+        del machine.limits.by_name[name]
+
+
+@rule(5, "limits", max_transitions=0)
+def set_weight(machine, draw):
+    machine.call("set_weight", draw.choice(SCOPES), draw.randint(1, 3))
+    machine.call("weights")
+
+
+@rule(24, "limits", max_transitions=None)
+def enqueue_groups(machine, draw):
+    def spec():
+        return JobSpec(draw.choice(("a", "ab", "b")), priority=draw.choice(PRIORITIES), group=draw.choice(GROUPS))
+
+    machine.call("enqueue_many", draw.choice((ACME, *SCOPES)), draw.several(spec, 5, least=2), atomic=draw.flag(0.2))
+
+
+RULES["fill_slots"] = RULES["lease_many"]._replace(weight=24, group="limits")
+
+
+@rule(20, "limits", max_transitions=None)
+def free_slot(machine, draw):
+    job = draw.existing([job for job in machine.jobs.values() if job.state == JobState.LEASED])
+    method, *args = draw.choice((["complete"], ["complete_and_lease"], ["release"], ["fail", "boom"]))
+    machine.call(method, job, *args)
+
+
+@rule(10, "limits", max_transitions=0)
+def read_ready(machine, draw):
+    scope, kinds = draw.choice((None, *SCOPES_OR_ALL)), draw.choice(KIND_FILTERS)
+    jobs = machine.call("list", scope, kinds=kinds, ready=True, limit=1000)
+    assert {job.job_id for job in jobs} == set(machine.ready_ids(scope, kinds)), "the wrong jobs are ready"
+    assert machine.call("ready_count", scope, kinds) == len(jobs), "the ready count differs from the list"
+    after = draw.job() if draw.flag() else None
+    machine.call("list", scope, kinds=kinds, ready=draw.flag(), group=draw.choice(GROUPS), limit=2, after=after)
+
+
+@rule(10, "limits", max_transitions=0)
+def explain_waiting(machine, draw):
+    machine.call("limit_usage", draw.choice(list(LIMIT_WINDOWS_SECS)), max_keys=draw.choice((2, 100)))
+    machine.call("why_waiting", draw.job())

@@ -14,7 +14,7 @@ from telha_queue.errors import ConfigError
 
 HUGE = 10**5000
 BACKOFF_BASES = "backoff_base_secs_by_kind"
-NUMERIC_FIELDS = [field for field in QueueConfig._fields if field not in (BACKOFF_BASES, "durability")]
+NUMERIC_FIELDS = [field for field in QueueConfig._fields if field not in (BACKOFF_BASES, "durability", "fairness")]
 
 
 class DeceptiveStr(str):
@@ -136,3 +136,9 @@ def test_help_lists_every_setting_with_its_default():
     text = pydoc.plain(pydoc.render_doc(QueueConfig))
     assert "lease_ttl_secs=300" in text
     assert [field for field in QueueConfig._fields if f"{field}: " not in QueueConfig.__doc__] == []
+
+
+def test_fairness_is_validated():
+    assert QueueConfig.from_env({"TELHA_JOBS_FAIRNESS": "Fair"}).fairness == "fair"
+    with pytest.raises(ConfigError, match="fairness must be one of priority, fair, not 'random'"):
+        QueueConfig(fairness="random")

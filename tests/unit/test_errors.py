@@ -22,6 +22,7 @@ STRUCTURED_ERRORS = [
     errors.InvalidTransition(JOB_ID, verb="retry", state=2),
     errors.IdempotencyConflict(JOB_ID),
     errors.UniqueConflict(JOB_ID, state=0),
+    errors.BacklogFull("backlog", waiting=3),
     errors.NotEnded(JOB_ID, state=1, waited_secs=0.5),
     errors.StorageError("the disk is gone", outcome="unknown"),
     errors.StorageFull("the disk is full", outcome="unknown"),

@@ -13,7 +13,7 @@ from tests.model import driver
 from tests.torture.crash.live_copy import copy_live_directory
 from tests.torture.harness import Harness, Request, Result
 
-PROFILE_SHARES = {"core": 0.58, "full": 0.3, "graph": 0.1, "joins": 0.02}
+PROFILE_SHARES = {"core": 0.48, "full": 0.25, "graph": 0.1, "joins": 0.02, "limits": 0.1, "fair": 0.05}
 
 
 class CrashableEngines:
