@@ -23,7 +23,7 @@ def number(cell: str) -> float:
 def test_settings_match_queue_config() -> None:
     rows = table(CONFIGURATION, "setting")
     names = [quoted(row["setting"])[0] for row in rows]
-    assert sorted([*names, "durability", "backoff_base_secs_by_kind"]) == sorted(QueueConfig._fields)
+    assert sorted([*names, "durability", "fairness", "backoff_base_secs_by_kind"]) == sorted(QueueConfig._fields)
     for name, row in zip(names, rows, strict=True):
         low, high = number(row["min"]), number(row["max"])
         assert getattr(QueueConfig(), name) == number(row["default"]), name
