@@ -132,6 +132,11 @@ class Job:
         return self.record.kind
 
     @property
+    def group(self) -> str | None:
+        """The group that the job was enqueued with, or None. Follow-up jobs do not inherit it."""
+        return self.record.group
+
+    @property
     def payload(self) -> bytes:
         return self.record.payload
 

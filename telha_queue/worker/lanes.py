@@ -30,9 +30,12 @@ class Lane:
 
     def covers(self, kind: str) -> bool:
         """Return True if `kind` matches one of the lane's filters."""
-        return any(
-            kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in self.kinds
-        )
+        return matches_any(kind, self.kinds)
+
+
+def matches_any(kind: str, patterns: Iterable[str]) -> bool:
+    """Return True if `kind` matches one of the prefixes or `Exact` kinds."""
+    return any(kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in patterns)
 
 
 @dataclass(slots=True)

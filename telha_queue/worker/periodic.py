@@ -6,18 +6,20 @@ the next tick exists. The schedule therefore lives in the queue and survives res
 
 Earlier releases identify a tick only by an idempotency key, which can expire, so jobs carry that key too. The scheduler
 needs no permission besides `enqueue` and `lease`.
+
+A tick that a full backlog refuses is kept in memory and enqueued later, when the misfire policy applies to it as usual.
 """
 
 from __future__ import annotations
 
+import logging
 from collections import deque
 from collections.abc import Callable
-from contextlib import suppress
 from itertools import takewhile
 from typing import TypeVar
 
 from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS
-from telha_queue.errors import ConfigError, IdempotencyConflict, JobError
+from telha_queue.errors import BacklogFull, ConfigError, IdempotencyConflict, JobError
 from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import Queue
 from telha_queue.render.text import duration
@@ -27,6 +29,8 @@ from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
 T = TypeVar("T")
+
+log = logging.getLogger("telha_queue.worker")
 
 LATE_US = 60_000_000
 """A tick is missed if it first starts more than this late, or after the next tick is due."""
@@ -75,18 +79,26 @@ def periodic(
 class PeriodicScheduler:
     """Enqueues the ticks of a worker's periodic tasks. Thread-safe."""
 
-    def __init__(self, queue: Queue, tasks: list[AnyTask], scope: Scope | None) -> None:
+    def __init__(self, queue: Queue, tasks: list[AnyTask], scope: Scope | None, on_refusal: Callable[[], None] = lambda: None) -> None:
         self._queue = queue
         self._scope = scope
         self._recurring = {task.kind: (task, task.recurrence) for task in tasks if task.recurrence is not None}
+        self._refused: dict[str, set[int]] = {kind: set() for kind in self._recurring}
+        self._on_refusal = on_refusal
 
     def __bool__(self) -> bool:
         return bool(self._recurring)
 
+    @property
+    def has_refused_ticks(self) -> bool:
+        """Whether a tick is waiting for room in a full backlog."""
+        return any(self._refused.values())
+
     def schedule_next(self) -> None:
-        """Enqueue the next tick of every task, unless it already exists."""
+        """Enqueue the refused ticks and the next tick of every task, unless they already exist."""
         for task, recurrence in self._recurring.values():
-            self._enqueue(task, recurrence, next(recurrence.schedule.after(self._queue.now_us())))
+            next_us = next(recurrence.schedule.after(self._queue.now_us()))
+            self._enqueue(task, recurrence, sorted(self._refused[task.kind] | {next_us}))
 
     def prepare(self, record: JobRecord) -> Outcome | None:
         """Enqueue the ticks that follow a job about to start. Returns an outcome if its handler must be skipped.
@@ -116,16 +128,16 @@ class PeriodicScheduler:
 
         leased_at = [event.at for event in record.events if event.transition == "leased"]
         is_resumed = len(leased_at) > 1
+        missed: deque[int] = deque(maxlen=MAX_MISSED)
         if recurrence.misfire == "all":
             # An interrupted attempt may have enqueued some ticks, so omit those that can have been purged since.
             since_us = max(tick_us, now_us - MAX_MISSED_US)
             retention_us = round(self._queue.config.purge_after_secs * 1_000_000)
             if is_resumed and 0 < retention_us < now_us - leased_at[0]:
                 since_us = max(since_us, now_us - retention_us)
-            for at_us in deque(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)), MAX_MISSED):
-                self._enqueue(task, recurrence, at_us)
+            missed.extend(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)))
         # A client's clock can trail the server's, and would then take this tick for the next one.
-        self._enqueue(task, recurrence, next(schedule.after(max(now_us, tick_us))))
+        self._enqueue(task, recurrence, [*missed, next(schedule.after(max(now_us, tick_us)))])
         if is_rescheduled:
             return None
 
@@ -143,10 +155,22 @@ class PeriodicScheduler:
         lifetime_us = round(self._queue.config.idempotency_secs * 1_000_000)
         return lifetime_us > 0 and next(schedule.after(tick_us - lifetime_us - 1)) >= tick_us
 
-    def _enqueue(self, task: AnyTask, recurrence: Recurrence, tick_us: int) -> None:
+    def _enqueue(self, task: AnyTask, recurrence: Recurrence, ticks_us: list[int]) -> None:
+        """Enqueue ticks in order. Only the first refused one is remembered, since its job enqueues the later ones."""
         scope = recurrence.scope or self._scope or Scope.SYSTEM
-        with suppress(IdempotencyConflict):  # already enqueued by a worker that uses a different codec
-            _tick_task(task, recurrence.schedule, tick_us).enqueue(self._queue, scope)
+        refused = self._refused[task.kind]
+        for tick_us in ticks_us:
+            try:
+                _tick_task(task, recurrence.schedule, tick_us).enqueue(self._queue, scope)
+            except IdempotencyConflict:  # already enqueued by a worker that uses a different codec
+                pass
+            except BacklogFull as error:
+                if tick_us not in refused:
+                    refused.add(tick_us)
+                    log.warning("cannot enqueue a tick of %s; retrying every second: %s", task.kind, error)
+                    self._on_refusal()
+                return
+            refused.discard(tick_us)
 
 
 def _tick_task(task: AnyTask, schedule: Schedule, tick_us: int) -> AnyTask:

@@ -12,7 +12,7 @@ from telha_queue.job import Exact
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.lanes import Share
+from telha_queue.worker.lanes import Share, matches_any
 from telha_queue.worker.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.running_job import RunningJob
@@ -24,6 +24,7 @@ log = logging.getLogger("telha_queue.worker")
 POLL_INTERVAL_SECS = 30.0
 """Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
 _ERROR_RETRY_SECS = 1.0
+_LIMITS_REFRESH_SECS = 1.0
 _JOIN_SECS = 0.1
 _OVERDUE_JOINS = 50
 
@@ -57,7 +58,7 @@ class Poller:
         self._ttl_secs = lease_ttl_secs
         self._reaps = reaps
         self._scheduler = scheduler
-        self._scheduled_at = float("-inf")
+        self._scheduled_at = self._limits_read_at = float("-inf")
         self._start_jobs = start
         self._on_error = on_error
         self._stopping = threading.Event()
@@ -108,6 +109,11 @@ class Poller:
         if self._is_asleep:
             self._queue.wake()
 
+    def interrupt(self) -> None:
+        """End the wait for jobs or for a slot, even if it has not begun."""
+        self._slots.notify()
+        self.wake()
+
     def on_capacity(self) -> None:
         """Poll again if a freed slot could admit a job that the current wait does not cover.
 
@@ -122,8 +128,7 @@ class Poller:
         with self._poll_finished:
             target = self._polls_started + 1
             self._poll_requested = True
-            self._slots.notify()
-            self.wake()
+            self.interrupt()
             is_finished = self._poll_finished.wait_for(
                 lambda: self._polls_finished >= target or not self.is_alive, timeout_secs
             )
@@ -169,9 +174,12 @@ class Poller:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._reaps:
             self._queue.reap_expired()
-        if self._scheduler and time.monotonic() - self._scheduled_at >= POLL_INTERVAL_SECS:
+        if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():
             self._scheduler.schedule_next()
             self._scheduled_at = time.monotonic()
+        if self._slots.prefetches and time.monotonic() - self._limits_read_at >= _LIMITS_REFRESH_SECS:
+            self._slots.suspend_prefetch(self._rate_limited_kinds())
+            self._limits_read_at = time.monotonic()
         unfilled_kinds: list[Exact] = []
         found_jobs = False
         for share in self._slots.shares:
@@ -191,10 +199,23 @@ class Poller:
                 limit, kinds = self._slots.lease_capacity(share)
         return found_jobs, unfilled_kinds
 
+    def _interval_secs(self) -> float:
+        return _ERROR_RETRY_SECS if self._scheduler.has_refused_ticks else POLL_INTERVAL_SECS
+
+    def _rate_limited_kinds(self) -> set[str]:
+        """A rate counts leases, so prefetched jobs of these kinds could accumulate and then start in a burst."""
+        return {
+            kind
+            for limit in self._queue.limits()
+            if limit.rate is not None and (self._scope is None or limit.scope in (None, self._scope))
+            for kind in self._tasks
+            if limit.kinds is None or matches_any(kind, limit.kinds)
+        }
+
     def _sleep(self, unfilled_kinds: list[Exact], ticket: int | None, version: int) -> None:
         if not unfilled_kinds:
             if not self._must_stay_awake():
-                self._slots.wait_for_capacity(version, POLL_INTERVAL_SECS)
+                self._slots.wait_for_capacity(version, self._interval_secs())
             return
         if ticket is None:
             return  # the next poll gets one
@@ -203,7 +224,7 @@ class Poller:
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():
-                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, POLL_INTERVAL_SECS)
+                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, self._interval_secs())
         finally:
             self._is_asleep = self._wakes_on_capacity = False
 
@@ -217,8 +238,7 @@ class Poller:
         try:
             jobs = self._lease(share, 1, kinds)
         except JobError:
-            self._slots.notify()
-            self.wake()  # the next poll hits the same error and reports it
+            self.interrupt()  # the next poll hits the same error and reports it
             return None
         return jobs[0] if jobs else None
 

@@ -11,7 +11,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from telha_queue.config import MAX_SECS
-from telha_queue.errors import ConfigError, LeaseConflict, StorageError
+from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, error_message, format_error
 
 
@@ -42,7 +42,7 @@ def _check_delay(secs: float) -> float:
     return secs
 
 
-TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)
+TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError, BacklogFull)
 TRANSIENT_TEXTS = (
     "read or write conflict",
     "transaction can be retried",

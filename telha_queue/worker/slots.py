@@ -44,6 +44,8 @@ class Slots:
         self._lock = threading.Lock()
         self._permits = Permits(concurrency, lanes, [task.kind for task in tasks])
         self._prefetch = prefetch
+        self.prefetches = prefetch > 0
+        self._shares_without_prefetch: set[str] = set()
         self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
         self._limits = _limits_by_kind(tasks, processes)
         self._running: set[RunningJob] = set()
@@ -61,7 +63,8 @@ class Slots:
             if self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES:
                 return 0, ()
             count, waiting = self._permits.available(share), len(self._backlogs[share.name])
-            if waiting <= self._prefetch // 2:  # refill in batches, once the backlog is half empty
+            # Refill in batches, once the backlog is half empty.
+            if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
                 count += self._prefetch - waiting
             count = min(count, MAX_BATCH)
             kinds = share.kinds
@@ -69,6 +72,14 @@ class Slots:
                 kinds = tuple(kind for kind in kinds if all(limit.free for limit in self._limits.get(kind, ())))
                 count = min([count, *(limit.free for kind in kinds for limit in self._limits.get(kind, ()))])
             return (count, kinds) if count > 0 and kinds else (0, ())
+
+    def suspend_prefetch(self, kinds: set[str]) -> None:
+        """Stop prefetching in the shares that serve any of `kinds`, and resume it in the others.
+
+        Prefetching only a share's other kinds would starve these, because the backlog takes every freed slot.
+        """
+        with self._lock:
+            self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
     def add(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
@@ -113,7 +124,7 @@ class Slots:
         """
         share = job.share
         with self._lock:
-            is_busy = self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES or self._prefetch > 0
+            is_busy = self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES or self.prefetches
             is_owed = share is self._permits.general and any(lane.lent for lane in self._permits.lanes)
             if is_busy or is_owed or self._limits or job not in self._running:
                 return ()

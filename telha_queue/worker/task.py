@@ -110,6 +110,7 @@ class _Task(Generic[R]):
         unique: Unique | _Unset | None = _UNSET,
         depends_on: Iterable[UUID | JobRecord | JobSpec] | _Unset | None = _UNSET,
         dependency_policy: str | _Unset = _UNSET,
+        group: str | _Unset | None = _UNSET,
     ) -> Self:
         """Return a copy of the task with these `Queue.enqueue` arguments overridden."""
         overrides = {
@@ -124,6 +125,7 @@ class _Task(Generic[R]):
             "unique": unique,
             "depends_on": depends_on,
             "dependency_policy": dependency_policy,
+            "group": group,
         }
         copy = object.__new__(type(self))
         copy.__dict__.update(self.__dict__)

@@ -75,7 +75,8 @@ class Worker:
 
     scope: the scope to lease from; None means all scopes.
     concurrency: maximum number of running jobs. `lanes` reserve part of it for particular kinds.
-    prefetch: number of extra jobs to lease in advance; useful when a job takes less time than a write.
+    prefetch: number of extra jobs to lease in advance; useful when a job takes less time than a write. It is
+        suspended for lanes that serve a kind under a rate limit.
     processes: maximum number of child processes; defaults to the CPU count.
     rules: which exceptions are retried.
     jitter: each backoff is lengthened by a random fraction of at most this value.
@@ -134,7 +135,7 @@ class Worker:
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
-        scheduler = PeriodicScheduler(queue, tasks, scope)
+        scheduler = PeriodicScheduler(queue, tasks, scope, lambda: self._poller.interrupt())
         reaps = self._reaper and queue.config.lease_grace_secs > 0
         # Leases from many threads overlap their network round trips, which batches from one poller do not.
         # A poll is also too expensive if it reaps.
