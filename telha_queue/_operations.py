@@ -26,7 +26,7 @@ class Permission(StrEnum):
     """A right that a principal holds in each scope it can access."""
 
     READ = "read:work_item"
-    """Read jobs, payloads, results, counts, changes and pauses."""
+    """Read jobs, payloads, results, counts, changes, pauses, limits and weights."""
     WRITE = "write:work_item"
     """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
     ENQUEUE = "enqueue"
@@ -34,7 +34,7 @@ class Permission(StrEnum):
     LEASE = "lease"
     """Lease jobs and use those leases."""
     ADMIN = "admin"
-    """All of the above, plus queue-wide maintenance such as snapshots, fsck and change feed retention."""
+    """All of the above, plus queue-wide maintenance such as limits, snapshots, fsck and change feed retention."""
 
 
 class Check(Enum):
@@ -131,11 +131,24 @@ class Operations:
     dependents = Declaration(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
     counts = Declaration(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
     counts_by_kind = Declaration(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")
+    ready_count = Declaration(Queue.ready_count, Permission.READ, Check.SCOPE)
+    ready_counts_by_kind = Declaration(
+        Queue.ready_counts_by_kind, Permission.READ, Check.SCOPE, "ReadyCountsByKind", ("scope", "kinds")
+    )
     oldest_ready = Declaration(Queue.oldest_ready, Permission.READ, Check.SCOPE, "OldestReady", ("scope", "kinds"))
     changes = Declaration(Queue.changes, Permission.READ, Check.CUSTOM, "Changes")
     paused = Declaration(Queue.paused, Permission.READ, Check.CUSTOM, "Paused")
     scopes = Declaration(Queue.scopes, Permission.READ, Check.CUSTOM, "Scopes")
     archived_estimate = Declaration(Queue.archived_estimate, Permission.READ, Check.ALL_SCOPES, "ArchivedEstimate")
+
+    # Limits and fairness. They protect tenants from each other, so a tenant cannot change even its own.
+    set_limit = Declaration(Queue.set_limit, Permission.ADMIN, Check.ALL_SCOPES, "SetLimit", ("name",))
+    remove_limit = Declaration(Queue.remove_limit, Permission.ADMIN, Check.ALL_SCOPES, "RemoveLimit", ("name",))
+    set_weight = Declaration(Queue.set_weight, Permission.ADMIN, Check.ALL_SCOPES, "SetWeight", ("scope", "weight"))
+    limits = Declaration(Queue.limits, None, Check.CUSTOM, "Limits")  # requires READ or LEASE
+    limit_usage = Declaration(Queue.limit_usage, Permission.READ, Check.CUSTOM, "LimitUsage", ("name",))
+    weights = Declaration(Queue.weights, Permission.READ, Check.CUSTOM, "Weights")
+    why_waiting = Declaration(Queue.why_waiting, Permission.READ, Check.CUSTOM, "WhyWaiting")
 
     # Maintenance.
     keep_changes = Declaration(Queue.keep_changes, Permission.ADMIN, Check.ALL_SCOPES, "KeepChanges")

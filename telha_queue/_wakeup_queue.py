@@ -4,6 +4,9 @@ Waking hundreds of idle workers for each job would cost more than all other work
 same scope and kinds therefore form a FIFO group. Its leader watches the queue and wakes one waiter per new job. While
 jobs remain ready, it doubles the number woken in each round, so a waiter that disconnects or does not lease cannot
 leave the others asleep.
+
+Under limits, a due job may not be leasable. A waiter whose poll missed nothing then shows that no job is, and the
+others sleep until a slot is freed or a rate window opens.
 """
 
 from __future__ import annotations
@@ -65,6 +68,8 @@ class _WaitGroup:
         """When the oldest ready job became ready, as of that check. None if no job was ready."""
         self.woken_count = 0
         """Waiters woken since the last check that found no ready job."""
+        self.first_woken_us = 0
+        """When the first of them was woken, by the queue's clock."""
         self.round_deadline = 0.0
         """The monotonic time by which they should have leased their jobs."""
 
@@ -189,16 +194,39 @@ class WakeupQueue:
             queue_ticket = self._queue.ready_ticket(scope)
             new_jobs, group.queue_ticket = (queue_ticket - group.queue_ticket) & COUNTER_MASK, queue_ticket
             since_us = self._queue.oldest_ready(scope, kinds)
+            if since_us is not None:
+                since_us = self._adjust_for_limits(group, leader, scope, kinds, since_us)
             oldest_changed, group.since_us = since_us != group.since_us, since_us
             if since_us is None:
                 group.woken_count = 0
             elif not group.woken_count:
+                group.first_woken_us = ticket_time_us(queue_ticket)
                 self._wake(group, leader, min(max(new_jobs, 1), _MAX_INITIAL_WAKEUPS))
             elif oldest_changed or time.monotonic() >= group.round_deadline:
                 self._wake(group, leader, group.woken_count)
             if leader.wakeup.is_set():
                 return True
         return False
+
+    def _adjust_for_limits(
+        self, group: _WaitGroup, leader: Waiter, scope: Scope | None, kinds: KindArgument, since_us: int
+    ) -> int | None:
+        """Correct `oldest_ready`, which ignores limits, using the unsuccessful poll of the newest waiter."""
+        with self._lock:
+            ticket = (group.followers[-1] if group.followers else leader).ticket
+        now_us = ticket_time_us(group.queue_ticket)
+        poll_us = unpack_time_us(ticket, self._queue.now_us())
+        is_current = not (ticket ^ group.queue_ticket) & COUNTER_MASK
+        has_woken_too_many = group.woken_count and poll_us > group.first_woken_us
+        if not (is_current or has_woken_too_many) or not self._queue._engine.limits():
+            return since_us
+        if has_woken_too_many:
+            group.woken_count = 0
+        if not is_current:
+            return since_us
+        key = None if scope is None else scope.key
+        due_us = self._queue._engine.next_due_us(key, check.kind_filter(kinds), poll_us)
+        return due_us if due_us is not None and due_us <= now_us else None
 
     def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:
         """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""

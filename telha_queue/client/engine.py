@@ -23,14 +23,18 @@ from telha_queue.engines.interface import (
     JobGroup,
     JobRecords,
     JobUpdate,
+    KeyUsages,
     Kinds,
     LeaseToken,
+    LimitBlocks,
+    LimitSpec,
     NewJob,
     Outcomes,
     ScopeNames,
     TransactionResult,
+    Weights,
 )
-from telha_queue.errors import InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
@@ -38,6 +42,7 @@ from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobCh
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
+from telha_queue.wire.limits import LIMITS_FEATURE, limit_message, limit_of
 from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 
@@ -51,6 +56,7 @@ _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
+Limits = list[LimitSpec]
 Rows = list[tuple[bytes, bytes]]
 
 
@@ -74,18 +80,27 @@ class ServerEngine:
     # Writing jobs.
 
     def enqueue(self, scope: bytes, job: NewJob, now_us: int) -> JobRecord:
+        if job.group is not None:
+            self._require_limits("groups")
         with self._sending_name(scope) as scope_message:
-            return self._job("Enqueue", messages.EnqueueRequest(scope=scope_message, job=new_job_message(job, now_us)))
+            request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job, now_us))
+            record = self._job("Enqueue", request)
+        if job.group is not None:
+            self._verify_groups([job], [record])
+        return record
 
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         with self._sending_name(scope) as scope_message:
             request = messages.EnqueueManyRequest(scope=scope_message, atomic=atomic)
             packed = pack_new_jobs(jobs)
-            if packed is None:
-                request.jobs.extend(new_job_message(job, now_us) for job in jobs)
-            else:
+            if packed is not None:  # no job has a group
                 request.packed = packed
-            return self._outcomes("EnqueueMany", request)
+                return self._outcomes("EnqueueMany", request)
+            self._require_groups(jobs)
+            request.jobs.extend(new_job_message(job, now_us) for job in jobs)
+            outcomes = self._outcomes("EnqueueMany", request)
+        self._verify_groups(jobs, outcomes)
+        return outcomes
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
@@ -193,6 +208,8 @@ class ServerEngine:
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
+        new_jobs = [job for _, jobs in groups for job in jobs]
+        self._require_groups(new_jobs)
         request = messages.TransactRequest(changes=map(_change, changes))
         scopes = []
         for scope, jobs in groups:
@@ -203,7 +220,9 @@ class ServerEngine:
             request.puts.add(family=family, key=row_key, value=value)
         reply = self.transport.call("Transact", request)
         self._mark_names_sent(scopes)
-        stored = iter(self._records(reply.stored))
+        records = self._records(reply.stored)
+        self._verify_groups(new_jobs, records)
+        stored = iter(records)
         return self._records(reply.changed), [[next(stored) for _ in jobs] for _, jobs in groups]
 
     # Scope names.
@@ -253,6 +272,8 @@ class ServerEngine:
         limit: int,
         after: bytes | None,
         archived: bool = False,
+        group: str | None = None,
+        ready_at_us: int | None = None,
     ) -> JobRecords:
         request = messages.ListRequest(
             scope=_scope_message(scope),
@@ -261,8 +282,13 @@ class ServerEngine:
             limit=limit,
             after=after,
             archived=archived,
+            group=group,
+            ready=ready_at_us is not None,
         )
-        return self._jobs("List", request)
+        if group is None and ready_at_us is None:
+            return self._jobs("List", request)
+        self._require_limits("the group and ready filters")
+        return self._jobs("ListFiltered", request)
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         cursor = None if after is None else after.rjust(KEY_BYTES, b"\0")
@@ -279,6 +305,10 @@ class ServerEngine:
             entry.kind: _state_counts(entry.counts)
             for entry in self.transport.call("CountsByKind", _counts_request(scope)).kinds
         }
+
+    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
+        self._require_limits("ready counts")
+        return dict(sorted(self.transport.call("ReadyCountsByKind", _counts_request(scope, kinds)).kinds.items()))
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         return _timestamp(self.transport.call("OldestReady", _counts_request(scope, kinds)))
@@ -325,6 +355,45 @@ class ServerEngine:
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         return bool(self.transport.call("Resume", messages.ResumeRequest(scope=_scope_message(scope), kind=kind)).done)
+
+    # Limits and fairness. A server that predates them has none to report.
+
+    def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
+        self._require_limits("limits")
+        with self._sending_name(spec.scope) as scope_message:
+            self.transport.call("SetLimit", limit_message(spec, scope_message))
+        return True  # the server raises if there are too many
+
+    def remove_limit(self, name: str, now_us: int) -> bool:
+        self._require_limits("limits")
+        return bool(self.transport.call("RemoveLimit", messages.LimitName(name=name)).done)
+
+    def limits(self) -> Limits:
+        return [*map(limit_of, self._read_limits("Limits", messages.Nothing()).limits)]
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        reply = self._read_limits("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
+        return [
+            (self._key_of(row.scope) if row.HasField("scope") else None, row.key or None, row.running, row.starts)
+            for row in reply.keys
+        ]
+
+    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+        reply = self._read_limits("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
+        return [
+            (row.limit, row.reason, row.until or None, next(iter(row.job_ids), None))
+            for row in reply.reasons
+            if row.limit
+        ]
+
+    def set_weight(self, scope: bytes, weight: int) -> None:
+        self._require_limits("weights")
+        with self._sending_name(scope) as scope_message:
+            self.transport.call("SetWeight", messages.Weight(scope=scope_message, weight=weight))
+
+    def weights(self) -> Weights:
+        reply = self._read_limits("Weights", messages.Nothing())
+        return [(self._key_of(row.scope), row.weight) for row in reply.weights]
 
     # Application data.
 
@@ -434,6 +503,47 @@ class ServerEngine:
     def close(self) -> None:
         self.transport.close()
 
+    # Older servers, which ignore fields that they do not know.
+
+    def _has_limits(self) -> bool:
+        if LIMITS_FEATURE not in self.transport.greeting.features:
+            self._greet_again()  # the server may have been upgraded
+        return LIMITS_FEATURE in self.transport.greeting.features
+
+    def _greet_again(self) -> None:
+        self.transport.in_flight.run(self.transport.refresh_handshake)
+
+    def _require_limits(self, what: str) -> None:
+        if not self._has_limits():
+            version = self.transport.greeting.version
+            raise UnsupportedByEngine(f"the server (telha-queue {version}) does not support {what}; upgrade it")
+
+    def _require_groups(self, jobs: Sequence[NewJob]) -> None:
+        if any(job.group is not None for job in jobs):
+            self._require_limits("groups")
+
+    def _verify_groups(self, jobs: Sequence[NewJob], outcomes: Sequence[JobRecord | JobError]) -> None:
+        """Detect a server that was downgraded since the handshake: gRPC reconnects without reporting it."""
+        for job, stored in zip(jobs, outcomes, strict=True):
+            if job.group is not None and isinstance(stored, JobRecord) and stored.is_new and stored.group is None:
+                with suppress(JobError):
+                    self._greet_again()
+                raise UnsupportedByEngine(
+                    f"the call was applied, but job {stored.job_id} was stored without its group {job.group!r}: "
+                    "the server has been replaced by a version that does not support groups; upgrade it"
+                )
+
+    def _read_limits(self, name: str, request: Any) -> Any:
+        """Make a call, or return an empty reply if the server does not support limits."""
+        try:
+            if self._has_limits():
+                return self.transport.call(name, request)
+        except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
+            self._greet_again()
+            if self._has_limits():
+                raise
+        return messages.CALLS[name].decode_reply(b"")
+
     # Calls that return jobs.
 
     def _job(self, name: str, request: Any) -> JobRecord:
@@ -467,6 +577,12 @@ class ServerEngine:
         for scope in scopes:
             if scope is not None:
                 self._unsent_names.pop(scope, None)
+
+    def _key_of(self, message: Any) -> bytes:
+        """Return the key of a `Scope` message, and cache its name to save `scope_of` a call."""
+        scope = scope_of(message)
+        self._cache_scope(scope)
+        return scope.key
 
     def _cache_scope(self, scope: Scope) -> None:
         if len(self._scopes) >= _MAX_CACHED_SCOPES:

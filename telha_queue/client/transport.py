@@ -29,6 +29,7 @@ from telha_queue.errors import (
     StoreClosed,
     StoreForked,
     TooBusy,
+    UnsupportedByEngine,
 )
 from telha_queue.wire import headers, messages
 from telha_queue.wire.messages import CALLS
@@ -279,6 +280,8 @@ class Transport:
             raise TooBusy(text)
         if code is grpc.StatusCode.DEADLINE_EXCEEDED:
             raise self.timeout_error(rpc_error.details())
+        if code is grpc.StatusCode.UNIMPLEMENTED:
+            raise UnsupportedByEngine(f"the server does not have this call; upgrade it ({text})")
         if code not in _CONNECTION_ERRORS:
             raise StorageError(text, outcome="unknown")
 

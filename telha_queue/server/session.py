@@ -12,6 +12,7 @@ from typing import Any, Concatenate, ParamSpec
 from uuid import UUID
 
 from telha_queue import Outcomes
+from telha_queue._arguments import integer
 from telha_queue._facade import LeaseToken
 from telha_queue._operations import OPERATIONS, Check, Operations
 from telha_queue._wakeup_queue import WakeupQueue, always_connected
@@ -19,7 +20,8 @@ from telha_queue.bulk import BulkReport, JobFilter
 from telha_queue.config import QueueConfig
 from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
 from telha_queue.job import Failure, JobRecord, KindArgument, Lease
-from telha_queue.queue import Queue
+from telha_queue.limits import Limit, LimitUsage, WaitReason
+from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reports import Changes, Pause, SnapshotReport
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.server.access import OWNER, Permission, Principal
@@ -35,6 +37,9 @@ P = ParamSpec("P")
 Jobs = list[JobRecord]
 Scopes = list[Scope]
 Pauses = list[Pause]
+Limits = list[Limit]
+Usages = list[LimitUsage]
+Reasons = list[WaitReason]
 Rows = list[tuple[bytes, bytes]]
 
 _TICKET_TIME_SHIFT = 64
@@ -230,6 +235,36 @@ class Session(Operations):
         pauses = self._target.paused()
         return [pause for pause in pauses if pause.scope is None or self.principal.can_access(pause.scope)]
 
+    def limits(self) -> Limits:
+        """Return the limits that can apply to the caller's scopes. Workers need them to decide whether to prefetch."""
+        if not self.principal.has_permission(Permission.LEASE):
+            self.principal.require(Permission.READ)
+        limits = self._target.limits()
+        return [limit for limit in limits if limit.scope is None or self.principal.can_access(limit.scope)]
+
+    def limit_usage(self, name: str, *, max_keys: int = 100) -> Usages:
+        """Return those of a limit's 1,000 busiest keys that count only jobs in the caller's scopes."""
+        if self.principal.scopes is None:
+            return self._target.limit_usage(name, max_keys=max_keys)
+        integer("max_keys", max_keys, 1, MAX_LIST)
+        limits = self.limits()
+        usages = self._target.limit_usage(name, max_keys=MAX_LIST)
+        # If the limit was replaced meanwhile, its scope says nothing about these keys.
+        scope = next((limit.scope for limit in self.limits() if limit.name == name and limit in limits), None)
+        return [usage for usage in usages if self.principal.can_access(usage.scope or scope)][:max_keys]
+
+    def weights(self) -> dict[Scope, int]:
+        """Return the weights of the caller's scopes."""
+        return {scope: weight for scope, weight in self._target.weights().items() if self.principal.can_access(scope)}
+
+    def why_waiting(self, job: JobRecord) -> Reasons:
+        """Return why a job cannot be leased. An ordered limit can span scopes, so inaccessible job ids are omitted."""
+        self.principal.require_scope(job.scope)
+        return [
+            reason._replace(jobs=tuple(filter(self._is_visible, reason.jobs))) if reason.limit else reason
+            for reason in self._target.why_waiting(job)
+        ]
+
     def scopes(self) -> Scopes:
         """Return the accessible scopes that have jobs."""
         return [scope for scope in self._target.scopes() if self.principal.can_access(scope)]
@@ -275,6 +310,13 @@ class Session(Operations):
         self.principal.check(Permission.READ, None)
         read = getattr(self._target._engine, "xmin_age", None)
         return None if read is None else int(read())
+
+    def _is_visible(self, job_id: UUID) -> bool:
+        try:
+            self._find(job_id)
+        except JobNotFound:
+            return False
+        return True
 
     def _find(self, job_id: UUID) -> JobRecord:
         """Search only the caller's scopes, so that another tenant's job is never read."""

@@ -83,8 +83,11 @@ class SharedEngine:
         limit: int,
         after: bytes | None,
         archived: bool = False,
+        group: str | None = None,
+        ready_at_us: int | None = None,
     ) -> JobRecords:
-        jobs: JobRecords = self._pool.call("list", (scope, state, kinds, limit, after, archived), source=self)
+        args = scope, state, kinds, limit, after, archived, group, ready_at_us
+        jobs: JobRecords = self._pool.call("list", args, source=self)
         return jobs
 
     def ready_ticket(self, scope: bytes | None) -> int:

@@ -17,7 +17,7 @@ from telha_queue.engines.interface import Engine
 from telha_queue.errors import ConfigError
 
 SOCKET_NAME = "shared.sock"
-PROTOCOL = 1
+PROTOCOL = 2
 """Increment when the encoding, or the arguments or result of an existing method, change."""
 
 
@@ -59,6 +59,7 @@ _REPEATABLE = {
     *_INLINE_READS,
     *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
     *("wait_ready", "wait_finished", "archived_estimate"),
+    *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }
 PROPERTIES = ("failure", "recovered", "corrupt_rows")

@@ -17,9 +17,20 @@ from telha_queue._facade import worker
 from telha_queue._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, MAX_KIND_BYTES, MAX_SECS, MAX_UNIQUE_KEY_BYTES
 from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, Kinds, NewJob
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, Kinds, LimitSpec, NewJob
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
-from telha_queue.job import CONFLICTS, ID_BYTES, MAX_DEPENDENCIES, POLICIES, Cause, Exact, JobRecord, unpack_ids
+from telha_queue.job import (
+    CONFLICTS,
+    ID_BYTES,
+    MAX_DEPENDENCIES,
+    POLICIES,
+    Cause,
+    Exact,
+    JobRecord,
+    JobState,
+    unpack_ids,
+)
+from telha_queue.limits import MAX_WEIGHT
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION, Command, Operation
 from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LEASE_BYTES, MAX_LIST, MIN_KEPT_CHANGES, Queue
@@ -56,13 +67,20 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
     def advance_clock(at_us: int) -> int:
         return queue._now_us.advance_to(check.timestamp_us("now_us", at_us, queue.now_us()))
 
+    def current_time(at_us: int) -> int:
+        return queue.now_us() if queue._clock is None else queue._now_us.advance_to(_time(at_us))
+
     return {
         # An injected clock may stand still in the owner, so it follows the clients.
-        "now_us": None if queue._clock is None else lambda at_us: queue._now_us.advance_to(_time(at_us)),
+        "now_us": None if queue._clock is None else current_time,
+        "ready_at_us": _optional(current_time),
         "reap_expired.now_us": advance_clock,
         "next_due_us.now_us": _time,
         "scope": _optional(_scope),
-        **{f"{name}.scope": _scope for name in (*_NEED_A_SCOPE, "retry", "cancel", "reschedule")},
+        **{
+            f"{name}.scope": _scope
+            for name in (*_NEED_A_SCOPE, "retry", "cancel", "reschedule", "set_weight", "blocking_limits")
+        },
         **{name: _cached(partial(check.flag, name)) for name in ("accept_late", "archived", "atomic", "durable")},
         "repair": partial(check.flag, "repair"),
         "name": lambda name: Scope.named(name).name,
@@ -107,6 +125,11 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "groups": partial(_groups, jobs),
         "puts": _each(partial(_data_write, limit_bytes)),
         "directory": _absolute_path,
+        "group": check.group_name,
+        "spec": _limit,
+        **dict.fromkeys(("remove_limit.name", "limit_usage.name"), check.limit_name),
+        "max_keys": _integer("max_keys", 1, MAX_LIST),
+        "weight": _integer("weight", 1, MAX_WEIGHT),
     }
 
 
@@ -144,6 +167,14 @@ def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
         Exact(check.name("kind", text, MAX_KIND_BYTES)) if check.flag("is_exact", is_exact) else text
         for text, is_exact in kinds
     )
+
+
+def _limit(spec: LimitSpec) -> LimitSpec:
+    name, scope, kinds, by, running, rate_count, rate_us, ordered, waiting = spec
+    filters = check_optional(_kinds, kinds)
+    patterns = None if filters is None else [Exact(text) if is_exact else text for text, is_exact in filters]
+    rate = None if rate_count is None else (rate_count, _duration(rate_us) / 1_000_000)
+    return check.limit_spec(name, check_optional(Scope, scope), patterns, by, running, rate, ordered, waiting)
 
 
 def _absolute_path(path: str) -> str:
@@ -243,8 +274,15 @@ def _transaction_size(changes: list[JobUpdate], groups: list[JobGroup], puts: li
         raise PayloadTooLarge("the transaction", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
 
 
+def _list_filters(*args: object) -> None:
+    _, state, *_, archived, _, ready_at_us = args
+    if ready_at_us is not None and (state is not JobState.PENDING or archived):
+        raise InvalidArgument("only live, pending jobs can be ready")
+
+
 CALL_CHECKS: dict[str, Callable[..., object]] = {
     "set_scope_name": Scope,
+    "list": _list_filters,
     "transact": _transaction_size,
     "pause": lambda scope, kind, *_: check.pause_target(check_optional(Scope, scope), kind),
     "fail_many": lambda tokens, failures, *_: check.integer("len(failures)", len(failures), len(tokens), len(tokens)),

@@ -9,14 +9,14 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue import errors
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, NewJob
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
 from telha_queue.job import Cause, DeadJob, JobState, ReapReport, Recovered
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
 from telha_queue.scope import Scope
 
 _NAMED_TUPLES = (
-    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate),
+    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec),
     *(Changes, DeadJob, Finding, FsckReport, JobChange, Pause, ReapReport, Recovered, SnapshotReport),
 )
 _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {

@@ -151,6 +151,7 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
         idempotency_key=job.idempotency_key,
         max_attempts=job.max_attempts,
         expires_at=job.expires_at,
+        group=job.group,
     )
     headers = job.headers or ()
     for name, value in zip(headers[::2], headers[1::2], strict=True):

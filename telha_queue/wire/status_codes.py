@@ -29,6 +29,7 @@ _CODES: tuple[tuple[type[JobError], grpc.StatusCode], ...] = (
     (errors.UnsupportedByEngine, grpc.StatusCode.UNIMPLEMENTED),
     (errors.Unauthenticated, grpc.StatusCode.UNAUTHENTICATED),
     (errors.PermissionDenied, grpc.StatusCode.PERMISSION_DENIED),
+    (errors.BacklogFull, grpc.StatusCode.RESOURCE_EXHAUSTED),
     (errors.TooBusy, grpc.StatusCode.RESOURCE_EXHAUSTED),
     (errors.StorageFull, grpc.StatusCode.RESOURCE_EXHAUSTED),
     (errors.CorruptionError, grpc.StatusCode.DATA_LOSS),

@@ -79,7 +79,9 @@ def periodic(
 class PeriodicScheduler:
     """Enqueues the ticks of a worker's periodic tasks. Thread-safe."""
 
-    def __init__(self, queue: Queue, tasks: list[AnyTask], scope: Scope | None, on_refusal: Callable[[], None] = lambda: None) -> None:
+    def __init__(
+        self, queue: Queue, tasks: list[AnyTask], scope: Scope | None, on_refusal: Callable[[], None] = lambda: None
+    ) -> None:
         self._queue = queue
         self._scope = scope
         self._recurring = {task.kind: (task, task.recurrence) for task in tasks if task.recurrence is not None}

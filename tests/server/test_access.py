@@ -47,6 +47,11 @@ OPERATIONS: dict[str, tuple[Permission, Operation]] = {
     "counts": (Permission.READ, lambda session, job: session.counts(job.scope)),
     "counts_by_kind": (Permission.READ, lambda session, job: session.counts_by_kind(job.scope)),
     "oldest_ready": (Permission.READ, lambda session, job: session.oldest_ready(job.scope)),
+    "ready_count": (Permission.READ, lambda session, job: session.ready_count(job.scope)),
+    "ready_counts_by_kind": (Permission.READ, lambda session, job: session.ready_counts_by_kind(job.scope)),
+    "why_waiting": (Permission.READ, lambda session, job: session.why_waiting(job)),
+    "limit_usage": (Permission.READ, lambda session, job: session.limit_usage("x")),
+    "weights": (Permission.READ, lambda session, job: session.weights()),
     "scopes": (Permission.READ, lambda session, job: session.scopes()),
     "paused": (Permission.READ, lambda session, job: session.paused()),
     "scope_of_job": (Permission.WRITE, lambda session, job: session.scope_of_job(job.job_id, Permission.WRITE)),
@@ -67,7 +72,7 @@ LEASE_OPERATIONS = (
     *("complete", "complete_many", "fail", "fail_many", "release"),
 )
 BY_ID = ("find", "extend_any", "scope_of_job")
-FILTERED = ("scopes", "paused")
+FILTERED = ("scopes", "paused", "limit_usage", "weights")
 
 
 def session_of(queue: Queue, scopes: Any, *permissions: Permission) -> Session:

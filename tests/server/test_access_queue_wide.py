@@ -31,13 +31,16 @@ QUEUE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
     "data_scan": (Permission.READ, lambda session: session.data_scan("notes")),
     "archived_estimate": (Permission.READ, lambda session: session.archived_estimate()),
     "xmin_age": (Permission.READ, lambda session: session.xmin_age()),
+    "set_limit": (Permission.ADMIN, lambda session: session.set_limit("x", scope=ACME, running=1)),
+    "remove_limit": (Permission.ADMIN, lambda session: session.remove_limit("x")),
+    "set_weight": (Permission.ADMIN, lambda session: session.set_weight(ACME, 2)),
     "keep_changes": (Permission.ADMIN, lambda session: session.keep_changes()),
     "reap_expired": (Permission.ADMIN, lambda session: session.reap_expired()),
     "reopen": (Permission.ADMIN, lambda session: session.reopen()),
     "fsck": (Permission.ADMIN, lambda session: session.fsck()),
     "snapshot": (Permission.ADMIN, lambda session: snapshot(session)),
 }
-QUEUE_WIDE_MEMBERS = UNRESTRICTED | SCOPE_OPERATIONS.keys() | QUEUE_OPERATIONS.keys() | {"transaction"}
+QUEUE_WIDE_MEMBERS = UNRESTRICTED | SCOPE_OPERATIONS.keys() | QUEUE_OPERATIONS.keys() | {"transaction", "limits"}
 """The `Session` members covered here. test_access.py asserts that it covers all the others."""
 TRANSACTION_OPERATIONS: dict[str, tuple[Permission, Callable[[SessionTransaction, JobRecord], Any]]] = {
     "complete": (Permission.LEASE, lambda txn, job: txn.complete(job)),
@@ -63,6 +66,13 @@ def snapshot(session: Session) -> None:
 
 def all_but(permission: Permission) -> list[Permission]:
     return [each for each in Permission if each not in (permission, Permission.ADMIN)]
+
+
+def test_limits_are_visible_to_readers_and_workers(queue: Queue) -> None:
+    for permission in (Permission.READ, Permission.LEASE):
+        assert session_of(queue, frozenset({ACME}), permission).limits() == []
+    with pytest.raises(PermissionDenied):
+        session_of(queue, None, Permission.ENQUEUE, Permission.WRITE).limits()
 
 
 def test_every_transaction_method_is_covered() -> None:

@@ -15,7 +15,7 @@ from telha_queue.server.session import Session
 from telha_queue.wire.messages import CALLS
 
 DISPATCHER_RPCS = {"Greet", "LeaseStream"}
-UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health"}
+UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health", "ListFiltered"}
 """RPCs that correspond to no single `Queue` method."""
 DERIVED = {name: op.rpc for name, op in OPERATIONS.items() if op.rpc and op.rpc not in handlers._CUSTOM_HANDLERS}
 

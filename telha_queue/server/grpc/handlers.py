@@ -20,6 +20,7 @@ from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import job_message, jobs_message, outcomes_message
+from telha_queue.wire.limits import limits_message, reasons_message, usage_message, weights_message
 from telha_queue.wire.messages import CALLS
 from telha_queue.wire.status_codes import utf8_safe
 from telha_queue.wire.values import job_id_of, scope_message, scope_of, secs_of
@@ -83,6 +84,10 @@ _ENCODERS: dict[str, Callable[[Any, bool], Any]] = {
     "ScopeList": lambda scopes, _: messages.ScopeList(scopes=map(scope_message, scopes)),
     "StateCounts": lambda counts, _: _state_counts(counts),
     "Pauses": lambda pauses, _: _pauses(pauses),
+    "ReadyCounts": lambda counts, _: messages.ReadyCounts(kinds=counts),
+    "LimitList": lambda limits, _: limits_message(limits),
+    "KeyUsages": lambda usages, _: usage_message(usages),
+    "WeightList": lambda weights, _: weights_message(weights),
     "FsckReport": lambda report, _: _fsck_report(report),
     "SnapshotReport": lambda report, _: _snapshot_report(report),
 }
@@ -183,6 +188,10 @@ def _result(caller: Caller, request: Any) -> Any:
     return messages.Blob(value=_find_job(caller, request).result)
 
 
+def _why_waiting(caller: Caller, request: Any) -> Any:
+    return reasons_message(caller.session.why_waiting(_find_job(caller, request)))
+
+
 def _wait(caller: Caller, request: Any) -> Any:
     (scope, job_id, wait_secs), _ = caller.arguments(request, "scope", "job_id", "wait_secs")
     job_scope = caller.session.scope_of_job(job_id, Permission.READ) if scope is None else scope
@@ -274,6 +283,8 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "Get": _get,
     "Payload": _payload,
     "Result": _result,
+    "ListFiltered": _derived_handler("list", "ListFiltered", ("scope",)),
+    "WhyWaiting": _why_waiting,
     "Wait": _wait,
     "CountsByKind": _counts_by_kind,
     "KnownScope": _known_scope,

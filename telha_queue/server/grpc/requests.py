@@ -13,6 +13,7 @@ from telha_queue._wire import unpack_jobs, unpack_new_jobs, unpack_tokens
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.wire.jobs import spec_of, specs_of
+from telha_queue.wire.limits import rate_of
 from telha_queue.wire.values import job_id_of, kinds_of, lease_of, scope_of, secs_of
 
 _US = "_us"
@@ -90,4 +91,5 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "job_id": job_id_of,
     "job_ids": lambda ids: [*map(job_id_of, ids)],
     "state": _state_of,
+    "rate": rate_of,
 }

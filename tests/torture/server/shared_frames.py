@@ -18,7 +18,7 @@ from telha_queue import JobRecord, Queue, QueueConfig, Scope
 from telha_queue import _arguments as check
 from telha_queue._facade import token
 from telha_queue._unix_socket import connect
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, NewJob
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
 from telha_queue.errors import JobError, StorageError
 from telha_queue.job import Cause, JobState
 from telha_queue.model.transitions import Command, Operation
@@ -62,16 +62,19 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
     command = Command(Operation.COMPLETE, "worker", lease.lease_generation)
     samples = {
         **dict.fromkeys(("accept_late", "archived", "atomic", "durable", "repair"), False),
-        **dict.fromkeys(("actor", "detail", "reason", "text", "kind"), "text"),
+        **dict.fromkeys(("actor", "detail", "reason", "text", "kind", "group"), "text"),
         **dict.fromkeys(("continuation", "result", "key", "prefix", "data_scan.after"), b"\1fkey"),
         **dict.fromkeys(("delay_us", "limit", "millionths", "n", "priority", "ticket", "timeout_us"), 2),
         **dict.fromkeys(("kept", "max_bytes", "ttl_us"), 10**6),
         **dict.fromkeys(("not_before", "now_us"), now_us),
+        **dict.fromkeys(("max_keys", "weight"), 3),
+        "spec": LimitSpec("fuzz", SCOPE.key, (("other", False),), "group", 1, 5, 10**6, True, 100),
+        "ready_at_us": now_us,
         "scope": SCOPE.key,
         "name": SCOPE.name,
         "job_id": job_id,
         "worker_id": "worker",
-        "state": JobState.LEASED,
+        "state": JobState.PENDING,
         "job": full,
         "jobs": [lease],
         "enqueue_many.jobs": [plain, full],
