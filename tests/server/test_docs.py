@@ -14,7 +14,7 @@ from fastapi.routing import APIRoute
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import errors, queue, work_items
+from telha_queue.server.http import errors, limits, queue, work_items
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -23,7 +23,13 @@ BASE_URL = "http://127.0.0.1:8640"
 HTTP = page("docs/reference/http.md")
 JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
 JSON_FIELD = re.compile(r'"(\w+)": (null|true|false|\d+|"[^"]*")')
-BODIES = {"cancel": {}, "reschedule": {"priority": 5}}
+BODIES = {
+    "cancel": {},
+    "reschedule": {"priority": 5},
+    "limits": {"name": "x", "running": 1},
+    "remove": {"name": "x"},
+    "weights": {"scope": "acme", "weight": 2},
+}
 """Request bodies by route suffix. Other POST routes are sent a kind."""
 
 
@@ -47,15 +53,16 @@ def test_settings_table() -> None:
 
 def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    routes = [route for part in (work_items, queue) for route in part.router.routes if isinstance(route, APIRoute)]
+    parts = work_items, queue, limits
+    routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
     assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
-        needed = Permission(quoted(row["permission"])[0])
-        others = [each for each in Permission if each not in (needed, Permission.ADMIN)]
+        needed = [*map(Permission, quoted(row["permission"]))]
+        others = [each for each in Permission if each not in (*needed, Permission.ADMIN)]
         caller = http_client(make_token(request.replace("/", " "), permissions=others))
         method, path = request.format(job_id=uuid4()).split()
         body = BODIES.get(path.rpartition("/")[2], {"kind": "x"}) if method == "POST" else None
-        response = caller.request(method, path, json=body)
+        response = caller.request(method, path, json=body, params={"name": "x"} if path.endswith("usage") else None)
         assert (response.status_code, response.json()["error"]) == (403, "PermissionDenied"), request
 
 

@@ -204,3 +204,30 @@ def test_disconnected_waiters_are_skipped(fleet: Fleet) -> None:
         fleet.queue.enqueue(ACME, "x")
         assert connected.result(TIMEOUT_SECS)
         assert [each.result(TIMEOUT_SECS) for each in disconnected] == [False] * len(disconnected)
+
+
+@pytest.mark.usefixtures("long_rounds")
+def test_freed_slot_wakes_a_waiter_and_the_rest_sleep(fleet: Fleet) -> None:
+    fleet.queue.set_limit("one", running=1)
+    fleet.queue.enqueue_many(ACME, [JobSpec("x")] * 9)
+    [lease] = fleet.queue.lease_many(ACME, 9, worker_id="w")
+    fleet.wait(WAITERS)
+    [group] = fleet.wakeups._groups.values()
+    wait_until(lambda: group.queue_ticket and group.since_us is None)  # the leader does not poll
+    fleet.queue.complete(lease)
+    wait_until(lambda: fleet.leased == ["x"])
+
+
+def test_opened_rate_window_wakes_a_waiter(tmp_path: Path) -> None:
+    """Nothing is written and the job has long been due, so only the time can end the wait."""
+    now_us = [time.time_ns() // 1000]
+    with Queue.open(tmp_path / "queue", QueueConfig(durability="os"), lambda: now_us[0]) as queue:
+        queue.set_limit("slow", rate=(1, 60))
+        queue.enqueue_many(ACME, [JobSpec("x")] * 2)
+        now_us[0] += 1_000_000
+        assert len(queue.lease_many(ACME, 2, worker_id="w")) == 1
+        wakeups = WakeupQueue(queue)
+        ticket = wakeups.ticket(ACME)
+        assert not wakeups.wait(ACME, None, ticket, 0.01)
+        now_us[0] += 60_000_000
+        assert wakeups.wait(ACME, None, ticket, TIMEOUT_SECS)

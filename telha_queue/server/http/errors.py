@@ -8,6 +8,7 @@ from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse
 
 from telha_queue.errors import (
+    BacklogFull,
     IdempotencyConflict,
     InvalidArgument,
     InvalidTransition,
@@ -34,6 +35,7 @@ _STATUS_CODES: tuple[tuple[type[JobError], int], ...] = (
     (UniqueConflict, 409),
     (PayloadTooLarge, 413),
     (InvalidArgument, 422),
+    (BacklogFull, 429),
     (TooBusy, 503),
     (StorageFull, 507),
     (StorageError, 503),
@@ -64,7 +66,7 @@ def job_error_response(error: JobError) -> JSONResponse:
     headers: dict[str, str] = {}
     if code == 401:
         headers["WWW-Authenticate"] = "Bearer"
-    elif code == 503:
+    elif code in (429, 503):
         headers["Retry-After"] = _RETRY_AFTER_SECS
     return error_response(code, type(error).__name__, str(error), getattr(error, "outcome", "none"), headers)
 

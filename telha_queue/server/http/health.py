@@ -47,8 +47,8 @@ def metrics(session: CurrentSession) -> Response:
 class QueueCollector:
     """Prometheus collector that reads the queue on each scrape. Metric names and labels are stable.
 
-    `telha_queue_jobs{kind, state}`, `telha_queue_oldest_ready_seconds`, `telha_queue_paused`,
-    `telha_queue_ended_total{ending}`, and on PostgreSQL `telha_queue_postgres_xmin_age`.
+    `telha_queue_jobs{kind, state}`, `telha_queue_ready_jobs{kind}`, `telha_queue_oldest_ready_seconds`,
+    `telha_queue_paused`, `telha_queue_ended_total{ending}`, and on PostgreSQL `telha_queue_postgres_xmin_age`.
     """
 
     def __init__(self, session: Session) -> None:
@@ -59,10 +59,15 @@ class QueueCollector:
         """Yield the current metrics."""
         core, session = self._core, self._session
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
-        for kind, counts in session.counts_by_kind(None).items():
+        by_kind = session.counts_by_kind(None)
+        for kind, counts in by_kind.items():
             for state in (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD):
                 jobs.add_metric([kind, str(state)], counts[state])
         yield jobs
+        ready = core.GaugeMetricFamily("telha_queue_ready_jobs", "Jobs that could be leased now.", labels=["kind"])
+        for kind, count in (dict.fromkeys(by_kind, 0) | session.ready_counts_by_kind(None)).items():
+            ready.add_metric([kind], count)
+        yield ready
         ready_at_us = session.oldest_ready(None)
         wait_secs = 0 if ready_at_us is None else max(session.now_us() - ready_at_us, 0) / 1_000_000
         yield core.GaugeMetricFamily(

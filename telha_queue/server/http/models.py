@@ -10,8 +10,15 @@ from typing import Literal
 from pydantic import BaseModel, ConfigDict, Field
 
 from telha_queue._arguments import MAX_ATTEMPTS
-from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, MAX_KIND_BYTES, MAX_SECS, MAX_UNIQUE_KEY_BYTES
+from telha_queue.config import (
+    MAX_GROUP_BYTES,
+    MAX_IDEMPOTENCY_KEY_BYTES,
+    MAX_KIND_BYTES,
+    MAX_SECS,
+    MAX_UNIQUE_KEY_BYTES,
+)
 from telha_queue.job import MAX_DEPENDENCIES
+from telha_queue.limits import MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
 
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
@@ -36,6 +43,7 @@ class WorkItem(BaseModel):
     scope: str = Field(description="`system`, a tenant's UUID, or `tenant/space`.")
     scope_name: str | None = Field(description="The name the scope was derived from, if any.")
     kind: str
+    group: str | None
     state: State
     status: Status = Field(description="`state` under its work-item name.")
     priority: int = Field(description="0 to 255; lower is leased sooner.")
@@ -111,6 +119,7 @@ class NewWorkItem(_RequestBody):
     unique: UniqueKey | None = None
     depends_on: list[str] = Field([], max_length=MAX_DEPENDENCIES, description="Ids of jobs that must complete first.")
     dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
+    group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
 
 
 class Stored(WorkItem):
@@ -191,3 +200,114 @@ class Counts(BaseModel):
 
     scopes: list[ScopeCounts]
     total: Counted
+
+
+class Ready(BaseModel):
+    """The number of jobs that could be leased now."""
+
+    ready: int
+    kinds: dict[str, int] = Field(description="The same count by kind. Kinds without a ready job are omitted.")
+
+
+class WaitReason(BaseModel):
+    """One reason why a pending job cannot be leased now."""
+
+    reason: str = Field(description="`expired`, `delay`, `pause`, `dependencies`, `running`, `rate` or `ordered`.")
+    limit: str | None = Field(description="The name of the limit, for the last three reasons.")
+    until: int | None = Field(description=_TIME)
+    jobs: list[str] = Field(description="Ids of the jobs that must end first.")
+
+
+class WaitReasons(BaseModel):
+    """Empty if the job is not pending, or waits only for a worker or for the jobs ahead of it."""
+
+    waiting: list[WaitReason]
+
+
+class KindFilter(_RequestBody):
+    """A kind prefix, or one kind if `exact` is set."""
+
+    kind: str = Field(max_length=MAX_KIND_BYTES)
+    exact: bool = False
+
+
+class Rate(_RequestBody):
+    """At most `starts` leases in any `secs` seconds."""
+
+    starts: int = Field(ge=1, le=MAX_RATE_COUNT)
+    secs: float = Field(gt=0, le=MAX_SECS)
+
+
+class LimitName(_RequestBody):
+    """Identifies a limit."""
+
+    name: str = Field(min_length=1, max_length=MAX_LIMIT_NAME_BYTES)
+
+
+class NewLimit(LimitName):
+    """A limit to store. At least one of `running`, `rate` and `waiting` is required."""
+
+    scope: str | None = Field(None, description="Null means all scopes.")
+    kinds: list[KindFilter] | None = Field(None, description="Null means all kinds.")
+    by: Literal["group", "scope", "kind", "all"] = Field("all", description="The key that jobs are counted by.")
+    running: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Leased jobs per key.")
+    rate: Rate | None = None
+    ordered: bool = Field(False, description="A job in backoff holds back its key. Requires `running` to be 1.")
+    waiting: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Pending jobs per key.")
+
+
+class Limit(NewLimit):
+    """A stored limit."""
+
+    model_config = ConfigDict(extra="ignore")
+
+    scope_name: str | None
+
+
+class Limits(BaseModel):
+    """The limits visible to the caller, sorted by name."""
+
+    limits: list[Limit]
+
+
+class Removed(BaseModel):
+    """The result of removing a limit."""
+
+    removed: bool = Field(description="True if the limit existed.")
+
+
+class KeyUsage(BaseModel):
+    """How much of a limit one key is using."""
+
+    scope: str | None
+    scope_name: str | None
+    key: str | None = Field(description="The group or the kind, if the limit is by one of them.")
+    running: int
+    starts: int = Field(description="Leases in the current rate window.")
+
+
+class LimitUsage(BaseModel):
+    """The keys visible to the caller. Empty for an unknown limit."""
+
+    keys: list[KeyUsage]
+
+
+class NewWeight(_RequestBody):
+    """A fairness weight to store. The default is 1."""
+
+    scope: str
+    weight: int = Field(ge=1, le=MAX_WEIGHT)
+
+
+class Weight(BaseModel):
+    """A scope's fairness weight."""
+
+    scope: str
+    scope_name: str | None
+    weight: int
+
+
+class Weights(BaseModel):
+    """The weights visible to the caller."""
+
+    weights: list[Weight]

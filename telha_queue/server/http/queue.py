@@ -11,7 +11,7 @@ from telha_queue.render import counts, pauses
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.work_items import ScopeName, scope_of
+from telha_queue.server.http.work_items import KindPrefixes, ScopeName, scope_of
 
 router = APIRouter(prefix="/v1", tags=["queue"])
 
@@ -28,6 +28,20 @@ def count(
     rows = counts.of_scopes(session, [each for each in session.scopes() if scope_filter in (None, each)], now_us)
     items = [counts.as_json(row, counts.of_kinds(session, row.scope, now_us) if by_kind else None) for row in rows]
     return JSONResponse({"scopes": items, "total": counts.by_state_name(counts.total_of(rows))})
+
+
+@router.get("/ready", response_model=models.Ready, responses=openapi_errors())
+def ready_count(
+    session: CurrentSession,
+    scope: ScopeName = None,
+    kind: KindPrefixes = [],  # noqa: B006  # FastAPI copies it
+) -> JSONResponse:
+    """Count the jobs that could be leased now, given delays, pauses, dependencies and limits.
+
+    The count is exact. Its cost can grow with the number of pending jobs.
+    """
+    by_kind = session.ready_counts_by_kind(scope_of(session, scope), kind or None)
+    return JSONResponse({"ready": sum(by_kind.values()), "kinds": by_kind})
 
 
 @router.get("/paused", response_model=models.Pauses, responses=openapi_errors())

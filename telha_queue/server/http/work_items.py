@@ -14,7 +14,7 @@ from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import MAX_LIST
-from telha_queue.render import describe, parse
+from telha_queue.render import describe, parse, waiting
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.http import models
@@ -25,6 +25,10 @@ from telha_queue.server.session import Session
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
 
 JobId = Annotated[str, Path(description="A job's UUID, bare or as `work_item:UUID`.")]
+KindPrefixes = Annotated[
+    list[Annotated[str, Query(min_length=1, max_length=MAX_KIND_BYTES)]],
+    Query(description="Kind prefix; may be repeated."),
+]
 ScopeName = Annotated[
     str | None, Query(description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible.")
 ]
@@ -47,13 +51,12 @@ def list_work_items(
     status: Annotated[models.AnyStatus | None, Query(description="A job state or work-item status.")] = None,
     state: Annotated[models.AnyStatus | None, Query(description="Alias of `status`; pass only one.")] = None,
     scope: ScopeName = None,
-    kind: Annotated[
-        list[Annotated[str, Query(min_length=1, max_length=MAX_KIND_BYTES)]],
-        Query(description="Kind prefix; may be repeated."),
-    ] = [],  # noqa: B006  # FastAPI copies it
+    kind: KindPrefixes = [],  # noqa: B006  # FastAPI copies it
     limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
     after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
     archived: Annotated[bool, Query(description="List only archived jobs.")] = False,
+    group: Annotated[str | None, Query(description="List only the jobs of this group.")] = None,
+    ready: Annotated[bool, Query(description="List only the jobs that could be leased now.")] = False,
 ) -> JSONResponse:
     """List jobs, ordered by scope, state, priority and age.
 
@@ -69,13 +72,18 @@ def list_work_items(
         limit=limit,
         after=None if after is None else _key_of(after),
         archived=archived,
+        group=group,
+        ready=ready,
     )
     items = [describe.as_json(job, job.scope) for job in page]
     return JSONResponse({"items": items, "next": _cursor_of(page[-1]) if len(page) == limit else None})
 
 
 @router.post(
-    "", response_model=models.Stored, status_code=201, responses=openapi_errors(409, 413) | {200: _DUPLICATE_RESPONSE}
+    "",
+    response_model=models.Stored,
+    status_code=201,
+    responses=openapi_errors(409, 413, 429) | {200: _DUPLICATE_RESPONSE},
 )
 def enqueue(session: CurrentSession, body: models.NewWorkItem) -> JSONResponse:
     """Enqueue a job.
@@ -96,6 +104,7 @@ def enqueue(session: CurrentSession, body: models.NewWorkItem) -> JSONResponse:
         unique=unique,
         depends_on=[parse.job_id_of(job_id) for job_id in body.depends_on],
         dependency_policy=body.dependency_policy,
+        group=body.group,
     )
     return JSONResponse(describe.as_json(job, job.scope) | {"is_new": job.is_new}, 201 if job.is_new else 200)
 
@@ -118,6 +127,13 @@ def result(session: CurrentSession, job_id: JobId) -> Response:
     if data is None:
         return Response(status_code=204)
     return Response(data, media_type=_OCTET_STREAM, headers={"Content-Disposition": "attachment"})
+
+
+@router.get("/{job_id}/waiting", response_model=models.WaitReasons, responses=openapi_errors(404))
+def why_waiting(session: CurrentSession, job_id: JobId) -> JSONResponse:
+    """List the reasons why a job cannot be leased now."""
+    reasons = session.why_waiting(session.find(parse.job_id_of(job_id)))
+    return JSONResponse({"waiting": [waiting.as_json_of(reason) for reason in reasons]})
 
 
 @router.post("/{job_id}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))

@@ -1,0 +1,127 @@
+"""Workers under limits: groups, fairness, prefetch and full backlogs."""
+
+from __future__ import annotations
+
+import threading
+
+import pytest
+
+from telha_queue import JobState, Queue, QueueConfig, Scope
+from telha_queue.worker import ErrorRules, Job, Worker, periodic, poller, task
+from telha_queue.worker.inline import run_due
+
+ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
+MINUTE_US = 60_000_000
+
+
+@pytest.fixture
+def quick_retries(monkeypatch):
+    monkeypatch.setattr(poller, "_ERROR_RETRY_SECS", 0.01)
+    monkeypatch.setattr(poller, "_LIMITS_REFRESH_SECS", 0)
+
+
+def minutely(misfire="one"):
+    ticks = []
+
+    @periodic("* * * * *", misfire=misfire)
+    @task("tidy")
+    def tidy(job: Job) -> None:
+        ticks.append(int(job.headers["telha-tick"]) // MINUTE_US)
+
+    return tidy, ticks
+
+
+def test_workers_run_each_group_in_order(queue, start_worker, wait_until):
+    runs = {"a": [], "b": []}
+    work = task("work")(lambda job: runs[job.group].append(job.payload[0]))
+    queue.set_limit("serial", by="group", running=1, ordered=True)
+    queue.enqueue_many(ACME, [work.options(group=group).spec(bytes([n])) for n in range(6) for group in runs])
+    start_worker(work)
+    start_worker(work, prefetch=8)
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 12)
+    assert runs["a"] == runs["b"] == list(range(6))
+
+
+@pytest.mark.parametrize("prefetch", [0, 5])
+def test_worker_serves_tenants_by_weight(tmp_path, prefetch):
+    scopes = []
+    work = task("work")(lambda job: scopes.append(job.scope))
+    with Queue.open(tmp_path / "queue", QueueConfig(durability="os", fairness="fair")) as queue:
+        queue.set_weight(ACME, 3)
+        queue.enqueue_many(ACME, [work.spec()] * 12)
+        queue.enqueue_many(GLOBEX, [work.spec()] * 4)
+        with Worker(queue, tasks=[work], concurrency=1, prefetch=prefetch) as worker:
+            assert worker.wait_idle()
+    assert [scopes[start : start + 4].count(GLOBEX) for start in range(0, 16, 4)] == [1] * 4
+
+
+@pytest.mark.usefixtures("quick_retries")
+def test_prefetch_is_suspended_while_a_rate_applies(queue, start_worker, wait_until):
+    finish = threading.Event()
+    work = task("mail:send")(lambda job: finish.wait())
+    queue.set_limit("smtp", kinds="mail:", rate=(100, 60))
+    queue.set_limit("other kind", kinds="sms", rate=(1, 60))
+    queue.set_limit("other scope", scope=GLOBEX, rate=(1, 60))
+    queue.enqueue_many(ACME, [work.spec()] * 10)
+    try:
+        worker = start_worker(work, scope=ACME, concurrency=2, prefetch=4)
+        worker._poller.poll_now(60)
+        assert queue.counts()[JobState.LEASED] == 2
+        queue.remove_limit("smtp")
+        worker._poller.poll_now(60)
+        assert queue.counts()[JobState.LEASED] == 6
+    finally:
+        finish.set()
+
+
+def test_idle_worker_wakes_when_the_rate_allows(queue, clock, start_worker, wait_until):
+    work = task("work")(lambda job: None)
+    queue.set_limit("slow", rate=(2, 60))
+    queue.enqueue_many(ACME, [work.spec()] * 4)
+    assert start_worker(work).wait_idle()
+    assert queue.counts()[JobState.COMPLETED] == 2
+    clock.advance(secs=60)
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 4)
+
+
+def test_job_is_retried_when_its_follow_up_does_not_fit(queue, clock):
+    @task("parent")
+    def parent(job: Job) -> None:
+        with job.completing() as transaction:
+            transaction.enqueue(ACME, "child", b"new")
+
+    queue.set_limit("backlog", kinds="child", waiting=1)
+    filler = queue.enqueue(ACME, "child")
+    parent.enqueue(queue, ACME)
+    [job] = run_due(queue, [parent], rules=ErrorRules(unknown="dead"))
+    assert (job.state, job.last_error.partition(":")[0]) == (JobState.PENDING, "BacklogFull")
+    queue.cancel(ACME, filler.job_id)
+    clock.set_us(job.not_before)
+    assert [job.state for job in run_due(queue, [parent])] == [JobState.COMPLETED]
+    assert [job.payload for job in queue.list(ACME, state=JobState.PENDING)] == [b"new"]
+
+
+@pytest.mark.usefixtures("quick_retries")
+def test_worker_drains_the_backlog_that_refuses_its_tick(queue, start_worker, wait_until):
+    work = task("work")(lambda job: None)
+    queue.set_limit("backlog", waiting=2)
+    queue.enqueue_many(ACME, [work.spec()] * 2)
+    worker = start_worker(work, minutely()[0])
+    wait_until(lambda: [job.kind for job in queue.list(None, state=JobState.PENDING)] == ["tidy"])
+    assert worker.is_ready
+
+
+@pytest.mark.usefixtures("quick_retries")
+@pytest.mark.parametrize(("misfire", "count"), [("all", 5), ("one", 2)])
+def test_refused_tick_runs_once_there_is_room(queue, clock, start_worker, wait_until, misfire, count):
+    tidy, ticks = minutely(misfire)
+    worker = start_worker(tidy)
+    assert worker.wait_idle()
+    queue.enqueue(ACME, "other")
+    queue.set_limit("backlog", waiting=1)
+    clock.advance(secs=60)
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 1)
+    clock.advance(secs=240)
+    queue.remove_limit("backlog")
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == count)
+    assert sorted(ticks) == list(range(ticks[0], ticks[0] + count))
