@@ -17,6 +17,7 @@ from tests.torture.crash import (
 )
 from tests.torture.format import compatibility
 from tests.torture.harness import Harness
+from tests.torture.limits import kills, properties
 from tests.torture.load import backlog, soak
 from tests.torture.model import sequences
 from tests.torture.native import sanitizers
@@ -44,6 +45,11 @@ HARNESSES: tuple[Harness, ...] = (
     forks_and_exits.EXITS,
     forks_and_exits.FORKS,
     failover.HARNESS,
+    properties.POSTGRES,
+    properties.ROCKS,
+    kills.POSTGRES,
+    kills.SHARED,
+    kills.EMBEDDED,
     soak.HARNESS,
     backlog.TOMBSTONES,
     jumps.HARNESS,

@@ -46,7 +46,9 @@ def save(harness: Harness, result: Result, scale: str, seed: int, why: str = "")
         "why": why,
         "date": datetime.now(UTC).strftime("%Y-%m-%d"),
         "run": f"telha-queue {__version__}, RocksDB {info['rocksdb']} ({info['rocksdb_mode']}, {asserts} assertions)",
-        "code": source_hash(harness.name in ("server", "failover", "frames") or harness.name.startswith("pg-")),
+        "code": source_hash(
+            harness.name in ("server", "failover", "frames") or harness.name.startswith(("pg-", "limit-"))
+        ),
     }
     RESULTS_FILE.parent.mkdir(parents=True, exist_ok=True)
     with RESULTS_FILE.with_suffix(".lock").open("w") as lock:
