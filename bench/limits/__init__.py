@@ -1,0 +1,1 @@
+"""Benchmarks of leases under limits and tenant fairness."""
