@@ -7,7 +7,7 @@ borrowed from Python objects that the caller keeps alive, so nothing is copied b
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize
 from cpython.exc cimport PyErr_CheckSignals
-from libc.stdint cimport INT64_MAX, int64_t, uint64_t
+from libc.stdint cimport INT64_MAX, int64_t, uint16_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport KindCount, KindFilter, List, MetaRow, Outcome, StateCounts, Waiter, assign_bytes
@@ -18,9 +18,11 @@ from ops.archive cimport ArchiveRequest, JobRef, Retention, RetentionCounts, app
 from ops.dependencies cimport list_dependents
 from ops.enqueue cimport enqueue
 from ops.lease cimport complete_and_lease, lease, next_due_time
+from ops.limits cimport LimitBlock, UsedKey, list_blocks, list_usage, write_limit, write_weight
 from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_jobs
 from ops.new_job cimport NewJobView, any_has_constraints
 from ops.raw_rows cimport RawRow, put_rows, scan_rows
+from ops.ready cimport count_ready
 from ops.reaper cimport ReapCounts, reap
 from ops.release_dependents cimport release_dependents, resume_pending_releases
 from ops.restore cimport RestoreCounts, checkpoint_store, fence_leases, write_checkpoint_mark
@@ -36,15 +38,15 @@ from python.convert cimport (
 )
 from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
 from python.results cimport (
-    change_of, counts_of, finding_of, kind_counts_of, nonzero_counts, outcomes_of, raise_for_enqueue,
+    block_of, change_of, counts_of, finding_of, kind_counts_of, nonzero_counts, outcomes_of, raise_for_enqueue,
     raise_for_transaction, reap_report_of, record_of, record_of_outcome, records_of, rejection_of, rejection_of_update,
-    scopes_of,
+    scopes_of, usage_of,
 )
 from record.command cimport (
     CANCEL, CHECKPOINT, COMPLETE, EXTEND, FAIL, LEASE, PROGRESS, RELEASE, RESCHEDULE, RETRY, STATS, Command, Operation,
     make_command,
 )
-from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES
+from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, SCOPE_BYTES
 from record.record cimport Bytes, Row, nil
 from storage.rocksdb cimport PinnableSlice
 from storage.storage cimport (
@@ -536,6 +538,55 @@ cdef class Store:
                           RETRY, operation)
             for i in range(out.size())
         ]
+
+    # Limits and fairness.
+
+    def write_limit(self, str name not None, bytes value, int64_t now_us):
+        """Store an encoded limit, or remove it if `value` is None. Returns False without room or such a limit."""
+        cdef Bytes c_name = borrow_utf8(name)
+        cdef Bytes c_value = nil() if value is None else borrow_bytes(value)
+        cdef bint is_done = False
+        cdef Status status
+        with nogil:
+            status = write_limit(self._c, c_name, c_value, now_us, &is_done)
+        raise_for(&status)
+        return is_done
+
+    def set_weight(self, bytes scope not None, uint16_t weight):
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Status status
+        with nogil:
+            status = write_weight(self._c, c_scope, weight)
+        raise_for(&status)
+
+    def limit_usage(self, str name not None, size_t max_keys, int64_t now_us):
+        cdef Bytes c_name = borrow_utf8(name)
+        cdef List[UsedKey] keys
+        cdef Status status
+        with nogil:
+            status = list_usage(self._c, c_name, max_keys, now_us, &keys)
+        raise_for(&status)
+        return [usage_of(keys.at(i)) for i in range(keys.size())]
+
+    def blocking_limits(self, bytes scope not None, bytes job_id not None, int64_t now_us):
+        cdef JobRecord job = self._find(scope, job_id)
+        cdef List[LimitBlock] blocks
+        cdef Status status
+        with nogil:
+            status = list_blocks(self._c, job._row, now_us, &blocks)
+        raise_for(&status)
+        return [block_of(blocks.at(i)) for i in range(blocks.size())]
+
+    def ready_counts(self, bytes scope, tuple kinds, int64_t now_us):
+        cdef List[KindCount] counts
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef KindFilter c_kinds
+        cdef Status status
+        read_kinds(kinds, &c_kinds)
+        with nogil:
+            status = count_ready(self._c, c_scope, &c_kinds, now_us, &counts)
+        raise_for(&status)
+        return {counts.at(i).kind.decode("utf-8"): counts.at(i).jobs[<size_t>PENDING] for i in range(counts.size())}
 
     # Transactions and application data.
 

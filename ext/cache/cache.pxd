@@ -93,6 +93,7 @@ cdef extern from "cache/kind_filter.hpp" namespace "telha" nogil:
         KindFilter() noexcept
         size_t count
         KindPattern* patterns
+        bint matches(const Bytes& kind) noexcept const
 
 cdef extern from "cache/timer_heap.hpp" namespace "telha" nogil:
     cdef cppclass TimerHeap:
@@ -135,8 +136,6 @@ cdef extern from "cache/pauses.hpp" namespace "telha" nogil:
         size_t size
 
     cdef cppclass Pauses:
-        bint is_loaded() noexcept
-        void set_loaded() noexcept
         bint has_capacity() noexcept
         bint has(const PauseKey& key) noexcept
         void add(const char* key, size_t size) noexcept
@@ -280,3 +279,20 @@ cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
         void increment(const char* key, const Bytes& kind, uint8_t state) noexcept
         void decrement(const char* key, const Bytes& kind, uint8_t state) noexcept
         void transfer(const char* key, const Bytes& kind, uint8_t old_state, uint8_t state) noexcept
+
+cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
+    cdef cppclass ScheduledJob "telha::Scheduler::Job":
+        pass
+
+    cdef cppclass Scheduler:
+        bint has_jobs
+        bint is_changing
+        bint may_be_active() noexcept
+        bint is_active() noexcept
+        bint has_limits() noexcept
+        void begin_lease(MutexLock& lock) noexcept
+        void end_lease() noexcept
+        void apply_pauses() noexcept
+        void advance(int64_t now_us) noexcept
+        void drop(const ScheduledJob& job) noexcept
+        int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept

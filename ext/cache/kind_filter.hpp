@@ -1,7 +1,8 @@
-// A filter on job kinds. matches_kind() in store/lease_order.pxd evaluates it.
+// A filter on job kinds.
 #pragma once
 
 #include <string>
+#include <string_view>
 
 #include "record/bytes.hpp"
 
@@ -23,6 +24,16 @@ struct KindFilter {
 
   KindFilter() noexcept {}
 
+  // Whether `kind` matches any pattern, by prefix or exactly.
+  bool matches(std::string_view kind) const noexcept {
+    for (size_t i = 0; i < count; ++i) {
+      const std::string_view text(patterns[i].text.data, patterns[i].text.size);
+      if (patterns[i].is_exact ? kind == text : kind.starts_with(text)) return true;
+    }
+    return count == 0;
+  }
+  bool matches(const Bytes& kind) const noexcept { return matches(std::string_view(kind.data, kind.size)); }
+
   bool operator==(const KindFilter& other) const noexcept {
     if (count != other.count) return false;
     for (size_t i = 0; i < count; ++i) {
@@ -42,6 +53,16 @@ struct KindFilter {
       name.append(patterns[i].text.data, patterns[i].text.size);
     }
     return name;
+  }
+
+  // Whether of() can read `name`.
+  static bool is_name(std::string_view name) noexcept {
+    for (size_t i = 0; i < kMaxKinds && !name.empty(); ++i) {
+      const size_t size = static_cast<unsigned char>(name[0]);
+      if (name.size() < 2 + size || !is_utf8({name.data() + 2, size})) return false;
+      name.remove_prefix(2 + size);
+    }
+    return name.empty();
   }
 
   // The inverse of name(). The result borrows from `name`.

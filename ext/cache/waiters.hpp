@@ -114,6 +114,14 @@ class Waiters {
   Waiter* first() const noexcept { return waiters_.first(); }
   static void wake(Waiter* waiter) noexcept { WaiterList::wake(waiter); }
 
+  // Wakes every waiter that could lease from a scope (null: any scope).
+  void wake_scope(const char* scope) noexcept {
+    notify(scope);
+    for (Waiter* waiter = first(); waiter != nullptr; waiter = waiter->next) {
+      if (!scope || !waiter->scope || std::memcmp(scope, waiter->scope, kScopeBytes) == 0) wake(waiter);
+    }
+  }
+
   // Also wakes the waiters in `finished`.
   void wake_all() noexcept {
     notify(nullptr);
@@ -127,6 +135,7 @@ class Waiters {
   }
 
  private:
+  static constexpr size_t kScopeBytes = 32;
   static constexpr size_t kShards = 64;
 
   static size_t shard(const char* scope) noexcept {

@@ -13,6 +13,7 @@ struct LeaseBatch {
   List<size_t> stale;           // indexes of picked jobs that are no longer under their cached key
   int64_t remaining_bytes = 0;  // payload bytes that may still be leased
   bool is_full = false;
+  bool is_in_flight = false;       // Scheduler::begin_lease() was called
   bool would_block = false;        // the next lease needs a wait that is not allowed while a job lock is held
   bool has_released_turn = false;  // a long scan gave up the write turn
 };

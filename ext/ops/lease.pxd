@@ -1,4 +1,4 @@
-"""Leases the next ready jobs. store/lease_order.pxd defines their order.
+"""Leases the next ready jobs. store/lease_order.pxd defines their order, unless the scheduler is active.
 
 A picked job is locked and removed from the ready windows until its write finishes. No other thread can pick it, and
 threads that lease different jobs share WAL writes.
@@ -7,7 +7,9 @@ threads that lease different jobs share WAL writes.
 from libc.stdint cimport INT64_MAX, int64_t
 from libc.string cimport memcmp
 
-from cache.cache cimport LOCK_LEASE, LOCK_OTHER, JobId, JobLock, List, MutexLock, Outcome, ReadyJob, ReadyWindow
+from cache.cache cimport (
+    LOCK_LEASE, LOCK_NONE, LOCK_OTHER, JobId, JobLock, List, MutexLock, Outcome, ReadyJob, ReadyWindow, ScheduledJob,
+)
 from ops.release_dependents cimport release_dependents
 from ops.update cimport JobUpdate, find_leased
 from record.command cimport Command
@@ -21,6 +23,7 @@ from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_stor
 from store.lookup cimport find_locked, get_job, read_job
 from store.notify cimport notify_updated
 from store.receipts cimport LEASE_RECEIPT, is_replay, put_receipt, replay
+from store.scheduling cimport load_limits, load_scheduler, load_scheduler_at, next_scheduled, start_scheduled
 from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, thread_finished_jobs
 
 cdef extern from "ops/lease.hpp" namespace "telha" nogil:
@@ -32,6 +35,7 @@ cdef extern from "ops/lease.hpp" namespace "telha" nogil:
         List[size_t] stale
         int64_t remaining_bytes
         bint is_full
+        bint is_in_flight
         bint would_block
         bint has_released_turn
 
@@ -101,9 +105,9 @@ cdef inline Status complete_and_lease(
 ) noexcept nogil:
     """Complete a job and lease the next one in its scope, if any, normally in one write.
 
-    The lease takes a second write if another operation has locked the next job, or if the completed job has dependents,
-    one of which may be next once released. The completion is committed by then, so an error in the second write is
-    reported as "no job ready". The next call will hit the same error.
+    The lease takes a second write if another operation has locked the next job, or if the completion may change which
+    job is next, by releasing a dependent or freeing a slot of a limit. The completion is committed by then, so an error
+    in the second write is reported as "no job ready". The next call will hit the same error.
     """
     cdef Row leased_row
     cdef bint needs_lease = False
@@ -186,6 +190,15 @@ cdef inline Status _stage_leases(
     cdef Status status
     out.reserve(min(n, <size_t>MAX_RESERVED))
     leases.picked.reserve(min(n, <size_t>MAX_RESERVED))
+    if store.scheduler.is_changing and not may_wait:
+        leases.would_block = True
+        return status
+    store.scheduler.begin_lease(lock)
+    leases.is_in_flight = True
+    if store.scheduler.may_be_active():
+        status = load_limits(store)
+        if store.scheduler.is_active():
+            return _stage_scheduled(store, &lock, scope, request, n, may_wait, command, batch, leases, out)
     while status.ok() and out.size() < n and not leases.is_full:
         status = _pick(store, &lock, scope, request, n - out.size(), may_wait, leases)
         if leases.picked.size() == leases.processed:
@@ -199,6 +212,62 @@ cdef inline Status _stage_leases(
             leases.processed += 1
         lock.lock()
     return status
+
+
+cdef inline Status _stage_scheduled(
+    Store* store,
+    MutexLock* lock,
+    const char* scope,
+    LeaseRequest request,
+    size_t n,
+    bint may_wait,
+    const Command* command,
+    WriteBatch* batch,
+    LeaseBatch* leases,
+    List[Outcome]* out,
+) noexcept nogil:
+    """Stage the leases that the scheduler chooses.
+
+    Each is staged and counted without releasing the store mutex, so a slot is taken only for a lease that is in the
+    batch. For the same reason, an error after the first lease only ends the batch.
+    """
+    cdef ScheduledJob job
+    cdef ReadyJob ready
+    cdef size_t staged
+    cdef Status status
+    if not may_wait and (store.scheduler.has_limits() or not store.scheduler.has_jobs):
+        leases.would_block = True
+        return status
+    if not store.scheduler.has_jobs:
+        leases.has_released_turn = True
+        store.release_turn()
+        status = load_scheduler(store)
+    while status.ok() and out.size() < n:
+        request.now_us = store.advance_time(request.now_us)  # another lease may have advanced the scheduler further
+        store.scheduler.advance(request.now_us)
+        if not next_scheduled(store, scope, request.kinds[0], &job, &ready):
+            break
+        if store.failure.is_set():
+            return store.failure.status()
+        if store.locks.state(JobId(ready.key + JOB_ID_AT)) != LOCK_NONE:
+            if not may_wait:
+                leases.would_block = True
+                break
+            store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
+            continue
+        staged = out.size()
+        status = _stage_lease(store, &ready, request.now_us, command, batch, leases, out)
+        leases.skipped.clear()  # the job has not left the scheduler, so there is nothing to put back
+        leases.stale.clear()
+        if not status.ok() or leases.is_full:
+            break
+        if out.size() == staged:
+            store.scheduler.drop(job)
+            continue
+        store.locks.acquire(JobId(ready.key + JOB_ID_AT), LOCK_LEASE)
+        leases.picked.add()[0] = ready
+        start_scheduled(store, scope, request.kinds[0], job, request.now_us, batch)
+    return Status() if out.size() > 0 else status
 
 
 cdef inline void _unlock_and_notify(
@@ -215,6 +284,8 @@ cdef inline void _unlock_and_notify(
             notify_updated(store, out.at(i))
     elif leases.picked.size() > 0:
         _return_to_windows(store, &leases.picked)
+    if leases.is_in_flight:
+        store.scheduler.end_lease()
 
 
 cdef inline Status _pick(
@@ -329,6 +400,10 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
     if not status.ok():
         return status
     lock = MutexLock(store.mutex)
+    status = load_scheduler_at(store, request.now_us)
+    if store.scheduler.is_active():
+        due_us[0] = min(due_us[0], max(request.now_us, store.scheduler.next_due_us(scope, request.kinds[0])))
+        return status
     window = store.windows.find(scope, request.kinds[0])
     while status.ok():
         if window.first(request.now_us) != NULL:  # a job may have become ready since the caller's last attempt

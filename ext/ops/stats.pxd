@@ -23,7 +23,7 @@ from store.lease_order cimport (
     LeaseRequest, cached_scopes, decode_at, has_job_key, is_delayed, is_leasable, matches_kind,
 )
 from store.lookup cimport get_job
-from store.pauses cimport load_pauses
+from store.scheduling cimport load_pauses
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 

@@ -168,6 +168,7 @@ cdef inline int read_config(bytes path, config, Settings* out) except -1:
     out.memtable_bytes = config.memtable_bytes
     out.block_cache_bytes = config.block_cache_bytes
     out.window_jobs = config.window_jobs
+    out.is_fair = config.fairness == "fair"
     out.max_attempts = config.max_attempts
     out.max_crashes = config.max_crashes
     out.lease_grace_us = round(config.lease_grace_secs * 1_000_000)

@@ -7,6 +7,7 @@ from libc.stdint cimport uint8_t
 from cache.cache cimport KindCount, List, MetaRow, Outcome, StateCounts
 from fsck.audit cimport Finding
 from ops.archive cimport RetentionCounts
+from ops.limits cimport LimitBlock, UsedKey
 from ops.reaper cimport ReapCounts
 from ops.update cimport JobUpdate
 from python.errors cimport error_of, raise_for
@@ -167,3 +168,16 @@ cdef inline object finding_of(const Finding* finding, list kinds):
         job_id = UUID(bytes=PyBytes_FromStringAndSize(finding.job_id.data(), finding.job_id.size()))
     row = PyBytes_FromStringAndSize(finding.row.data(), finding.row.size())
     return PythonFinding(kinds[<int>finding.kind], scope, job_id, row, finding.detail.decode())
+
+
+cdef inline tuple usage_of(UsedKey* key):
+    """Return an item of `Engine.limit_usage`."""
+    cdef bytes scope = key.scope.data()[:key.scope.size()]
+    return scope or None, key.name.decode("utf-8", "replace") or None, key.running, key.starts
+
+
+cdef inline tuple block_of(LimitBlock* block):
+    """Return an item of `Engine.blocking_limits`."""
+    cdef bytes holder = block.holder.data()[:block.holder.size()]
+    cdef object until_us = block.until_us
+    return block.limit.decode("utf-8"), block.rule.decode("utf-8"), None if until_us < 0 else until_us, holder or None

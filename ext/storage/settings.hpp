@@ -19,6 +19,7 @@ struct Settings {
   uint64_t memtable_bytes = 64 << 20;
   uint64_t block_cache_bytes = 32 << 20;
   uint64_t window_jobs = 4096;
+  bool is_fair = false;
   int64_t max_attempts = 5;
   int64_t max_crashes = 0;
   int64_t lease_grace_us = 0;

@@ -47,6 +47,7 @@ cdef extern from "storage/settings.hpp" namespace "telha" nogil:
         uint64_t memtable_bytes
         uint64_t block_cache_bytes
         uint64_t window_jobs
+        bint is_fair
         int64_t max_attempts
         int64_t max_crashes
         int64_t lease_grace_us

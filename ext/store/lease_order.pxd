@@ -8,7 +8,7 @@ ready windows (cache/ready_window.hpp), which `fill_window` fills incrementally.
 """
 
 from libc.stdint cimport SIZE_MAX, int64_t
-from libc.string cimport memcmp, memcpy
+from libc.string cimport memcpy
 from libcpp.string cimport string
 
 from cache.cache cimport KindFilter, List, ReadyWindow, assign_bytes
@@ -17,7 +17,8 @@ from record.record cimport Bytes, RecordView, Row, is_nil, row_of
 from record.transitions cimport is_expired
 from storage.rocksdb cimport Slice
 from storage.storage cimport JOBS, ColumnFamily, Status
-from store.pauses cimport is_paused, load_pauses
+from store.pauses cimport is_paused
+from store.scheduling cimport load_pauses
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 cdef extern from "<unistd.h>" nogil:
@@ -42,17 +43,7 @@ cdef struct LeaseRequest:
 
 cdef inline bint matches_kind(const KindFilter* kinds, Bytes kind) noexcept nogil:
     """Whether `kind` matches any pattern, by prefix or exactly. A NULL or empty filter matches every kind."""
-    cdef size_t i
-    if kinds == NULL or kinds.count == 0:
-        return True
-    for i in range(kinds.count):
-        if kinds.patterns[i].text.size > kind.size:
-            continue
-        if kinds.patterns[i].is_exact and kinds.patterns[i].text.size != kind.size:
-            continue
-        if memcmp(kinds.patterns[i].text.data, kind.data, kinds.patterns[i].text.size) == 0:
-            return True
-    return False
+    return kinds == NULL or kinds.matches(kind)
 
 
 cdef inline bint is_delayed(const RecordView* job, int64_t now_us) noexcept nogil:

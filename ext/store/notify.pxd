@@ -13,6 +13,7 @@ from record.record cimport Bytes, RecordView, Row, is_nil, kind_of
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport Status
 from store.lease_order cimport matches_kind
+from store.scheduling cimport schedule_enqueued, schedule_updated
 from store.store cimport CallGuard, Store, decode_row
 
 
@@ -22,6 +23,8 @@ cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept n
     Cached rows stay current only if this runs before the job's lock is released, or in the same critical section.
     """
     store.cache_version.fetch_add(1)
+    if store.scheduler.is_active():
+        schedule_updated(store, outcome)
     store.windows.remove(outcome.row.key())
     if not outcome.old_row.is_null():
         store.windows.remove(outcome.old_row.key())
@@ -64,6 +67,8 @@ cdef inline void notify_enqueued(Store* store, const Outcome* job, uint64_t star
     may already have leased the job. The windows then cache only its key.
     """
     store.scopes.add(job.row.key())
+    if store.scheduler.is_active():
+        schedule_enqueued(store, job.row, start_version)
     _notify_pending(store, job.row, job.due_us, store.cache_version.load() == start_version)
 
 

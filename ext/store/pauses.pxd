@@ -14,29 +14,12 @@ from storage.storage cimport CODE_NOT_FOUND, META, Status
 from store.apply cimport TIME_BYTES
 from store.lookup cimport get_value
 from store.receipts cimport SETTING_RECEIPT, is_replay, put_receipt, replay
-from store.store cimport CallGuard, Cursor, Store, bytes_of, slice_of
+from store.scheduling cimport load_pauses
+from store.store cimport CallGuard, Store, bytes_of, slice_of
 
 cdef enum:
     PREFIX_BYTES = 6
     MAX_PAUSE_BYTES = TIME_BYTES + 128  # timestamp, actor
-
-
-cdef inline Status load_pauses(Store* store) noexcept nogil:
-    """Load the pause rows into the cache, once per open. Requires the store mutex."""
-    cdef Cursor rows
-    cdef Status status
-    if store.windows.pauses.is_loaded():
-        return status
-    rows.set_source(META, NULL)
-    rows.open(store, b"pause:", PREFIX_BYTES)
-    while rows.valid():
-        if is_pause_key(bytes_of(rows.key())):
-            store.windows.pauses.add(rows.key().data(), rows.key().size())
-        rows.next()
-    status = rows.status()
-    if status.ok():
-        store.windows.pauses.set_loaded()
-    return status
 
 
 cdef inline bint is_paused(Store* store, const char* scope, Bytes kind) noexcept nogil:
@@ -115,6 +98,7 @@ cdef inline void _update_cache(Store* store, const char* scope, const PauseKey& 
     else:
         store.windows.pauses.add(key.bytes, key.size)
     store.windows.restart(scope)
+    store.scheduler.apply_pauses()
     if is_resume:
         store.waiters.wake_all()
 

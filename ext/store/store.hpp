@@ -17,6 +17,7 @@
 #include "cache/job_locks.hpp"
 #include "cache/outcome.hpp"
 #include "cache/ready_window.hpp"
+#include "cache/scheduler.hpp"
 #include "cache/scopes.hpp"
 #include "cache/timer_heap.hpp"
 #include "cache/waiters.hpp"
@@ -121,6 +122,7 @@ class Store : public StoreClock {
   Waiters waiters;
   KnownScopes scopes;
   ReadyWindows windows;
+  Scheduler scheduler{&windows.pauses, &waiters};
   LeasedRows leased_rows{&jobs};
   TimerHeap lease_deadlines{kMaxCachedLeases};  // leased jobs by deadline, for the reaper
   bool are_leases_loaded = false;               // lease_deadlines is complete up to its horizon
@@ -340,6 +342,7 @@ class Store : public StoreClock {
     reconstruct(&jobs);
     reconstruct(&windows);
     windows.set_ready_limit(settings.window_jobs);
+    reconstruct(&scheduler, &windows.pauses, &waiters);
     reconstruct(&scopes);
     reconstruct(&observers.empty_ranges);
     group_commit_.reset();

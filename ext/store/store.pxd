@@ -4,7 +4,8 @@ from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport (
-    CountDeltas, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows, TimerHeap, Waiters, WriteBarrier,
+    CountDeltas, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows, Scheduler, TimerHeap, Waiters,
+    WriteBarrier,
 )
 from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
@@ -57,6 +58,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         Waiters waiters
         KnownScopes scopes
         ReadyWindows windows
+        Scheduler scheduler
         LeasedRows leased_rows
         TimerHeap lease_deadlines
         bint are_leases_loaded

@@ -7,7 +7,8 @@ import os
 from telha_queue._green import green_library, poll
 from telha_queue._rocks import Store, raise_if_forked
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities, Kinds
+from telha_queue.engines.interface import Capabilities, Kinds, LimitSpec, Weights
+from telha_queue.engines.rocks.limit_rows import encode_limit, read_limits, read_weights
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache, check_scope_names
@@ -64,6 +65,18 @@ class RocksEngine(Store):
 
     def paused(self) -> list[Pause]:
         return read_pauses(self, self.scope_of)
+
+    def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
+        return self.write_limit(spec.name, encode_limit(spec), now_us)
+
+    def remove_limit(self, name: str, now_us: int) -> bool:
+        return self.write_limit(name, None, now_us)
+
+    def limits(self) -> list[LimitSpec]:
+        return read_limits(self)
+
+    def weights(self) -> Weights:
+        return read_weights(self)
 
     def fsck(self, repair: bool) -> FsckReport:
         return check_scope_names(self, repair, self.check_rows(repair))

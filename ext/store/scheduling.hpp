@@ -1,0 +1,190 @@
+// Connects the scheduler (cache/scheduler.hpp) to the store: loads it, reports jobs to it and takes jobs from it.
+// Requires the store mutex.
+#pragma once
+
+#include <unistd.h>
+
+#include "store/cursor.hpp"
+#include "store/store.hpp"
+
+namespace telha {
+
+inline constexpr std::string_view kLimitPrefix = "limit:";
+inline constexpr std::string_view kWeightPrefix = "weight:";
+
+inline bool decode_job(std::string_view key, std::string_view value, record::RecordView* job) noexcept {
+  const char* reason = nullptr;
+  return key.size() == JobKey::kBytes && record::decode(value.data(), value.size(), job, &reason) == record::kOk &&
+         record::matches_key(*job, key.data());
+}
+
+// Calls `visit(rest of the key, value)` for each metadata row with a prefix.
+inline Status for_each_meta_row(Store* store, std::string_view prefix, auto visit) noexcept {
+  Cursor rows;
+  rows.set_source(ColumnFamily::kMeta, nullptr);
+  for (rows.open(store, prefix.data(), prefix.size()); rows.valid(); rows.next()) {
+    visit(rows.key().ToStringView().substr(prefix.size()), rows.value().ToStringView());
+  }
+  return rows.status();
+}
+
+// Loads the pause rows into the cache, once per open.
+inline Status load_pauses(Store* store) noexcept {
+  Pauses& pauses = store->windows.pauses;
+  if (pauses.is_loaded()) return Status{};
+  const Status status = for_each_meta_row(store, PauseKey::kPrefix, [&](std::string_view target, std::string_view) {
+    const std::string key = std::string(PauseKey::kPrefix).append(target);
+    if (PauseKey::is_valid({key.data(), key.size()})) pauses.add(key.data(), key.size());
+  });
+  if (status.ok()) pauses.set_loaded();
+  return status;
+}
+
+inline void load_start(Limits* limits, std::string_view row, std::string_view key) noexcept {
+  if (row.size() > Limit::kStartBytes) {
+    const size_t time_at = row.size() - Limit::kStartBytes;
+    const auto at_us = static_cast<int64_t>(big_endian(load<uint64_t>(&row[time_at])));
+    Limit* const limit = limits->find(row.substr(0, time_at - 1));
+    if (limit != nullptr && limit->has_rate() && limit->is_key(key) && at_us >= 0 && row[time_at - 1] == '\0') {
+      return limit->add_start(key, at_us, load<uint64_t>(&row[time_at + sizeof at_us]));
+    }
+  }
+  limits->obsolete_rows.push_back(std::string(Limit::kStartPrefix).append(row));
+}
+
+// Loads pauses, limits, starts and weights, once per open. Skips invalid rows.
+[[gnu::noinline]] inline Status load_limits(Store* store) noexcept {
+  Scheduler& scheduler = store->scheduler;
+  if (scheduler.has_settings) return Status{};
+  Limits limits;
+  Status status = load_pauses(store);
+  const auto read = [&](std::string_view prefix, auto visit) {
+    if (status.ok()) status = for_each_meta_row(store, prefix, visit);
+  };
+  read(kLimitPrefix, [&](std::string_view name, std::string_view value) {
+    LimitRule rule;
+    rule.name = name;
+    if (is_utf8({name.data(), name.size()}) && rule.decode(value)) limits.set(rule);
+  });
+  read(Limit::kStartPrefix, [&](std::string_view row, std::string_view key) { load_start(&limits, row, key); });
+  read(kWeightPrefix, [&](std::string_view scope, std::string_view value) {
+    if (scope.size() != JobKey::kScopeBytes || value.size() != 2) return;
+    const int weight = static_cast<uint8_t>(value[0]) << 8 | static_cast<uint8_t>(value[1]);
+    scheduler.turns.set_weight(ScopeKey(scope.data()), weight);
+  });
+  if (!status.ok()) return status;
+  scheduler.limits = std::move(limits);
+  scheduler.has_settings = true;
+  scheduler.configure(store->settings.is_fair);
+  return status;
+}
+
+// Runs one bounded step of the scan of pending and leased jobs.
+inline Status load_next_jobs(Store* store) noexcept {
+  constexpr size_t kStepRows = 4096;
+  Scheduler& scheduler = store->scheduler;
+  scheduler.stale_before = store->cache_version.fetch_add(1) + 1;
+  scheduler.advance(store->advance_time(0));
+  Cursor rows;
+  rows.skip_block_cache();
+  rows.open_at(store, nullptr, 0, scheduler.scan_position.data(), scheduler.scan_position.size());
+  record::RecordView job;
+  for (size_t count = 0; rows.valid(); ++count) {
+    const std::string_view key = rows.key().ToStringView(), value = rows.value().ToStringView();
+    if (count == kStepRows) {
+      scheduler.scan_position = key;
+      return Status{};
+    }
+    if (key.size() == JobKey::kBytes && static_cast<uint8_t>(key[Row::kStateAt]) > record::kLeased) {
+      if (!rows.skip_prefix(key.data(), JobKey::kScopeBytes)) break;
+      continue;
+    }
+    if (decode_job(key, value, &job)) {
+      const Row row = scheduler.has_room_for_rows() ? Row::of(key.data(), {value.data(), value.size()}) : Row();
+      scheduler.update(key.data(), key.data(), job, row);
+    } else {
+      store->corrupt_rows.fetch_add(1);
+    }
+    rows.next();
+  }
+  scheduler.has_jobs = rows.status().ok();
+  return rows.status();
+}
+
+// Loads the limits and, if the scheduler is active, the jobs. Releases the store mutex between steps.
+[[gnu::noinline]] inline Status load_scheduler(Store* store) noexcept {
+  Status status = load_limits(store);
+  while (status.ok() && store->scheduler.is_active() && !store->scheduler.has_jobs) {
+    status = load_next_jobs(store);
+    if (store->scheduler.has_jobs) break;
+    store->mutex.unlock();
+    usleep(1);  // the mutex is not fair
+    store->mutex.lock();
+  }
+  return status;
+}
+
+// Like load_scheduler(), and brings the scheduler up to the present.
+inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
+  const Status status = load_scheduler(store);
+  if (status.ok() && store->scheduler.is_active()) store->scheduler.advance(store->advance_time(now_us));
+  return status;
+}
+
+// Reports a committed change to an active scheduler, after cache_version was incremented for it.
+[[gnu::noinline]] inline void schedule_updated(Store* store, const Outcome* outcome) noexcept {
+  const Row& row = outcome->row;
+  if (row.key()[Row::kStateAt] == record::kLeased && store->scheduler.is_running(row.key())) return;
+  record::UninitializedView job;
+  if (!decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job.view)) return;
+  const char* const old_key = outcome->old_row.is_null() ? row.key() : outcome->old_row.key();
+  if (!store->scheduler.update(old_key, row.key(), job.view, row)) {
+    store->scheduler.stale_before = store->cache_version.load();  // its enqueue may not have been reported yet
+  }
+}
+
+// Reports a new job to an active scheduler. New jobs are not locked, so another thread may have changed it already.
+[[gnu::noinline]] inline void schedule_enqueued(Store* store, Row row, uint64_t start_version) noexcept {
+  if (start_version < store->scheduler.stale_before) {
+    if (store->scheduler.is_running(row.key())) return;
+    rocksdb::PinnableSlice value;
+    const rocksdb::Status status = store->database.db()->Get(
+        rocksdb::ReadOptions(), store->database.family(ColumnFamily::kJobs), {row.key(), JobKey::kBytes}, &value);
+    if (status.IsNotFound()) return;
+    if (!status.ok()) return store->failure.set_if_first(status);  // reopening loads the scheduler again
+    row = Row::of(row.key(), {value.data(), value.size()});
+  }
+  record::UninitializedView job;
+  if (decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job.view)) {
+    store->scheduler.update(row.key(), row.key(), job.view, row);
+  }
+}
+
+// Finds the job to lease next, with its key and cached row. Returns false if there is none.
+[[gnu::noinline]] inline bool next_scheduled(Store* store, const char* scope, const KindFilter& kinds,
+                                             Scheduler::Job* job, ReadyJob* out) noexcept {
+  *job = store->scheduler.next(scope, kinds);
+  if (job->lane == nullptr) return false;
+  *out = {Scheduler::key_of(*job), job->lane->due.find(job->order)->row};
+  return true;
+}
+
+// Counts the lease of that job, stages its starts, and deletes some starts that no longer count.
+[[gnu::noinline]] inline void start_scheduled(Store* store, const char* scope, const KindFilter& kinds,
+                                              const Scheduler::Job& job, int64_t now_us,
+                                              rocksdb::WriteBatch* batch) noexcept {
+  Scheduler& scheduler = store->scheduler;
+  rocksdb::ColumnFamilyHandle* const meta = store->database.family(ColumnFamily::kMeta);
+  if (scope == nullptr && store->settings.is_fair) {
+    scheduler.turns.count_lease(kinds, ScopeKey(job.lane->flow->scope.data()));
+  }
+  scheduler.start(job, now_us, store->random(),
+                  [&](std::string_view row, std::string_view key) { (void)batch->Put(meta, row, key); });
+  auto& obsolete = scheduler.limits.obsolete_rows;
+  for (size_t i = 0; i < 2 * Limits::kMax && !obsolete.empty(); ++i) {
+    (void)batch->Delete(meta, obsolete.back());
+    obsolete.pop_back();
+  }
+}
+
+}  // namespace telha

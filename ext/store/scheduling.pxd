@@ -1,0 +1,24 @@
+"""Cython declarations for store/scheduling.hpp."""
+
+from libc.stdint cimport int64_t, uint64_t
+
+from cache.cache cimport KindFilter, Outcome, ReadyJob, ScheduledJob
+from record.record cimport Row
+from storage.rocksdb cimport WriteBatch
+from storage.storage cimport Status
+from store.store cimport Store
+
+cdef extern from "store/scheduling.hpp" namespace "telha" nogil:
+    Status load_pauses(Store* store) noexcept
+    Status load_limits(Store* store) noexcept
+    Status load_scheduler(Store* store) noexcept
+    Status load_scheduler_at(Store* store, int64_t now_us) noexcept
+    void schedule_updated(Store* store, const Outcome* outcome) noexcept
+    void schedule_enqueued(Store* store, Row row, uint64_t start_version) noexcept
+    bint next_scheduled(
+        Store* store, const char* scope, const KindFilter& kinds, ScheduledJob* job, ReadyJob* out
+    ) noexcept
+    void start_scheduled(
+        Store* store, const char* scope, const KindFilter& kinds, const ScheduledJob& job, int64_t now_us,
+        WriteBatch* batch
+    ) noexcept
