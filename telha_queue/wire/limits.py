@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from telha_queue import _arguments as check
 from telha_queue.engines.interface import LimitSpec
+from telha_queue.job import Exact
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.scope import Scope
 from telha_queue.wire import messages
-from telha_queue.wire.values import kinds_message, kinds_of, scope_message, scope_of, secs_of
+from telha_queue.wire.values import US_PER_SEC, kinds_message, kinds_of, scope_message, secs_of
 
 LIMITS_FEATURE = "limits"
 """The entry of `Greeting.features` for groups, limits, weights and ready counts."""
@@ -31,13 +31,15 @@ def limit_message(spec: LimitSpec, scope: Any) -> Any:
 
 def limit_of(message: Any) -> LimitSpec:
     """Decode a limit that a server has stored."""
-    return check.limit_spec(
+    kinds = sorted((str(kind), isinstance(kind, Exact)) for kind in kinds_of(message.kinds) or ())
+    return LimitSpec(
         message.name,
-        scope_of(message.scope) if message.HasField("scope") else None,
-        kinds_of(message.kinds),
+        message.scope.key or None,
+        tuple(kinds) or None,
         message.by,
         message.running or None,
-        rate_of(message.rate) if message.HasField("rate") else None,
+        message.rate.starts or None,
+        message.rate.window_us or None,
         message.ordered,
         message.waiting or None,
     )
@@ -50,7 +52,14 @@ def rate_of(message: Any) -> tuple[int, float]:
 
 def limits_message(limits: list[Limit]) -> Any:
     """Encode the result of `Queue.limits`."""
-    return messages.LimitList(limits=[limit_message(check.limit_spec(*each), _scope(each.scope)) for each in limits])
+    reply = messages.LimitList()
+    for limit in limits:
+        kinds = None if limit.kinds is None else tuple((kind, isinstance(kind, Exact)) for kind in limit.kinds)
+        rate = limit.rate and messages.Rate(starts=limit.rate[0], window_us=round(limit.rate[1] * US_PER_SEC))
+        reply.limits.add(
+            **limit._asdict() | {"scope": _scope(limit.scope), "kinds": kinds_message(kinds), "rate": rate}
+        )
+    return reply
 
 
 def usage_message(usages: list[LimitUsage]) -> Any:
