@@ -97,3 +97,15 @@ def test_window_that_opened_since_the_ticket_is_due(queue, clock):
     clock.advance(secs=61)
     queue.lease_next(ACME, worker_id="another")
     assert queue.next_due(ACME, None, ticket) <= clock()
+
+
+def test_call_overtaken_by_a_later_one_cannot_exceed_the_rate(queue, engine, clock):
+    queue.set_limit("smtp", by="scope", rate=(1, 10))
+    add(queue, "a b")
+    add(queue, "other", GLOBEX)
+    start_us = clock()
+    lease_all(queue, ACME)
+    clock.advance(secs=11)
+    lease_all(queue, GLOBEX)
+    (job,) = engine.lease_many(ACME.key, 1, 0, None, "w", 60_000_000, start_us + 1_000_000) or lease_all(queue)
+    assert job.events[-1].at >= start_us + 10_000_000

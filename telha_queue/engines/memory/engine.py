@@ -94,6 +94,7 @@ class MemoryEngine:
         command = Command(Operation.LEASE, worker_id=worker_id, ttl_us=ttl_us)
         is_fair = scope is None and self._config.fairness == "fair"
         with self._store.writing() as store:
+            now_us = max(now_us, self._limits.trimmed_at_us)  # another thread may have overtaken this call
             leased: list[StoredJob] = []
             for job in self._ready_in_turns(kinds, now_us) if is_fair else self._ready(scope, kinds, now_us):
                 if len(leased) >= n:

@@ -24,6 +24,8 @@ class Limits:
         self._rows = rows
         self._specs: dict[str, LimitSpec] = {}
         self._starts: dict[str, Starts] = {}
+        self.trimmed_at_us = 0
+        """When starts were last trimmed. A lease at an earlier time could miss some and exceed a rate."""
 
     def specs(self) -> list[LimitSpec]:
         return [self._specs[name] for name in sorted(self._specs)]
@@ -52,11 +54,10 @@ class Limits:
     def record_starts(self, jobs: list[StoredJob], now_us: int) -> None:
         """Store the starts of newly leased jobs, and trim those that have left their window."""
         for spec in self._specs.values():
-            if spec.rate_count is not None:
+            if jobs and spec.rate_count is not None:
                 keys = filter(None, (job_limit_key(spec, job) for job in jobs))
-                self._starts[spec.name] = sorted(
-                    self._recent(spec, now_us) + [(now_us, key) for key in keys], key=lambda start: start[0]
-                )
+                self._starts[spec.name] = self._recent(spec, now_us) + [(now_us, key) for key in keys]
+                self.trimmed_at_us = now_us
 
     def limits_running(self, job: StoredJob) -> bool:
         """Whether the job can occupy a slot that another job waits for."""
