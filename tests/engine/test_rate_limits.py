@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from named_jobs import ACME, add, lease_all, lease_singly, names
+from named_jobs import ACME, GLOBEX, add, lease_all, lease_singly, names
 from wait_spy import LONG_SECS, SOON_SECS
 
 from telha_queue import Queue
