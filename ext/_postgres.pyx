@@ -249,6 +249,7 @@ cdef class JobWrites:
         cdef const RecordView* view = _view_of(job)
         cdef const char* place = job._row.key() + <int>PLACE_AT
         cdef Derived derived = _derive(view)
+        cdef Bytes group = text(b"") if is_nil(view.group) else view.group
         self._count_job(job, 1)
         self._has_moved |= not equal(derived.transition, text(b"extended"))
         if view.state == keys.LEASED:
@@ -273,6 +274,8 @@ cdef class JobWrites:
         self._element.bytea(view.kind.data, view.kind.size)
         self._element.bytea(derived.transition.data, derived.transition.size)
         self._element.bytea(job._row.value().data, job._row.value().size)
+        self._element.bytea(group.data, group.size)
+        self._element.boolean(view.state == keys.PENDING and view.lease_generation > 0)
         return bytes_or_none(self._element.finish())
 
     cdef bytes _pack_version(self, Row row):

@@ -10,6 +10,8 @@ from functools import partial
 from typing import NamedTuple, TypeVar
 
 from telha_queue._codec import make_job_id
+from telha_queue.engines.interface import JobGroup
+from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
 from telha_queue.engines.rules import updates
@@ -56,15 +58,28 @@ class Attempts(EngineBase):
             _log.warning("could not release dependent jobs; the next reaper pass will: %s", error)
 
     def _run(
-        self, rule: Callable[[WorkingSet], T], now_us: int, job_ids: Sequence[bytes], keys: Sequence[JobKey] = ()
+        self,
+        rule: Callable[[WorkingSet], T],
+        now_us: int,
+        job_ids: Sequence[bytes],
+        keys: Sequence[JobKey] = (),
+        bounded: Sequence[JobGroup] = (),
     ) -> T:
-        """Apply a rule in one write, then release dependents. `job_ids` and `keys` are loaded in advance."""
-        result, rows = self._commit_rule(rule, now_us, job_ids, keys)
+        """Apply a rule in one write, then release dependents. `job_ids` and `keys` are loaded in advance.
+
+        The backlogs of the new jobs in `bounded` are locked and counted first.
+        """
+        result, rows = self._commit_rule(rule, now_us, job_ids, keys, bounded)
         self.release_dependents(rows.finished_ids())
         return result
 
     def _commit_rule(
-        self, rule: Callable[[WorkingSet], T], now_us: int, job_ids: Sequence[bytes], keys: Sequence[JobKey] = ()
+        self,
+        rule: Callable[[WorkingSet], T],
+        now_us: int,
+        job_ids: Sequence[bytes],
+        keys: Sequence[JobKey] = (),
+        bounded: Sequence[JobGroup] = (),
     ) -> tuple[T, WorkingSet]:
         """Like `_run`, but leave the dependents to the caller, and also return the committed rows."""
         self.database.require_open()
@@ -72,9 +87,9 @@ class Attempts(EngineBase):
         context = Context(self.database, self, self._policy, self._new_id, latest_us)
         rows = WorkingSet(context, now_us)
 
-        def attempt() -> tuple[T, WorkingSet]:
+        def attempt(backlogs: LockedBacklogs | None = None) -> tuple[T, WorkingSet]:
             nonlocal rows
-            rows = WorkingSet(context, now_us)
+            rows = WorkingSet(context, now_us, backlogs)
             rows.load(job_ids, keys)
             result = rule(rows)
             if unsettled := rows.unsettled_ids():
@@ -85,16 +100,18 @@ class Attempts(EngineBase):
                 raise StaleRead
             return result, rows
 
-        losses = 0
+        losses = OPTIMISTIC_ATTEMPTS if bounded else 0
         while True:
             try:
-                return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, attempt)
+                return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, bounded, attempt)
             except StaleRead:
                 losses += 1
             except UnsettledJobs as unsettled:
                 self._release_all(unsettled.args)
 
-    def _under_locks(self, previous: WorkingSet, attempt: Callable[[], T]) -> T:
+    def _under_locks(
+        self, previous: WorkingSet, bounded: Sequence[JobGroup], attempt: Callable[[LockedBacklogs | None], T]
+    ) -> T:
         """Run an attempt in a transaction that first locks the rows of the previous one."""
         call_id = self._new_call()
         results: list[T] = []
@@ -102,8 +119,9 @@ class Attempts(EngineBase):
         def work() -> T:
             # This runs again if the connection is lost. The receipt exists only if the last run was committed.
             if self.database.is_borrowed or self.database.write(_TAKE_RECEIPT, (call_id,))[0][0]:
+                backlogs = LockedBacklogs(self.database, bounded) if bounded else None
                 previous.lock()
-                results.append(attempt())
+                results.append(attempt(backlogs))
             return results[-1]
 
         return self.database.transaction(work)

@@ -14,10 +14,11 @@ from uuid import UUID
 
 from telha_queue._clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.scan_bounds import HORIZON_QUERY, ScanBounds
-from telha_queue.engines.postgres.write import Write
+from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
 from telha_queue.model.transitions import Policy, policy_for
 from telha_queue.scope import Scope
@@ -85,12 +86,15 @@ class EngineBase(ABC):
     def _commit(self, write: Write) -> bool:
         """Apply a write. Returns False, with nothing written, if a job or key has changed since it was read.
 
-        Committing the same `Write` again returns True without applying it twice.
+        Committing the same `Write` again returns True without applying it twice. May raise BacklogNearlyFull.
         """
         arguments = self._arguments_of(write)
-        if not self.database.write(_write_statement(len(arguments)), arguments, prepare=True)[0][0]:
+        [(result,)] = self.database.write(_write_statement(len(arguments)), arguments, prepare=True)
+        if result == NEARLY_FULL:
+            raise BacklogNearlyFull
+        if result == LOST_RACE:
             return False
-        self._after_commit(write)
+        self._after_commit(write, result)
         return True
 
     def _arguments_of(self, write: Write) -> list[Any]:
@@ -103,27 +107,29 @@ class EngineBase(ABC):
         lifetime_us = round((self.database.patience_secs + RECEIPT_MARGIN_SECS) * 1_000_000)
         return (self.database.clock() + lifetime_us).to_bytes(8) + os.urandom(12)
 
-    def _after_commit(self, write: Write) -> None:
+    def _after_commit(self, write: Write, result: int) -> None:
         """Update the caches and wake waiters."""
         self._last_seen_us = max(self._last_seen_us, write.now_us)
         place = write.first_pending_place
         if place is not None:
             self._bounds.include(place)
-        self.database.notify(ready=place is not None, finished=write.has_finished)
+        may_free_slot = result == APPLIED_UNDER_LIMITS and write.has_finished
+        self.database.notify(ready=place is not None or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
             return
         self._leases.update(write.leased, write.unleased_ids)
         self._writes_since_tidy += 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:
-                self._tidy()
+                self._tidy(write.now_us)
             except JobError as error:  # the caller's write has succeeded
                 _log.warning("could not fold the job counts; will try again later: %s", error)
 
-    def _tidy(self) -> None:
-        """Fold the count differences, and delete expired receipts and old changes."""
+    def _tidy(self, now_us: int = 0) -> None:
+        """Fold the count differences and lane updates, and delete expired receipts, old starts and old changes."""
         self._writes_since_tidy = 0
         self.database.write("SELECT true FROM {schema}.tidy_v1()")
+        self.database.write("SELECT true FROM {schema}.tidy_scheduler_v1($1)", (now_us,))
         self.trim_changes()
 
     def _set_aside(self, job_id: bytes, version: int) -> None:

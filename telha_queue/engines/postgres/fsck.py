@@ -24,7 +24,17 @@ _MAX_FINDINGS = 1000
 _MAX_REPAIRS = 100_000
 """Bounds memory. Further findings are reported as not repaired, and the next run continues."""
 
-_DERIVED = ("kind", "ready", "payload_bytes", "not_before", "expires_at", "deadline")
+_DERIVED = (
+    "kind",
+    "ready",
+    "payload_bytes",
+    "not_before",
+    "expires_at",
+    "deadline",
+    "job_group",
+    "grouped",
+    "requeued",
+)
 _JOBS = f"""
     SELECT (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND NOT is_result),
         (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND is_result),

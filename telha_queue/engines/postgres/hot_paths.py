@@ -14,6 +14,7 @@ from typing import cast
 
 from telha_queue._clock import MAX_TIME_US
 from telha_queue.engines.interface import FailureInfo, Kinds, LeaseToken, NewJob, Outcomes
+from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.write import Write
@@ -43,8 +44,13 @@ class HotPaths(Leasing, Operations):
         for job, record in zip(jobs, stored, strict=True):
             if len(job.payload) > MAX_INLINE_BYTES:
                 write.blobs[record.job_id.bytes, False] = job.payload
-        self._commit(write)  # it has no conditions, so it cannot lose a race
-        return [*stored]
+        try:
+            self._commit(write)  # it has no conditions, so it cannot lose a race
+        except BacklogNearlyFull:
+            pass  # the rules decide which jobs fit
+        else:
+            return [*stored]
+        return self.enqueue_with_rules(scope, jobs, atomic, now_us, is_nearly_full=True)
 
     def extend(self, token: LeaseToken, ttl_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.EXTEND, ttl_us=ttl_us), now_us)

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache
+from hashlib import sha256
 from operator import itemgetter
 from typing import Any, NamedTuple
 
@@ -15,14 +17,17 @@ from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
 from telha_queue.job import JobRecord
 
-_CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 13)})"
-_WRITE_AND_CLAIM = f"""
-SELECT {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(14, 8)}) is_applied
-LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * is_applied::integer, {placeholders(2, 12)}) ON true WHERE is_applied
-"""
-"""Returns no row if the write lost a race, and a row of nulls if no job was ready.
+SCHEDULED_JOBS = 128
+"""The most jobs that one call leases under limits or fairness, during which other such calls wait."""
 
-Multiplying the number of jobs by `is_applied` makes the claim run after the write, and lease nothing if that lost.
+_CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 15)})"
+_WRITE_AND_CLAIM = f"""
+SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, 8)}) result
+LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholders(2, 14)}) ON true WHERE result > 0
+"""
+"""Returns no row if the write lost a race, and a job of nulls if no job was ready.
+
+Multiplying the number of jobs by the result makes the claim run after the write, and lease nothing if that lost.
 """
 _MAX_BIGINT = 2**63 - 1
 _place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
@@ -53,10 +58,18 @@ class Leasing(EngineBase):
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         claim = Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
-        while rows := self.database.write(_CLAIM, self._claim_arguments(claim), prepare=True):
-            if leased := self._accept(claim, rows):
-                return leased
-        return []
+        leased: JobRecords = []
+        try:
+            while rows := self.database.write(_CLAIM, self._claim_arguments(claim, bool(leased)), prepare=True):
+                leased += (jobs := self._accept(claim, rows))
+                if leased and (len(rows) != SCHEDULED_JOBS or len(leased) == n):
+                    break
+                bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
+                claim = claim._replace(n=n - len(leased), max_bytes=bytes_left)
+        except JobError:
+            if not leased:  # otherwise the caller must get the jobs that it now holds
+                raise
+        return leased
 
     def _commit_and_claim(self, write: Write, claim: Claim) -> JobRecords | None:
         """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""
@@ -64,13 +77,16 @@ class Leasing(EngineBase):
         rows = self.database.write(_WRITE_AND_CLAIM, arguments, prepare=True)
         if not rows:
             return None
-        self._after_commit(write)
-        if rows[0][0] is not None:
+        self._after_commit(write, rows[0][0])
+        if rows[0][1] is not None:
             with suppress(JobError):
-                return self._accept(claim, rows) or self.lease_many(*claim)
+                return self._accept(claim, [rows[0][1:]]) or self.lease_many(*claim)
         return []
 
-    def _claim_arguments(self, claim: Claim) -> list[Any]:
+    def _is_fair(self, claim: Claim) -> bool:
+        return claim.scope is None and self._config.fairness == "fair"
+
+    def _claim_arguments(self, claim: Claim, continues: bool = False) -> list[Any]:
         scope, n, max_bytes, kinds, worker_id, ttl_us, now_us = claim
         return [
             n,
@@ -84,12 +100,15 @@ class Leasing(EngineBase):
             worker_id.encode(),
             ttl_us,
             *self._bounds.get((scope, kinds), now_us),
+            _filter_id(kinds) if self._is_fair(claim) else None,
+            continues,
         ]
 
     def _accept(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
         """Decode and cache claimed rows, and return their jobs in lease order. Sets corrupt rows aside."""
         leased = []
-        rows = sorted(rows, key=_place_of)
+        if not self._is_fair(claim):
+            rows = sorted(rows, key=_place_of)
         for values in rows:
             try:
                 leased.append(read_row(values, self))
@@ -100,6 +119,12 @@ class Leasing(EngineBase):
         self._bounds.advance((claim.scope, claim.kinds), len(rows), _place_of(rows[-1]), claim.now_us)
         self._last_seen_us = max(self._last_seen_us, claim.now_us)
         return [row.job for row in leased]
+
+
+@lru_cache(maxsize=256)
+def _filter_id(kinds: Kinds) -> bytes:
+    """Return the key under which all processes share a filter's position among the scopes."""
+    return sha256(json.dumps(kinds).encode()).digest()
 
 
 @lru_cache(maxsize=256)

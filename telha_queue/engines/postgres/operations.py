@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from telha_queue.engines.interface import (
     DataWrite,
@@ -13,7 +14,9 @@ from telha_queue.engines.interface import (
     Outcomes,
     TransactionResult,
 )
+from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.reaping import Reaping
+from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey
@@ -24,13 +27,20 @@ from telha_queue.model.transitions import Command, Operation
 class Operations(Reaping):
     """See `Engine` for the contract of each method."""
 
-    def enqueue_with_rules(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
-        """Enqueue jobs that may have keys or dependencies."""
+    def enqueue_with_rules(
+        self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int, *, is_nearly_full: bool = False
+    ) -> Outcomes:
+        """Enqueue jobs that may have keys or dependencies, or may exceed a `waiting` limit."""
         group = JobGroup(scope, list(jobs))
         job_ids, keys = _referenced_by([group])
-        return self._run(
-            lambda rows: enqueue.enqueue_many(rows, self._config, group, atomic, now_us), now_us, job_ids, keys
-        )
+
+        def rule(rows: WorkingSet) -> Outcomes:
+            return enqueue.enqueue_many(rows, self._config, group, atomic, now_us, rows.backlog)
+
+        if not is_nearly_full:
+            with suppress(BacklogNearlyFull):
+                return self._run(rule, now_us, job_ids, keys)
+        return self._run(rule, now_us, job_ids, keys, [group])
 
     def update_with_rules(self, changes: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
         """Apply updates in order to freshly read jobs."""
@@ -42,9 +52,13 @@ class Operations(Reaping):
     ) -> TransactionResult:
         job_ids, keys = _referenced_by(groups)
         job_ids += [change.job_id for change in changes]
-        return self._run(
-            lambda rows: enqueue.transact(rows, self._config, changes, groups, puts, now_us), now_us, job_ids, keys
-        )
+
+        def rule(rows: WorkingSet) -> TransactionResult:
+            return enqueue.transact(rows, self._config, changes, groups, puts, now_us, rows.backlog)
+
+        with suppress(BacklogNearlyFull):
+            return self._run(rule, now_us, job_ids, keys)
+        return self._run(rule, now_us, job_ids, keys, groups)
 
     def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
         return self._operate(scope, job_id, Command(Operation.RETRY, detail=detail), now_us)

@@ -10,13 +10,15 @@ from uuid import UUID
 
 from telha_queue._codec import prefix_successor
 from telha_queue.engines.interface import JobRecords, Kinds
-from telha_queue.engines.postgres.base import EngineBase
+from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.ready_jobs import ReadyJobs
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.errors import CorruptRecord, JobNotFound
 from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import SCOPE_BYTES
 
+_AFTER_ALL_PLACES = b"\xff" * 26
 _BY_ID = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE id = $1 AND scope = coalesce($2, scope)"
 _DEPENDENTS = f"""
     SELECT dependent, job.* FROM {{schema}}.link,
@@ -31,7 +33,7 @@ _DATA_PAGE = """
     ) page WHERE n = 1 OR bytes <= $4 ORDER BY key"""
 
 
-class Reads(EngineBase):
+class Reads(ReadyJobs):
     """The lookups and listings of `Engine`."""
 
     def get(self, scope: bytes | None, job_id: bytes) -> JobRecord:
@@ -50,14 +52,20 @@ class Reads(EngineBase):
         limit: int,
         after: bytes | None,
         archived: bool = False,
+        group: str | None = None,
+        ready_at_us: int | None = None,
     ) -> JobRecords:
         position = (after[:SCOPE_BYTES], after[SCOPE_BYTES], after[SCOPE_BYTES + 1 :]) if after else (b"", 0, b"")
         states = [int(each) for each in JobState if state in (None, each)]
-        sql = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.list_jobs_v1($1, $2, $3, $4, $5, $6, $7, $8)"
-        filters = archived, scope, states, kind_bounds(kinds)
+        sql = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.list_jobs_v1({placeholders(1, 9)})"
+        filters = archived, scope, states, kind_bounds(kinds), group and group.encode()
         jobs: JobRecords = []
         while wanted := limit - len(jobs):
-            rows = self.database.read(sql, (*filters, *position, wanted))
+            if ready_at_us is None:
+                rows = self.database.read(sql, (*filters, *position, wanted))
+            else:
+                place = position[2] if position[1] == JobState.PENDING else _AFTER_ALL_PLACES
+                rows = self._ready_page(scope, kinds, group, ready_at_us, (position[0], place), wanted)
             jobs += self._intact_jobs(row[3:] for row in rows)
             if len(rows) < wanted:
                 break

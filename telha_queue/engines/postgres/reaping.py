@@ -42,7 +42,7 @@ class Reaping(Attempts):
         expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, now_us), now_us))
         self._finish_releases()
         archived, purged = self._apply_retention(now_us)
-        self._tidy()
+        self._tidy(now_us)
         return ReapReport(reclaimed, len(dead), tuple(dead), corrupt, expired, archived, purged)
 
     def _reclaim_leases(self, now_us: int) -> tuple[int, list[DeadJob], int]:

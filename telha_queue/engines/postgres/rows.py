@@ -7,7 +7,7 @@ from typing import NamedTuple
 from telha_queue._postgres import Row as Row
 from telha_queue._postgres import derived_columns
 from telha_queue._postgres import read_row as read_row
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import SCOPE_BYTES
 
 ROW_COLUMNS = "id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor"
@@ -33,6 +33,9 @@ class Columns(NamedTuple):
     expires_at: int | None
     deadline: int | None
     record: bytes
+    job_group: bytes
+    grouped: bool
+    requeued: bool
 
 
 def columns_of(job: JobRecord) -> Columns:
@@ -53,4 +56,7 @@ def columns_of(job: JobRecord) -> Columns:
         expires_at,
         job.lease_deadline,
         job.value,
+        (job.group or "").encode(),
+        job.group is not None,
+        job.state == JobState.PENDING and job.lease_generation > 0,
     )

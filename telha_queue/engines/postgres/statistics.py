@@ -75,7 +75,8 @@ class Statistics(EngineBase):
         return self._integer("SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        return self._integer("SELECT {schema}.next_due_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
+        sql = "SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3))"
+        return self._integer(sql, scope, kind_bounds(kinds), now_us)
 
     def last_seen_us(self) -> int:
         return max(self._integer("SELECT max(at) FROM {schema}.count_delta") or 0, self._last_seen_us)

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from uuid import UUID
 
 from telha_queue._codec import decode_record, encode_record
+from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.write import Write
@@ -63,12 +64,15 @@ class Context(NamedTuple):
 class WorkingSet:
     """Loads rows on first use, without locks, and buffers writes. See `rules.store.Store` for its methods."""
 
-    def __init__(self, context: Context, now_us: int) -> None:
+    def __init__(self, context: Context, now_us: int, backlogs: LockedBacklogs | None = None) -> None:
+        self.backlog = None if backlogs is None else backlogs.backlog
+        """None if the write checks the `waiting` limits instead of the rules."""
         self.pending_releases: dict[bytes, int] = {}
         """The finish time of each loaded job whose dependents had not all been updated."""
         self.corrupt: dict[bytes, tuple[int, CorruptRecord]] = {}
         """The version and error of each row that could not be decoded."""
         self._context = context
+        self._backlogs = backlogs
         self._write = Write(now_us)
         self._changes: list[tuple[bytes, bytes, bytes, int, int, str]] = []
         self._generation_floor = 0
@@ -141,6 +145,7 @@ class WorkingSet:
         """Return the buffered changes as a write that succeeds only if no used row has changed. Call it once."""
         write = self._write
         write.changes = self._changes
+        write.checks_backlog = self.backlog is None
         for job_id, job in self._jobs.items():
             row = self._loaded_rows.get(job_id)
             if row is None:
@@ -184,6 +189,8 @@ class WorkingSet:
             self._set_links(job.fields, True)
         if job.fields.state not in FINISHED_STATES:
             self._write.releases.pop(job_id, None)
+        if self._backlogs is not None:
+            self._backlogs.record_change(self._jobs.get(job_id), job)
         self._jobs[job_id] = job
         self._written.add(job_id)
 

@@ -11,6 +11,9 @@ from telha_queue._postgres import JobWrites
 from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
 from telha_queue.job import JobRecord
 
+NEARLY_FULL, LOST_RACE, APPLIED, APPLIED_UNDER_LIMITS = range(-1, 3)
+"""The results of `write_v1`."""
+
 
 def new_version() -> int:
     """Return a random row version."""
@@ -39,6 +42,8 @@ class Write(JobWrites):
         self.data: dict[bytes, bytes | None] = {}
         self.changes: list[tuple[bytes, bytes, bytes, int, int, str]] | None = None
         """(scope, job id, kind, state, time, transition). None records the last event of each stored job."""
+        self.checks_backlog = True
+        """False if the caller has locked and checked the `waiting` limits. Requires `changes`."""
 
     def insert(self, job: JobRecord) -> None:
         self.now_us = max(self.now_us, job.created_at)  # the next engine continues from the latest stored time
@@ -68,5 +73,6 @@ class Write(JobWrites):
                 pack_rows(sorted(self.data.items()), BYTEA, BYTEA),
                 pack_rows(changes, BYTEA, BYTEA, BYTEA, BIGINT, BIGINT, BYTEA),
                 self.changes is None,
+                self.checks_backlog,
             ]
         return arguments

@@ -3,7 +3,9 @@
 CREATE TABLE {schema}.meta (
     is_only_row boolean PRIMARY KEY DEFAULT true CHECK (is_only_row),
     generation_floor bigint NOT NULL DEFAULT 0,
-    changes_kept bigint NOT NULL DEFAULT 0  -- 0 disables the change feed
+    changes_kept bigint NOT NULL DEFAULT 0,  -- 0 disables the change feed
+    limited_kinds bytea[],  -- the kind bounds of all limits with `running` or a rate; NULL if there are none
+    bounds_backlog boolean NOT NULL DEFAULT false  -- whether any limit has `waiting`
 );
 INSERT INTO {schema}.meta DEFAULT VALUES;
 
@@ -22,9 +24,12 @@ CREATE TABLE {schema}.job (
     state smallint NOT NULL,  -- JobState: 0 pending, 1 leased, 2 completed, 4 dead
     archived boolean NOT NULL,
     ready boolean NOT NULL,  -- pending, not blocked, and known to be due
+    requeued boolean NOT NULL,  -- pending, and leased before
+    grouped boolean NOT NULL,
     id bytea PRIMARY KEY,
     scope bytea NOT NULL,
     kind bytea NOT NULL,  -- empty if the record was found to be corrupt
+    job_group bytea NOT NULL,  -- empty unless grouped
     place bytea NOT NULL,  -- priority, created_at and id: the lease order
     stamp_worker bytea,
     record bytea NOT NULL
@@ -33,12 +38,17 @@ CREATE TABLE {schema}.job (
     vacuum_index_cleanup = on, vacuum_truncate = false
 );
 CREATE INDEX job_listed ON {schema}.job (archived, scope, state, place);
-CREATE INDEX job_ready_in_scope ON {schema}.job (scope, kind, place) WHERE ready;
+-- `grouped` lets a lease find the jobs without a group behind a saturated one, without another index entry for each.
+CREATE INDEX job_ready_in_scope ON {schema}.job (scope, kind, grouped, place) WHERE ready;
 -- The redundant condition keeps the planner from choosing this index for a lease in one scope.
 CREATE INDEX job_ready ON {schema}.job (kind, place) WHERE ready AND state = 0;
 CREATE INDEX job_delayed ON {schema}.job (not_before) WHERE NOT ready AND not_before IS NOT NULL;
 CREATE INDEX job_expiring ON {schema}.job (expires_at) WHERE expires_at IS NOT NULL;
-CREATE INDEX job_leased ON {schema}.job (moved_at) WHERE state = 1;
+-- `claim` is random, so new entries replace dead ones on every page, and counting a key does not depend on vacuum.
+CREATE INDEX job_leased ON {schema}.job ((scope || job_group), claim) WHERE state = 1;
+CREATE INDEX job_requeued ON {schema}.job ((scope || job_group), place) WHERE requeued;
+CREATE INDEX job_in_group ON {schema}.job ((scope || job_group), kind, (ready::integer), place)
+WHERE grouped AND state = 0;
 CREATE INDEX job_finished ON {schema}.job (archived, moved_at) WHERE state >= 2;
 
 -- Payloads and results that are too large for the record.

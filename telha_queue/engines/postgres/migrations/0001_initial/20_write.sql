@@ -1,11 +1,12 @@
 -- Stores rows that the client computed. write.py and ext/_postgres.pyx pack values of these types.
 --
--- Locks are taken in one order: the call, keys, jobs, then other rows. The client sorts all arrays but those of jobs.
+-- Locks are taken in one order: the call, backlogs, keys, jobs, then other rows.
+-- The client sorts all arrays but those of jobs.
 
 CREATE TYPE {schema}.job_v1 AS (
     id bytea, expected_version bigint, scope bytea, place bytea, state smallint, archived boolean, ready boolean,
     moved_at bigint, payload_bytes bigint, not_before bigint, expires_at bigint, deadline bigint, kind bytea,
-    transition bytea, record bytea
+    transition bytea, record bytea, job_group bytea, requeued boolean
 );
 CREATE TYPE {schema}.version_v1 AS (id bytea, version bigint);
 CREATE TYPE {schema}.count_v1 AS (scope bytea, kind bytea, state smallint, delta bigint);
@@ -66,7 +67,8 @@ BEGIN
     UPDATE {schema}.job j SET
         version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
         moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before, expires_at = w.expires_at,
-        deadline = w.deadline, record = w.record, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        deadline = w.deadline, record = w.record, requeued = w.requeued,
+        stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
     FROM (SELECT * FROM unnest(p_jobs) ORDER BY id) w
     -- Without a plain equality, the only possible join is one primary key lookup per job.
     WHERE j.id = ANY (ARRAY[w.id]) AND (j.version = w.expected_version) IS TRUE;
@@ -112,8 +114,9 @@ BEGIN
     END LOOP;
 END $$;
 
--- Applies everything and returns true, or applies nothing and returns false if a version or key has changed.
--- A call that has already been applied returns true. An empty array is passed as NULL.
+-- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies
+-- nothing, and returns 0 if a version or key has changed, or -1 if the new jobs may exceed a `waiting` limit.
+-- An empty array is passed as NULL.
 --
 -- The settings keep a plan that was made for an empty table efficient once the table has grown.
 CREATE FUNCTION {schema}.write_v1(
@@ -132,11 +135,13 @@ CREATE FUNCTION {schema}.write_v1(
     p_releases {schema}.release_v1[] = NULL,
     p_data {schema}.data_v1[] = NULL,
     p_changes {schema}.change_v1[] = NULL,
-    p_derives_changes boolean = true
-) RETURNS boolean LANGUAGE plpgsql
+    p_derives_changes boolean = true,
+    p_checks_backlog boolean = true
+) RETURNS integer LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
     v_is_current boolean := true;
+    v_meta {schema}.meta;
     w {schema}.job_v1;
 BEGIN
     IF p_call IS NOT NULL THEN
@@ -145,12 +150,26 @@ BEGIN
         IF NOT FOUND THEN
             -- A commit can be visible before a synchronous standby has it. Writing makes this call wait for that.
             UPDATE {schema}.receipt SET leased = NULL WHERE call = p_call;
-            RETURN true;
+            RETURN (SELECT 1 + num_nonnulls(limited_kinds) FROM {schema}.meta);
         END IF;
     END IF;
     -- A past time is accepted: a call that is sent again has one, and it cannot expire a lease early.
     IF p_checks_clock AND p_now > {schema}.clock_v1() + 5000000 THEN
         RAISE 'the time of the call is more than 5 seconds ahead of the database clock' USING ERRCODE = 'TQ001';
+    END IF;
+
+    -- Enabling the feed or a limit locks `job` to wait for running writes, so lock it before reading the settings.
+    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
+    SELECT * INTO v_meta FROM {schema}.meta;
+    IF v_meta.bounds_backlog AND p_checks_backlog AND p_inserted IS NOT NULL THEN
+        PERFORM FROM {schema}.lock_backlogs_v1(ARRAY(
+            SELECT (scope, kind, job_group)::{schema}.lane_v1 FROM unnest(p_inserted)
+            UNION ALL SELECT (scope, kind, job_group)::{schema}.lane_v1 FROM unnest(p_updated) WHERE state = 0
+        )) WHERE NOT fits;
+        IF FOUND THEN
+            DELETE FROM {schema}.receipt WHERE call = p_call;
+            RETURN -1;
+        END IF;
     END IF;
 
     IF p_keys IS NOT NULL THEN
@@ -163,7 +182,7 @@ BEGIN
         UPDATE {schema}.job SET
             version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
             moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before,
-            expires_at = w.expires_at, deadline = w.deadline, record = w.record,
+            expires_at = w.expires_at, deadline = w.deadline, record = w.record, requeued = w.requeued,
             stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
         WHERE id = w.id AND version = w.expected_version;
         v_is_current := FOUND;
@@ -172,16 +191,16 @@ BEGIN
     END IF;
     IF NOT v_is_current THEN
         DELETE FROM {schema}.receipt WHERE call = p_call;
-        RETURN false;
+        RETURN 0;
     END IF;
 
     IF p_inserted IS NOT NULL THEN
         INSERT INTO {schema}.job (
             version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            not_before, expires_at, deadline
+            not_before, expires_at, deadline, requeued, job_group, grouped
         )
         SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
-            not_before, expires_at, deadline
+            not_before, expires_at, deadline, requeued, job_group, job_group <> ''
         FROM unnest(p_inserted);
     END IF;
     IF p_deleted IS NOT NULL THEN
@@ -195,14 +214,22 @@ BEGIN
         INSERT INTO {schema}.count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
     END IF;
 
-    -- Read after writing to `job`, because enabling the feed locks that table to wait for running writes.
-    PERFORM FROM {schema}.meta WHERE changes_kept > 0;
-    IF FOUND THEN
+    -- The snapshot of an application's transaction may be older than a limit, so assume that every kind has one.
+    IF p_call IS NULL AND current_setting('transaction_isolation') <> 'read committed' THEN
+        v_meta.limited_kinds := ARRAY[''::bytea];
+    END IF;
+    IF v_meta.limited_kinds IS NOT NULL THEN
+        INSERT INTO {schema}.lane_update
+        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
+        FROM unnest(p_updated || p_inserted)
+        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+    END IF;
+    IF v_meta.changes_kept > 0 THEN
         INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
         SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
         UNION ALL
         SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(p_updated || p_inserted)
         WHERE p_derives_changes AND transition <> 'extended';
     END IF;
-    RETURN true;
+    RETURN 1 + num_nonnulls(v_meta.limited_kinds);
 END $$;

@@ -46,9 +46,9 @@ BEGIN
         );
     END IF;
     RETURN ARRAY(
-        SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+        SELECT head.place FROM unnest(p_kinds) k (kind), (VALUES (false), (true)) g (grouped), LATERAL (
             SELECT j.place FROM {schema}.job j
-            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.place > p_after
+            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
                 AND coalesce(j.expires_at > p_now, true)
             ORDER BY j.place LIMIT p_n
         ) head
@@ -165,7 +165,9 @@ CREATE FUNCTION {schema}.claim_v1(
     p_worker bytea,
     p_ttl bigint,
     p_after bytea,  -- see scan_bounds.py; empty for no bound
-    p_due_after bigint
+    p_due_after bigint,
+    p_filter bytea,  -- identifies the kind filter if scopes take turns, and is NULL otherwise
+    p_continues boolean  -- the batch already has jobs, so even the first one must fit in p_max_bytes
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
@@ -180,6 +182,8 @@ DECLARE
     v_count bigint;
     v_floor bigint;
     v_changes_kept bigint;
+    v_limited_kinds bytea[];
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
 BEGIN
     IF p_n = 0 THEN
         RETURN;
@@ -192,13 +196,13 @@ BEGIN
     END IF;
     -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
     LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
-    SELECT generation_floor, changes_kept, EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
+    SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
         (
             SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
             ORDER BY not_before LIMIT 1
         ),
         EXISTS (SELECT FROM {schema}.pause)
-    INTO v_floor, v_changes_kept, v_is_repeat, v_has_due, v_has_pauses FROM {schema}.meta;
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses FROM {schema}.meta;
 
     IF v_is_repeat THEN
         -- The update makes this call wait for a synchronous standby, as in write_v1.
@@ -208,16 +212,43 @@ BEGIN
         FROM {schema}.job WHERE state = 1 AND claim = p_version;
         RETURN;
     END IF;
-    IF v_has_due THEN
+    IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
+        v_is_scheduled := EXISTS (
+            SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            UNION ALL
+            SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
+            WHERE position(prefix IN bound) = 1 AND width_bucket(bound, v_limited_kinds) % 2 = 1
+        );
+    END IF;
+    -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
+    IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
+        PERFORM {schema}.lock_scheduler_v1();
+        IF p_checks_clock THEN  -- the wait must not count as part of a rate window
+            p_now := greatest(p_now, {schema}.clock_v1());
+        END IF;
+        v_has_due := (
+            SELECT true FROM {schema}.job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+        );
+        p_due_after := 0;
+    END IF;
+    WHILE v_has_due LOOP
         -- The record does not change, so neither does the version.
         WITH due AS (
             UPDATE {schema}.job SET ready = true WHERE id = ANY (ARRAY(
                 SELECT id FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
                 ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
             ))
-            RETURNING place
+            RETURNING scope, kind, job_group, place
+        ), noted AS (
+            INSERT INTO {schema}.lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
         )
-        SELECT least(p_after, (SELECT substr(place, 1, 9) FROM due ORDER BY place LIMIT 1)) INTO p_after;
+        SELECT least(p_after, (SELECT substr(place, 1, 9) FROM due ORDER BY place LIMIT 1)), count(*)
+        INTO p_after, v_count FROM due;
+        -- Under limits, all of these jobs may be blocked. The bound keeps the call within its timeout.
+        v_has_due := v_is_scheduled AND v_count = 10000 AND clock_timestamp() < statement_timestamp() + '2s';
+    END LOOP;
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL THEN
+        PERFORM {schema}.update_lanes_v1(p_now);  -- before listing the kinds, so that they include those of all lanes
     END IF;
 
     FOREACH v_prefix IN ARRAY p_prefixes LOOP
@@ -228,11 +259,24 @@ BEGIN
         v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
     END IF;
 
+    IF v_is_scheduled THEN
+        RETURN QUERY SELECT * FROM {schema}.schedule_v1(
+            p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
+            v_has_pauses
+        );
+        RETURN;
+    END IF;
+
     -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
     IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
         v_rows := ARRAY(
             SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
-            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND place > p_after
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > p_after
+                AND NOT EXISTS (  -- jobs with groups must be merged in
+                    SELECT FROM {schema}.job
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > p_after
+                    ORDER BY place DESC OFFSET 0
+                )
                 AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
             ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
         );
@@ -258,7 +302,7 @@ BEGIN
             CONTINUE WHEN {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, v_prefix)) <@ p_kinds;
             RETURN QUERY SELECT * FROM {schema}.claim_v1(
                 p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
-                p_worker, p_ttl, p_after, p_due_after
+                p_worker, p_ttl, p_after, p_due_after, p_filter, p_continues
             );
             RETURN;
         END LOOP;
@@ -280,8 +324,8 @@ BEGIN
         WHERE ctid = ANY (v_rows) ORDER BY place;
     END IF;
     RETURN QUERY UPDATE {schema}.job SET
-        version = p_version, claim = p_version, state = 1, ready = false, not_before = NULL, expires_at = NULL,
-        moved_at = greatest(p_now, moved_at),
+        version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+        expires_at = NULL, moved_at = greatest(p_now, moved_at),
         deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
         stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
     WHERE ctid = ANY (v_rows)

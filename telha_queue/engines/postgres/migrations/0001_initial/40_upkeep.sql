@@ -38,10 +38,34 @@ BEGIN
     v_state := CASE WHEN v_job.stamp_worker IS NULL THEN v_job.state ELSE 0 END;
     UPDATE {schema}.job SET
         version = ~version, kind = '', state = v_state, ready = false, not_before = NULL, expires_at = NULL,
-        deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        requeued = false, deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
     WHERE id = p_id;
     IF NOT v_job.archived THEN
+        INSERT INTO {schema}.lane_update VALUES (v_job.scope, v_job.kind, v_job.job_group);
         INSERT INTO {schema}.count_delta
         VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
     END IF;
+END $$;
+
+-- Applies lane updates, and deletes old starts and the turns of filters that have been unused for a week.
+CREATE FUNCTION {schema}.tidy_scheduler_v1(p_now bigint) RETURNS void LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    v_unused_before bigint := p_now - 604800000000;
+    l {schema}.job_limit;
+BEGIN
+    IF NOT EXISTS (SELECT FROM {schema}.lane_update) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
+        AND NOT EXISTS (SELECT FROM {schema}.turn WHERE at < v_unused_before)
+    THEN
+        RETURN;
+    END IF;
+    PERFORM {schema}.lock_scheduler_v1();
+    DELETE FROM {schema}.turn WHERE at < v_unused_before;
+    DELETE FROM {schema}.lane_update
+    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0;
+    PERFORM {schema}.update_lanes_v1(0);
+    FOR l IN SELECT * FROM {schema}.job_limit WHERE rate_us IS NOT NULL LOOP
+        -- The extra 10 seconds are for callers whose time is behind this one's.
+        DELETE FROM {schema}.limit_start WHERE name = l.name AND at <= greatest(p_now - l.rate_us, 0) - 10000000;
+    END LOOP;
 END $$;

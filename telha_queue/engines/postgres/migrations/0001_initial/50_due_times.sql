@@ -58,16 +58,17 @@ DECLARE
     v_scope bytea := coalesce(p_scope, '');
     v_kind bytea := '';
     v_place bytea := '';
+    v_grouped boolean := false;
     v_due bigint;
     oldest bigint;
 BEGIN
     -- Among jobs without a due time, only the first of each kind and priority can be the oldest.
     LOOP
         IF by_scope THEN
-            SELECT scope, kind, place INTO v_scope, v_kind, v_place FROM {schema}.job
-            WHERE ready AND (scope, kind, place) > (v_scope, v_kind, v_place)
+            SELECT scope, kind, grouped, place INTO v_scope, v_kind, v_grouped, v_place FROM {schema}.job
+            WHERE ready AND (scope, kind, grouped, place) > (v_scope, v_kind, v_grouped, v_place)
                 AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
-            ORDER BY scope, kind, place LIMIT 1;
+            ORDER BY scope, kind, grouped, place LIMIT 1;
         ELSE
             SELECT kind, place INTO v_kind, v_place FROM {schema}.job
             WHERE ready AND state = 0 AND (kind, place) > (v_kind, v_place)

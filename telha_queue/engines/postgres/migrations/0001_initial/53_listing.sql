@@ -1,7 +1,7 @@
 -- A page of jobs after the position (v_scope, v_state, v_place). It seeks to each scope and state in turn, so that a
 -- list of dead jobs reads no completed ones. `p_kinds` comes from `kind_bounds` in filters.py.
 CREATE FUNCTION {schema}.list_jobs_v1(
-    p_archived boolean, p_scope bytea, p_states smallint[], p_kinds bytea[],
+    p_archived boolean, p_scope bytea, p_states smallint[], p_kinds bytea[], p_group bytea,
     v_scope bytea, v_state smallint, v_place bytea, v_wanted bigint
 ) RETURNS SETOF {schema}.job
 LANGUAGE plpgsql STABLE SET enable_sort = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
@@ -19,7 +19,7 @@ BEGIN
         IF v_state = ANY(p_states) THEN
             RETURN QUERY SELECT * FROM {schema}.job
             WHERE archived = p_archived AND scope = v_scope AND state = v_state AND place >= v_place
-                AND width_bucket(kind, p_kinds) % 2 = 1
+                AND width_bucket(kind, p_kinds) % 2 = 1 AND job_group = coalesce(p_group, job_group)
             ORDER BY place LIMIT v_wanted;
             GET DIAGNOSTICS v_found = ROW_COUNT;
             v_wanted := v_wanted - v_found;

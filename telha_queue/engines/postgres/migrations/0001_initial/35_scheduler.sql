@@ -1,0 +1,369 @@
+-- Leasing under limits and fairness. These functions require the scheduler lock and the settings of claim_v1.
+
+CREATE TABLE {schema}.weight (scope bytea PRIMARY KEY, weight integer NOT NULL);
+
+-- The scope that each kind filter served last, and how many leases it has had in that turn.
+CREATE TABLE {schema}.turn (filter bytea PRIMARY KEY, scope bytea NOT NULL, used integer NOT NULL, at bigint NOT NULL)
+WITH (fillfactor = 50);
+
+CREATE TYPE {schema}.search_v1 AS (
+    now bigint,
+    limits {schema}.job_limit[],  -- those with `running` or a rate
+    has_pauses boolean,
+    skipped_places bytea[],  -- of jobs that are locked, or that changed during the search
+    skipped_keys bytea[]  -- the ordered keys of those jobs, each after the hash of its limit's name
+);
+
+CREATE FUNCTION {schema}.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint)
+RETURNS boolean LANGUAGE sql IMMUTABLE
+RETURN (p_not_before > p_now OR p_expires_at <= greatest(p_now, p_moved_at)) IS NOT TRUE;
+
+CREATE FUNCTION {schema}.is_paused_v1(p_scope bytea, p_kind bytea) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM {schema}.pause WHERE scope IN ('', p_scope) AND kind IN ('', p_kind));
+END $$;
+
+-- Whether a ready job may be leased.
+CREATE FUNCTION {schema}.is_eligible_v1(s {schema}.search_v1, j {schema}.job) RETURNS boolean
+LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN {schema}.is_due_v1(j.not_before, j.expires_at, j.moved_at, s.now)
+        AND j.place <> ALL (s.skipped_places) AND NOT {schema}.is_paused_v1(j.scope, j.kind)
+        AND NOT EXISTS (
+            SELECT FROM unnest(s.limits) l,
+                {schema}.key_usage_v1(l, {schema}.limit_key_v1(l.per, j.scope, j.kind, j.job_group), s.now) u
+            WHERE {schema}.limit_matches_v1(l, j.scope, j.kind, j.grouped)
+                AND (u.running >= l.running OR u.full_until IS NOT NULL OR u.holder <> j.place)
+        );
+END $$;
+
+-- Checks the limits that treat all jobs alike in a kind (level 0), in a scope and kind (1), or in a lane (2). Unless
+-- `is_open`, the only job there that may be leased is the one at `only_place`, if any. `closed_until` is set if
+-- none may be leased before that time or the next write to the key.
+CREATE FUNCTION {schema}.check_limits_v1(
+    s {schema}.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea,
+    OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint
+) LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    l {schema}.job_limit;
+    u {schema}.usage_v1;
+    v_key bytea;
+    v_holder {schema}.job;
+BEGIN
+    is_open := false;
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN p_level <> CASE l.per WHEN 'group' THEN 2 WHEN 'scope' THEN 1 ELSE num_nonnulls(l.scope) END
+            OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        v_key := {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group);
+        u := {schema}.key_usage_v1(l, v_key, s.now);
+        closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
+        IF closed_until IS NOT NULL OR (l.ordered AND sha256(l.name) || v_key = ANY (s.skipped_keys)) THEN
+            RETURN;
+        ELSIF u.holder IS NOT NULL THEN
+            SELECT * INTO v_holder FROM {schema}.job WHERE id = substr(u.holder, 10);
+            IF NOT v_holder.ready OR v_holder.kind <> p_kind OR v_holder.scope <> p_scope THEN
+                closed_until := v_never;
+            ELSIF {schema}.is_eligible_v1(s, v_holder) THEN
+                only_place := u.holder;
+            END IF;
+            RETURN;
+        END IF;
+    END LOOP;
+    is_open := true;
+END $$;
+
+-- The ready jobs of a lane, in order from a place. The planner inlines this function.
+CREATE FUNCTION {schema}.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint)
+RETURNS TABLE (place bytea, is_due boolean) LANGUAGE sql STABLE AS $$
+    (
+        SELECT place, {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) FROM {schema}.job
+        WHERE p_group = '' AND ready AND scope = p_scope AND kind = p_kind AND NOT grouped AND place >= p_from
+        ORDER BY place
+    ) UNION ALL (
+        SELECT place, {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) FROM {schema}.job
+        WHERE p_group <> '' AND grouped AND state = 0 AND scope || job_group = p_scope || p_group AND kind = p_kind
+            AND ready::integer = 1 AND place >= p_from  -- a plain `ready` would also allow the index job_ready
+        ORDER BY place
+    )
+$$;
+
+-- Returns the place of the first job under an open scope_head that the limits of levels 1 and 2 allow.
+CREATE FUNCTION {schema}.search_lanes_v1(s {schema}.search_v1, p_row tid, p_head {schema}.scope_head) RETURNS bytea
+LANGUAGE plpgsql AS $$
+DECLARE
+    v_check record := {schema}.check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
+    v_after bytea := substr(p_head.place, 1, 24);
+    v_lane record;
+    v_job record;
+    v_first_open bytea;
+    v_best bytea;
+BEGIN
+    IF v_check.closed_until IS NOT NULL THEN
+        UPDATE {schema}.scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+    END IF;
+    IF NOT v_check.is_open OR (s.has_pauses AND {schema}.is_paused_v1(p_head.scope, p_head.kind)) THEN
+        RETURN v_check.only_place;
+    END IF;
+    LOOP
+        SELECT ctid, job_group, place INTO v_lane FROM {schema}.lane
+        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        ORDER BY place LIMIT 1;
+        EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
+        v_after := v_lane.place;
+        SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
+            CONTINUE;
+        ELSIF v_job.place > v_after THEN
+            UPDATE {schema}.lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            CONTINUE;
+        END IF;
+        v_check := {schema}.check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
+        IF v_check.closed_until IS NOT NULL THEN
+            UPDATE {schema}.lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            CONTINUE;
+        END IF;
+        v_first_open := coalesce(v_first_open, v_after);
+        IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
+            SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
+        END IF;
+        v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
+        EXIT WHEN v_best <= v_after;
+    END LOOP;
+    IF v_first_open IS NULL THEN
+        DELETE FROM {schema}.scope_head WHERE ctid = p_row;
+    ELSIF v_first_open > p_head.place THEN
+        UPDATE {schema}.scope_head SET place = v_first_open WHERE ctid = p_row;
+    END IF;
+    RETURN v_best;
+END $$;
+
+-- Returns the place of the first job that may be leased, among kinds with and without limits.
+CREATE FUNCTION {schema}.first_eligible_v1(s {schema}.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[])
+RETURNS bytea LANGUAGE plpgsql AS $$
+DECLARE
+    v_best bytea;
+    v_kind bytea;
+    v_after bytea := '';
+    v_check record;
+    v_head record;
+BEGIN
+    IF s.has_pauses THEN
+        p_free := {schema}.unpaused_v1(p_scope, p_free);
+    END IF;
+    WHILE cardinality(p_free) > 0 LOOP
+        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
+            THEN {schema}.unpaused_candidates_v1(p_free, v_after, 1, s.now)
+            ELSE {schema}.candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
+        v_after := v_best;
+    END LOOP;
+    FOREACH v_kind IN ARRAY p_limited LOOP
+        v_check := {schema}.check_limits_v1(s, 0, p_scope, v_kind, '');
+        v_best := least(v_best, v_check.only_place);
+        CONTINUE WHEN NOT v_check.is_open;
+        v_after := '';
+        LOOP
+            IF p_scope IS NULL THEN
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
+                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+            ELSE
+                SELECT ctid, h, place, closed_until INTO v_head FROM {schema}.scope_head h
+                WHERE scope = p_scope AND kind = v_kind;
+            END IF;
+            EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            v_after := v_head.place;
+            v_best := least(v_best, {schema}.search_lanes_v1(s, v_head.ctid, v_head.h));
+            EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
+        END LOOP;
+    END LOOP;
+    RETURN v_best;
+END $$;
+
+-- Returns the first scope from p_from on that has a ready job of these kinds, at one index probe per scope and kind.
+CREATE FUNCTION {schema}.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
+LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    v_sample CONSTANT integer := 1000;
+    v_kind bytea := '';
+    v_misses integer := 0;
+    v_few record;
+BEGIN
+    LOOP
+        SELECT scope, kind INTO p_from, v_kind FROM {schema}.job
+        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
+            RETURN p_from;
+        END IF;
+        v_misses := v_misses + 1;
+        IF v_misses = 32 THEN  -- the kinds are rare, so reading all their jobs may be quicker
+            SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
+                SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
+                    SELECT scope FROM {schema}.job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                ) j LIMIT v_sample
+            ) sample;
+            IF v_few.jobs < v_sample THEN
+                RETURN v_few.first[1];
+            END IF;
+        END IF;
+    END LOOP;
+END $$;
+
+-- Like first_eligible_v1, in the first scope from p_from on that has such a job.
+CREATE FUNCTION {schema}.first_in_turn_v1(s {schema}.search_v1, p_from bytea, p_limited bytea[], p_free bytea[])
+RETURNS bytea LANGUAGE plpgsql AS $$
+DECLARE
+    v_scope bytea;
+    v_place bytea;
+    v_kind bytea;
+    v_check record;
+BEGIN
+    LOOP
+        v_scope := NULL;
+        FOREACH v_kind IN ARRAY p_limited LOOP
+            v_check := {schema}.check_limits_v1(s, 0, NULL, v_kind, '');
+            IF v_check.is_open THEN
+                v_scope := least(v_scope, (
+                    SELECT scope FROM {schema}.scope_head
+                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                ));
+            ELSIF v_check.only_place IS NOT NULL THEN
+                v_scope := least(v_scope, (
+                    SELECT CASE WHEN scope >= p_from THEN scope END FROM {schema}.job
+                    WHERE id = substr(v_check.only_place, 10)
+                ));
+            END IF;
+        END LOOP;
+        IF cardinality(p_free) > 0 THEN
+            v_scope := least(v_scope, {schema}.next_ready_scope_v1(p_from, v_scope, p_free));
+        END IF;
+        EXIT WHEN v_scope IS NULL;
+        v_place := {schema}.first_eligible_v1(s, v_scope, p_limited, p_free);
+        EXIT WHEN v_place IS NOT NULL;
+        p_from := v_scope || decode('00', 'hex');
+    END LOOP;
+    RETURN v_place;
+END $$;
+
+-- Whether an earlier job with the same ordered key has arrived since the lanes were updated.
+CREATE FUNCTION {schema}.would_overtake_v1(
+    s {schema}.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea
+) RETURNS boolean LANGUAGE plpgsql STABLE AS $$
+DECLARE
+    l {schema}.job_limit;
+BEGIN
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT {schema}.limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        PERFORM FROM {schema}.lane_update
+        WHERE place < p_place AND {schema}.limit_matches_v1(l, scope, kind, job_group <> '')
+            AND {schema}.limit_key_v1(l.per, scope, kind, job_group)
+                = {schema}.limit_key_v1(l.per, p_scope, p_kind, p_group)
+        ORDER BY scope LIMIT 1;
+        IF FOUND THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    RETURN false;
+END $$;
+
+-- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v1.
+CREATE FUNCTION {schema}.schedule_v1(
+    p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint,
+    p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean
+) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
+DECLARE
+    s {schema}.search_v1 := (p_now, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
+    l {schema}.job_limit;
+    v_meta {schema}.meta;
+    v_limited bytea[] := '{}';
+    v_free bytea[] := '{}';
+    v_kind bytea;
+    v_turn {schema}.turn;
+    v_stays boolean;
+    v_place bytea;
+    v_job record;
+    v_claimed {schema}.claimed_v1;
+    v_leased {schema}.lane_v1[] := '{}';
+BEGIN
+    SELECT * INTO v_meta FROM {schema}.meta;
+    s.limits := ARRAY(SELECT spec FROM {schema}.job_limit spec WHERE coalesce(running, rate_count) IS NOT NULL);
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        IF width_bucket(v_kind, v_meta.limited_kinds) % 2 = 1 THEN
+            v_limited := v_limited || v_kind;
+        ELSE
+            v_free := v_free || v_kind;
+        END IF;
+    END LOOP;
+    IF p_filter IS NOT NULL THEN
+        SELECT * INTO v_turn FROM {schema}.turn WHERE filter = p_filter;
+    END IF;
+
+    WHILE cardinality(v_leased) < least(p_n, 128) LOOP  -- SCHEDULED_JOBS in leasing.py
+        IF p_filter IS NULL THEN
+            v_place := {schema}.first_eligible_v1(s, p_scope, v_limited, v_free);
+        ELSE
+            v_stays := EXISTS (SELECT FROM {schema}.weight WHERE scope = v_turn.scope AND weight > v_turn.used);
+            v_place := coalesce(
+                {schema}.first_in_turn_v1(
+                    s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
+                    v_limited, v_free
+                ),
+                {schema}.first_in_turn_v1(s, '', v_limited, v_free)
+            );
+        END IF;
+        EXIT WHEN v_place IS NULL;
+        SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
+        FROM {schema}.job WHERE id = substr(v_place, 10)
+            AND CASE WHEN ready AND place = v_place THEN {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) END
+        FOR NO KEY UPDATE SKIP LOCKED;
+        IF NOT FOUND OR {schema}.would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place) THEN
+            s.skipped_places := s.skipped_places || v_place;
+            s.skipped_keys := s.skipped_keys || ARRAY(
+                SELECT sha256(spec.name) || {schema}.limit_key_v1(spec.per, j.scope, j.kind, j.job_group)
+                FROM {schema}.job j, unnest(s.limits) spec
+                WHERE j.id = substr(v_place, 10) AND spec.ordered
+                    AND {schema}.limit_matches_v1(spec, j.scope, j.kind, j.grouped)
+            );
+            CONTINUE;
+        END IF;
+        p_max_bytes := p_max_bytes - v_job.payload_bytes;
+        EXIT WHEN p_max_bytes < 0 AND (p_continues OR cardinality(v_leased) > 0);
+
+        UPDATE {schema}.job SET
+            version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+            expires_at = NULL, moved_at = v_job.at, deadline = {schema}.add_time_v1(v_job.at, p_ttl),
+            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_meta.generation_floor
+        WHERE ctid = v_job.ctid
+        RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        INTO v_claimed;
+        RETURN NEXT v_claimed;
+        v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::{schema}.lane_v1;
+        v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
+        v_turn.scope := v_job.scope;
+        FOREACH l IN ARRAY s.limits LOOP
+            IF l.rate_count IS NOT NULL AND {schema}.limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
+                PERFORM {schema}.record_start_v1(
+                    l.name, {schema}.limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
+                );
+            END IF;
+        END LOOP;
+        IF v_meta.changes_kept > 0 THEN
+            INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+            VALUES (v_job.scope, v_claimed.id, v_job.kind, 1, v_job.at, 'leased');
+        END IF;
+    END LOOP;
+
+    IF cardinality(v_leased) > 0 THEN
+        INSERT INTO {schema}.receipt VALUES (p_call, cardinality(v_leased));
+        INSERT INTO {schema}.count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM unnest(v_leased) GROUP BY scope, kind;
+        IF p_filter IS NOT NULL THEN
+            INSERT INTO {schema}.turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now)
+            ON CONFLICT (filter) DO UPDATE SET scope = excluded.scope, used = excluded.used, at = excluded.at;
+        END IF;
+    END IF;
+END $$;

@@ -1,0 +1,134 @@
+"""Counts and lists the jobs that could be leased now, in a snapshot and without locks.
+
+SQL handles the jobs that no limit applies to. For the others, this module replays a lease over the first jobs of each
+lane, so it does not read the backlog of a saturated key.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from telha_queue.engines.interface import Kinds, LimitSpec
+from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.limit_rows import read_key
+from telha_queue.engines.postgres.limits import Limits
+from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
+from telha_queue.engines.rules.limits import LimitKey, limit_key
+
+# $1 to $3 are the scope, the kind bounds and the time.
+_UNLIMITED_COUNTS = """
+    SELECT kind, (SELECT count(*) FROM {schema}.marked_jobs_v1(scope, kind, grouped, $3))
+    FROM {schema}.pending_kinds_v1($1, $2) WHERE most IS NULL
+    UNION ALL SELECT kind, count(*) FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE NOT is_limited GROUP BY kind"""
+_UNLIMITED_PAGE = """
+    SELECT scope, place FROM {schema}.pending_kinds_v1($1, $2), LATERAL (
+        SELECT place FROM {schema}.marked_jobs_v1(scope, kind, grouped, $3)
+        WHERE place > CASE WHEN scope = $5 THEN $6::bytea ELSE '' END AND job_group = coalesce($4, job_group) LIMIT $7
+    ) page WHERE most IS NULL AND scope >= $5 AND (grouped OR $4 IS NULL)
+    UNION ALL SELECT scope, place FROM {schema}.unmarked_jobs_v1($1, $2, $3)
+    WHERE NOT is_limited AND (scope, place) > ($5, $6) AND job_group = coalesce($4, job_group)
+    ORDER BY scope, place LIMIT $7"""
+_CANDIDATES = """
+    SELECT head.place, scope, kind, job_group FROM (
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] AS first FROM (
+            SELECT scope, kind, job_group, place FROM {schema}.lane
+            UNION ALL SELECT * FROM {schema}.lane_update WHERE place IS NOT NULL
+        ) known
+        WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1 GROUP BY scope, kind, job_group
+    ) lanes, LATERAL (
+        SELECT place FROM {schema}.lane_jobs_v1(scope, kind, job_group, first, $3) WHERE is_due LIMIT (
+            SELECT coalesce(min(least(running, rate_count)), 0) FROM {schema}.job_limit l
+            WHERE {schema}.limit_matches_v1(l, lanes.scope, kind, job_group <> '')
+        )
+    ) head WHERE NOT {schema}.is_paused_v1(scope, kind)
+    UNION SELECT place, scope, kind, job_group FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
+    UNION SELECT place, scope, kind, job_group FROM {schema}.job WHERE id = ANY ($4::bytea[]) AND CASE WHEN ready THEN
+        scope = coalesce($1, scope) AND width_bucket(kind, $2) % 2 = 1 AND NOT {schema}.is_paused_v1(scope, kind)
+        AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3)
+    END
+    ORDER BY 1"""
+"""$4 has the ids of the jobs that hold back ordered keys, which may be anywhere in their lanes."""
+_USED_KEYS = """
+    SELECT key, least(l.running - u.running, rate_count - starts), holder FROM {schema}.job_limit l, LATERAL (
+        SELECT {schema}.limit_key_v1(per, scope, kind, job_group) FROM (
+            SELECT * FROM {schema}.job WHERE state = 1 UNION ALL SELECT * FROM {schema}.job WHERE requeued AND ordered
+        ) started WHERE {schema}.limit_matches_v1(l, scope, kind, grouped)
+        UNION SELECT key FROM {schema}.limit_start WHERE name = $1
+    ) used (key), {schema}.key_usage_v1(l, key, $2) u WHERE name = $1"""
+_ROWS = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = ANY ($1::bytea[]) ORDER BY 1, 3"
+
+
+class _Job(NamedTuple):
+    place: bytes
+    scope: bytes
+    kind: str
+    group: str | None
+
+
+class _Capacity:
+    """How many more jobs each key of a limit may start."""
+
+    def __init__(self, limit: LimitSpec, used_keys: list[tuple[Any, ...]]) -> None:
+        self.limit = limit
+        self.holders = {read_key(limit.by, key): place for key, _, place in used_keys if place is not None}
+        self._room: dict[LimitKey, int] = {read_key(limit.by, key): room for key, room, _ in used_keys}
+        self._most = min(filter(None, (limit.running, limit.rate_count)))
+
+    def allows(self, key: LimitKey, place: bytes) -> bool:
+        return self._room.get(key, self._most) > 0 and self.holders.get(key) in (None, place)
+
+    def take(self, key: LimitKey) -> None:
+        self._room[key] = self._room.get(key, self._most) - 1
+
+
+class ReadyJobs(Limits):
+    """Implements `Engine.ready_counts` and the ready filter of `Engine.list`."""
+
+    def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
+        def read() -> dict[str, int]:
+            counts = Counter(job.kind for job in self._allowed_jobs(scope, kinds, now_us))
+            for kind, count in self.database.read(_UNLIMITED_COUNTS, (scope, kind_bounds(kinds), now_us)):
+                counts[kind.decode(errors="replace")] += count
+            return {kind: count for kind, count in sorted(counts.items()) if count}
+
+        return self._read_usage(read)
+
+    def _ready_page(
+        self, scope: bytes | None, kinds: Kinds, group: str | None, now_us: int, after: tuple[bytes, bytes], size: int
+    ) -> list[tuple[Any, ...]]:
+        """Return the scope, state, place and `ROW_COLUMNS` of the ready jobs after a scope and place."""
+        parameters = scope, kind_bounds(kinds), now_us, group and group.encode(), *after, size
+
+        def read() -> list[tuple[Any, ...]]:
+            positions = self.database.read(_UNLIMITED_PAGE, parameters)
+            for job in self._allowed_jobs(scope, kinds, now_us):
+                if group in (None, job.group) and (job.scope, job.place) > after:
+                    positions.append((job.scope, job.place))
+            return self.database.read(_ROWS, ([_id_at(place) for _, place in sorted(positions)[:size]],))
+
+        return self._read_usage(read)
+
+    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[_Job]:
+        """Yield the ready jobs that a limit applies to."""
+        capacities = [
+            _Capacity(limit, self.database.read(_USED_KEYS, (limit.name.encode(), now_us)))
+            for limit in self.limits()
+            if limit.running or limit.rate_count
+        ]
+        if not capacities:
+            return
+        holders = [_id_at(place) for capacity in capacities for place in capacity.holders.values()]
+        rows = self.database.read(_CANDIDATES, (scope, kind_bounds(kinds), now_us, holders))
+        for place, job_scope, kind, group in rows:
+            job = _Job(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
+            keys = [(each, key) for each in capacities if (key := limit_key(each.limit, *job[1:])) is not None]
+            if all(capacity.allows(key, place) for capacity, key in keys):
+                for capacity, key in keys:
+                    capacity.take(key)
+                yield job
+
+
+def _id_at(place: bytes) -> bytes:
+    return place[ID_AT - PLACE_AT :]
