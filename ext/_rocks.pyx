@@ -26,7 +26,7 @@ from ops.ready cimport count_ready
 from ops.reaper cimport ReapCounts, reap
 from ops.release_dependents cimport release_dependents, resume_pending_releases
 from ops.restore cimport RestoreCounts, checkpoint_store, fence_leases, write_checkpoint_mark
-from ops.scopes cimport delete_scope_name, find_scopes, list_meta_rows, put_scope_name
+from ops.scopes cimport delete_meta_row, find_scopes, list_meta_rows, put_scope_name
 from ops.stats cimport count_jobs, count_kinds, oldest_ready
 from ops.transact cimport (
     DataWrite, JobGroup, Transaction, enqueue_constrained, get_data, retry_jobs, transact, update_if_unchanged,
@@ -696,7 +696,10 @@ cdef class Store:
             raise error_of(&status, job_id, 0)
         return PyBytes_FromStringAndSize(value.data(), value.size())
 
-    def list(self, bytes scope, state, tuple kinds, size_t limit, bytes after, bint archived=False):
+    def list(
+        self, bytes scope, state, tuple kinds, size_t limit, bytes after, bint archived=False, str group=None,
+        ready_at_us=None
+    ):
         cdef List[Outcome] out
         cdef PageRequest page
         cdef KindFilter c_kinds
@@ -708,6 +711,8 @@ cdef class Store:
         page.after = bytes_or_null(after, KEY_BYTES)
         page.limit = limit
         page.is_archived = archived
+        page.group = nil() if group is None else borrow_utf8(group)
+        page.ready_at_us = -1 if ready_at_us is None else ready_at_us
         with nogil:
             status = list_jobs(self._c, &page, &out)
         raise_for(&status)
@@ -930,13 +935,13 @@ cdef class Store:
             for i in range(rows.size())
         ]
 
-    def delete_scope_name(self, bytes key not None, bytes expected not None):
-        """Delete an invalid scope name row if its value is still `expected`."""
+    def delete_meta_row(self, bytes key not None, bytes expected not None):
+        """Delete an invalid metadata row if its value is still `expected`."""
         cdef Bytes c_key = borrow_bytes(key)
         cdef Bytes c_expected = borrow_bytes(expected)
         cdef Status status
         with nogil:
-            status = delete_scope_name(self._c, c_key, c_expected)
+            status = delete_meta_row(self._c, c_key, c_expected)
         raise_for(&status)
 
     def put_rows(self, tuple rows not None, int64_t seen_us):

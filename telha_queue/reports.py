@@ -80,6 +80,8 @@ class FindingKind(StrEnum):
     """A pause row has an invalid scope, kind, timestamp or actor."""
     COUNT_WRONG = "count_wrong"
     """A stored job count differs from the number of jobs. Only PostgreSQL stores counts."""
+    LIMIT_WRONG = "limit_wrong"
+    """A row that stores a limit, a weight or a rate limit's start is malformed, and so has no effect."""
 
 
 class Finding(NamedTuple):

@@ -46,6 +46,7 @@ enum class FindingCode : int {
   kFloorWrong,
   kPauseWrong,
   kCountWrong,
+  kLimitWrong,
   kCount
 };
 

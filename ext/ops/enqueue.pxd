@@ -4,6 +4,7 @@ from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges, lock_id_of
+from ops.admission cimport Admission, admit_constrained, may_need_admission
 from ops.dependencies cimport Dependencies, fill_constraints, find_dependencies, link_dependencies
 from ops.new_job cimport NewJobView, collect_idempotency_rows, has_constraints
 from ops.unique cimport (
@@ -14,8 +15,8 @@ from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, encode_key, make_job_
 from record.record cimport Bytes, NewEvent, RecordView, Row, encode_row, equal, has_event, is_nil, nil, text
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport (
-    CODE_CORRUPT, CODE_IDEMPOTENCY_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, CODE_UNSUPPORTED_VERSION,
-    IDEMPOTENCY, PAYLOADS, Status, StatusCode, status_corrupt, status_of,
+    CODE_BACKLOG_FULL, CODE_CORRUPT, CODE_IDEMPOTENCY_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
+    CODE_UNSUPPORTED_VERSION, IDEMPOTENCY, PAYLOADS, Status, StatusCode, status_corrupt, status_of,
 )
 from store.apply cimport MAX_INLINE_BYTES, put_new_job
 from store.lookup cimport find_locked, find_row, get_value
@@ -34,6 +35,7 @@ cdef inline Status enqueue(
     locked from lookup to commit, which serializes callers that use the same key.
     """
     cdef CallGuard guard
+    cdef Admission admission
     cdef WriteBatch* batch = reset_thread_batch()
     cdef List[string] row_keys
     cdef List[JobId] lock_ids
@@ -47,6 +49,10 @@ cdef inline Status enqueue(
     if is_replay(store):
         return replay(ENQUEUE_RECEIPT, n, out)
     store.advance_time(now_us)
+    if may_need_admission(store):
+        status = admission.begin(store)
+        if not status.ok():
+            return status
     out.reserve(n)
     collect_idempotency_rows(scope, jobs, n, &row_keys)
     if row_keys.size() > 0:
@@ -56,8 +62,10 @@ cdef inline Status enqueue(
         distinct = store.locks.acquire_all(lock, lock_ids.items())
         lock.unlock()
     status = stage_new_jobs(
-        store, scope, jobs, n, atomic, now_us, &row_keys, distinct < row_keys.size(), NULL, batch, out
+        store, scope, jobs, n, atomic, now_us, &row_keys, distinct < row_keys.size(), NULL, &admission, batch, out
     )
+    if admission.is_active():
+        admission.end_staging(status.ok())
     if status.ok() and batch.Count() > 0:
         put_receipt(store, batch, ENQUEUE_RECEIPT, out, NULL)
         status = store.commit(batch)
@@ -70,6 +78,8 @@ cdef inline Status enqueue(
         for i in range(n):
             if out.at(i).is_written:
                 notify_enqueued(store, out.at(i), start_version)
+    if admission.is_active():
+        admission.release()
     return status
 
 
@@ -83,6 +93,7 @@ cdef inline Status stage_new_jobs(
     List[string]* row_keys,
     bint has_duplicates,
     PendingChanges* pending,
+    Admission* admission,
     WriteBatch* batch,
     List[Outcome]* out,
 ) noexcept nogil:
@@ -118,10 +129,13 @@ cdef inline Status stage_new_jobs(
                 if not atomic and _is_per_job_error(status.code):
                     continue
                 return status
-        if not has_constraints(&jobs[i]):
-            _stage_job(store, scope, &jobs[i], NULL, now_us, row_key, batch, outcome)
-            continue
-        outcome.status = _stage_constrained(store, scope, &jobs[i], now_us, row_key, batch, pending, out)
+        if has_constraints(&jobs[i]):
+            outcome.status = _stage_constrained(store, scope, &jobs[i], now_us, row_key, batch, pending, admission, out)
+        else:
+            if admission.is_active():
+                outcome.status = admission.admit(scope, jobs[i].kind, jobs[i].group)
+            if outcome.status.ok():
+                _stage_job(store, scope, &jobs[i], NULL, now_us, row_key, batch, outcome)
         if not outcome.status.ok() and (atomic or not _is_per_job_error(outcome.status.code)):
             return outcome.status
     return Status()
@@ -135,6 +149,7 @@ cdef inline Status _stage_constrained(
     const string* row_key,
     WriteBatch* batch,
     PendingChanges* pending,
+    Admission* admission,
     List[Outcome]* out,
 ) noexcept nogil:
     """Stage a job that has a unique key or dependencies, resolving any key conflict. Its outcome is last in `out`."""
@@ -159,6 +174,8 @@ cdef inline Status _stage_constrained(
         elif status.code != CODE_NOT_FOUND:
             return status
     status = find_dependencies(store, scope, job, out, pending, &dependencies)
+    if status.ok() and admission.is_active():
+        status = admit_constrained(admission, scope, job, &dependencies, &owner_row if replaces_owner else NULL)
     if not status.ok():
         return status
     _stage_job(store, scope, job, &dependencies, now_us, row_key, batch, outcome)
@@ -318,5 +335,6 @@ cdef inline bint _is_per_job_error(StatusCode code) noexcept nogil:
         or code == CODE_UNSUPPORTED_VERSION
         or code == CODE_IDEMPOTENCY_CONFLICT
         or code == CODE_UNIQUE_CONFLICT
+        or code == CODE_BACKLOG_FULL
         or code == CODE_NOT_FOUND  # missing dependency
     )

@@ -9,6 +9,9 @@ from storage.storage cimport Status
 from store.store cimport Store
 
 cdef extern from "ops/limits.hpp" namespace "telha" nogil:
+    cdef cppclass SchedulerChange:
+        SchedulerChange(Store* store) noexcept
+
     cdef cppclass UsedKey:
         string scope
         string name

@@ -1,11 +1,12 @@
 """Lists jobs page by page. Takes no job locks."""
 
-from libc.stdint cimport uint64_t
+from libc.stdint cimport int64_t, uint64_t
 from libc.string cimport memcpy
 
 from cache.cache cimport KindFilter, List, Outcome
+from ops.ready cimport ReadySet, find_ready
 from record.keys cimport KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix
-from record.record cimport RecordView, archived_row_of, row_of
+from record.record cimport Bytes, RecordView, archived_row_of, equal, is_nil, row_of
 from storage.rocksdb cimport Slice
 from storage.storage cimport ARCHIVE, Status
 from store.lease_order cimport decode_at, has_job_key, matches_kind
@@ -23,6 +24,8 @@ cdef struct PageRequest:
     const char* after  # exclusive start key; NULL for the first page
     size_t limit
     bint is_archived  # list the archive instead of the live jobs
+    Bytes group  # nil: any
+    int64_t ready_at_us  # unless -1, list only the jobs that are ready at this time
 
 
 cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome]* out) noexcept nogil:
@@ -33,7 +36,10 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
     cdef char[STATE_PREFIX_BYTES] prefix
     cdef size_t prefix_bytes = 0
     cdef RecordView job
+    cdef ReadySet ready
     cdef Status status = guard.enter(store)
+    if status.ok() and page.ready_at_us >= 0:
+        status = find_ready(store, page.scope, page.kinds, page.ready_at_us, &ready)
     if not status.ok():
         return status
     if page.is_archived:
@@ -58,7 +64,11 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
         else:
             if not decode_at(&cursor, &job).ok():
                 store.corrupt_rows.fetch_add(1)
-            elif matches_kind(page.kinds, job.kind):
+            elif (
+                matches_kind(page.kinds, job.kind)
+                and (is_nil(page.group) or equal(page.group, job.group))
+                and (page.ready_at_us < 0 or ready.contains(cursor.key().data(), job))
+            ):
                 if page.is_archived:
                     out.add().row = archived_row_of(cursor.key().data(), bytes_of(cursor.value()))
                 else:

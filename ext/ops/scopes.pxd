@@ -1,9 +1,11 @@
 """Lists scopes and stores their names, in one metadata row per named scope. See docs/internals/format.md."""
 
 from libc.string cimport memcpy
+from libcpp.memory cimport unique_ptr
 from libcpp.string cimport string
 
 from cache.cache cimport List, MetaRow, assign_bytes, sort_unique
+from ops.limits cimport SchedulerChange
 from record.keys cimport SCOPE_BYTES
 from record.record cimport Bytes, equal
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
@@ -80,13 +82,15 @@ cdef inline Status list_meta_rows(
     return rows.status()
 
 
-cdef inline Status delete_scope_name(Store* store, Bytes key, Bytes expected) noexcept nogil:
-    """Delete an invalid scope name row if its value is still `expected`. The next enqueue by name rewrites it."""
+cdef inline Status delete_meta_row(Store* store, Bytes key, Bytes expected) noexcept nogil:
+    """Delete an invalid metadata row if its value is still `expected`."""
     cdef CallGuard guard
+    cdef unique_ptr[SchedulerChange] exclusion
     cdef PinnableSlice stored
     cdef WriteBatch batch
     cdef Status status = guard.enter(store)
     if status.ok():
+        exclusion.reset(new SchedulerChange(store))  # a limit or weight that is being set must not be deleted
         status = get_value(store, META, slice_of_bytes(key), &stored)
     if status.ok() and equal(bytes_of(stored), expected):
         batch.Delete(store.database.family(META), slice_of_bytes(key))

@@ -9,6 +9,7 @@ from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport LOCK_NONE, LOCK_OTHER, JobId, List, MutexLock, Outcome, PendingChanges, lock_id_of
+from ops.admission cimport Admission, count_updates, may_need_admission
 from ops.enqueue cimport stage_new_jobs
 from ops.new_job cimport NewJobView, collect_dependencies, collect_idempotency_rows, collect_unique_rows
 from ops.unique cimport encode_unique_row
@@ -57,6 +58,7 @@ cdef inline Status transact(
     failed, the last outcome of the last non-empty list in `enqueued`.
     """
     cdef CallGuard guard
+    cdef Admission admission
     cdef WriteBatch* batch = reset_thread_batch()
     cdef List[List[string]] row_keys
     cdef List[string] unique_rows
@@ -76,6 +78,10 @@ cdef inline Status transact(
     if is_replay(store):
         return _replay_transaction(txn, updated, enqueued)
     store.advance_time(now_us)
+    if txn.groups_count > 0 and may_need_admission(store):
+        status = admission.begin(store)
+        if not status.ok():
+            return status
     for i in range(txn.groups_count):
         collect_idempotency_rows(
             txn.groups[i].scope, txn.jobs + txn.groups[i].first, txn.groups[i].count, row_keys.add()
@@ -109,9 +115,13 @@ cdef inline Status transact(
         is_accepted = stage_updates(
             store, txn.updates, txn.updates_count, has_duplicate_jobs, txn.atomic, now_us, batch, &pending, updated
         ) or not txn.atomic
-    if is_accepted:
-        status = _stage_groups(store, txn, &row_keys, has_duplicate_keys, &pending, now_us, batch, enqueued)
+    if is_accepted and admission.is_active():
+        status = count_updates(store, &pending, &admission)
+    if is_accepted and status.ok():
+        status = _stage_groups(store, txn, &row_keys, has_duplicate_keys, &pending, &admission, now_us, batch, enqueued)
         _stage_data(store, txn, batch)
+    if admission.is_active():
+        admission.end_staging(status.ok() and is_accepted)
     if status.ok() and is_accepted and batch.Count() > 0:
         if pending.side_effects.size() > 0:
             _lock_side_effects(store, &pending, &ids)
@@ -123,6 +133,8 @@ cdef inline Status transact(
     lock.lock()
     if is_accepted:
         _notify_all(store, start_version, updated, enqueued, &pending.side_effects)
+    if admission.is_active():
+        admission.release()
     for i in range(ids.size()):
         store.locks.release(ids.at(i)[0])
     for i in range(key_locks.size()):
@@ -207,6 +219,7 @@ cdef inline Status _stage_groups(
     List[List[string]]* row_keys,
     bint has_duplicates,
     PendingChanges* pending,
+    Admission* admission,
     int64_t now_us,
     WriteBatch* batch,
     List[List[Outcome]]* enqueued,
@@ -227,6 +240,7 @@ cdef inline Status _stage_groups(
             row_keys.at(i),
             has_duplicates,
             pending,
+            admission,
             batch,
             enqueued.at(i),
         )

@@ -5,9 +5,9 @@ from libc.stdint cimport uint64_t
 
 from record.command cimport RETRY
 from storage.storage cimport (
-    CODE_AWAITED, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT, CODE_INVALID_TRANSITION,
-    CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, CODE_UNSUPPORTED_VERSION,
-    CODE_WRITE_FAILED, Status,
+    CODE_AWAITED, CODE_BACKLOG_FULL, CODE_CLOSED, CODE_CORRUPT, CODE_FORKED, CODE_IDEMPOTENCY_CONFLICT,
+    CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, CODE_NO_RECEIPT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT,
+    CODE_UNSUPPORTED_VERSION, CODE_WRITE_FAILED, Status,
 )
 
 
@@ -38,6 +38,8 @@ cdef inline object error_of(
         return errors.UniqueConflict(job, state=status.state)
     if status.code == CODE_AWAITED:
         return errors.JobAwaited(job)
+    if status.code == CODE_BACKLOG_FULL:
+        return errors.BacklogFull(status.limit_name().decode("utf-8", "replace"), waiting=status.generation)
     if status.code == CODE_CORRUPT:
         return errors.CorruptRecord(f"job {job}: {status.reason.decode()}" if job else status.reason.decode())
     if status.code == CODE_UNSUPPORTED_VERSION and status.rocks_status().ok():

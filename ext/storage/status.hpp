@@ -26,6 +26,7 @@ enum class StatusCode : int {
   kWriteFailed,  // rejected because an earlier write failed; `cause` is that error
   kStorage,      // `cause` is the RocksDB error
   kNoReceipt,    // the result of a retried call is unavailable; `reason` says why
+  kBacklogFull,  // `generation` is the `waiting` bound of the limit named by limit_name()
 };
 
 struct Status {
@@ -38,6 +39,7 @@ struct Status {
   std::shared_ptr<const rocksdb::Status> cause;
 
   rocksdb::Status rocks_status() const noexcept { return cause ? *cause : rocksdb::Status(); }
+  const char* limit_name() const noexcept { return cause->getState(); }
 
   bool ok() const noexcept { return code == StatusCode::kOk; }
 
@@ -66,6 +68,11 @@ struct Status {
     Status status = of(code);
     status.generation = generation;
     status.state = state;
+    return status;
+  }
+  static Status backlog_full(const rocksdb::Slice& limit, uint64_t waiting) noexcept {
+    Status status = rejected(StatusCode::kBacklogFull, waiting, 0);
+    status.cause = std::make_shared<rocksdb::Status>(rocksdb::Status::Busy(limit));
     return status;
   }
   static Status corrupt(const char* reason) noexcept {

@@ -21,6 +21,7 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
         CODE_WRITE_FAILED "telha::StatusCode::kWriteFailed"
         CODE_STORAGE "telha::StatusCode::kStorage"
         CODE_NO_RECEIPT "telha::StatusCode::kNoReceipt"
+        CODE_BACKLOG_FULL "telha::StatusCode::kBacklogFull"
 
     cdef cppclass Status:
         Status() noexcept
@@ -30,6 +31,7 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
         uint64_t generation
         const char* reason
         RocksStatus rocks_status() noexcept
+        const char* limit_name() noexcept
         bint ok() noexcept
 
     Status status_of "telha::Status::of"(StatusCode code) noexcept

@@ -81,7 +81,9 @@ inline uint64_t generation_of(const Row& row) noexcept {
 inline void append(ReceiptKind kind, const Outcome& outcome, std::string* out) noexcept {
   const Row& row = outcome.row;
   Bytes head{"", 0}, record{"", 0};
-  if (!row.is_null() && is_stored_by_id(kind, outcome)) {
+  if (outcome.status.code == StatusCode::kBacklogFull) {
+    record = text(outcome.status.limit_name());
+  } else if (!row.is_null() && is_stored_by_id(kind, outcome)) {
     head = {row.job_id(), JobId::kBytes};
   } else if (!row.is_null()) {
     head = {row.key(), Row::kKeyBytes};
@@ -143,12 +145,16 @@ inline Status read(Store* store, const rocksdb::Slice& key, std::string* value, 
 inline bool parse(msgpack::Reader* reader, Outcome* out) noexcept {
   uint64_t code = 0, flags = 0;
   Bytes job;
-  if (!reader->uint(&code, static_cast<uint64_t>(StatusCode::kStorage)) || !reader->uint(&flags, UINT8_MAX) ||
+  if (!reader->uint(&code, static_cast<uint64_t>(StatusCode::kBacklogFull)) || !reader->uint(&flags, UINT8_MAX) ||
       !reader->uint(&out->status.state, 4) || !reader->uint(&out->status.generation, UINT64_MAX) ||
       !reader->binary(&job)) {
     return false;
   }
   out->status.code = static_cast<StatusCode>(code);
+  if (out->status.code == StatusCode::kBacklogFull) {
+    out->status = Status::backlog_full({job.data, job.size}, out->status.generation);
+    return true;
+  }
   out->status.reason = "one of its rows is corrupt; run fsck for details";
   if (out->status.code == StatusCode::kStorage) {
     out->status = Status::from_read(rocksdb::Status::IOError("the job could not be read"));

@@ -11,6 +11,7 @@
 #include <random>
 #include <string>
 
+#include "cache/backlog_reservations.hpp"
 #include "cache/clock.hpp"
 #include "cache/empty_ranges.hpp"
 #include "cache/job_counts.hpp"
@@ -119,6 +120,7 @@ class Store : public StoreClock {
   std::mutex mutex;         // the "store mutex": guards the in-memory state below
   JobTable jobs;            // backs `locks` and `leased_rows`
   JobLocks locks{&jobs};
+  BacklogReservations backlog;
   Waiters waiters;
   KnownScopes scopes;
   ReadyWindows windows;

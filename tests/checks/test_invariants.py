@@ -47,5 +47,5 @@ def test_bold_findings_are_the_repairable_ones() -> None:
     removed = set(re.findall(r"(?:_report_orphan\(\s*audit, |add_orphan_with_value\(|add_orphan\()([A-Z_]+),", sources))
     counted = set(re.findall(r"findings\.count_repaired\(([A-Z_]+)\)", sources))
     rebuilt = {"ID_MISSING", "ID_WRONG", "KEY_MISSING", "KEY_WRONG", "EXPIRY_MISSING", "NAME_WRONG"}
-    rebuilt |= {"UNIQUE_MISSING", "UNIQUE_WRONG", "COUNT_WRONG"}
+    rebuilt |= {"UNIQUE_MISSING", "UNIQUE_WRONG", "COUNT_WRONG", "LIMIT_WRONG"}
     assert bold == {name.lower() for name in removed | counted | rebuilt}

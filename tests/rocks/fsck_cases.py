@@ -281,6 +281,15 @@ CASES = {
         ["name_wrong"],
         ["name_wrong"],
     ),
+    **{
+        name: (lambda ldb, j, row=row: ldb.put("default", *row), ["limit_wrong"], ["limit_wrong"])
+        for name, row in {
+            "limit truncated": (b"limit:crm", bytes(10)),
+            "weight of zero": (b"weight:" + ACME.key, bytes(2)),
+            "weight with malformed key": (b"weight:x", b"\0\3"),
+            "start without a time": (b"start:crm\0", b"mail"),
+        }.items()
+    },
     "clock truncated": (lambda ldb, j: ldb.put("default", b"clock", b"short"), ["clock_wrong"], ["clock_wrong"]),
     "clock out of range": (lambda ldb, j: ldb.put("default", b"clock", b"\xff" * 8), ["clock_wrong"], ["clock_wrong"]),
     "link missing": (

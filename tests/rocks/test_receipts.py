@@ -78,6 +78,16 @@ def test_embedded_and_rejected_calls_leave_no_receipt(queue):
     assert receipts(queue) == []
 
 
+def test_replay_reports_the_limit_that_rejected_a_job(queue):
+    name = "16 bytes, as ids"
+    queue.set_limit(name, waiting=1)
+    for retry in (False, True):
+        with call(queue, retry=retry):
+            job, error = queue.enqueue_many(ACME, [JobSpec("x")] * 2, atomic=False)
+        assert (queue.list(), error.limit, error.waiting) == ([job], name, 1)
+        queue.remove_limit(name)
+
+
 def test_replay_omits_leases_that_have_ended(queue):
     queue.enqueue_many(ACME, [JobSpec("x")] * 5)
     with call(queue):

@@ -8,10 +8,11 @@ from telha_queue._green import green_library, poll
 from telha_queue._rocks import Store, raise_if_forked
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, Kinds, LimitSpec, Weights
+from telha_queue.engines.rocks.fsck import check_meta_rows
 from telha_queue.engines.rocks.limit_rows import encode_limit, read_limits, read_weights
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
-from telha_queue.engines.rocks.scope_names import ScopeCache, check_scope_names
+from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope, warn_if_lookalike
@@ -79,7 +80,7 @@ class RocksEngine(Store):
         return read_weights(self)
 
     def fsck(self, repair: bool) -> FsckReport:
-        return check_scope_names(self, repair, self.check_rows(repair))
+        return check_meta_rows(self, repair, self.check_rows(repair))
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
         return take_snapshot(self, directory)

@@ -12,6 +12,7 @@ from telha_queue.scope import SCOPE_BYTES
 LIMIT_PREFIX = b"limit:"
 WEIGHT_PREFIX = b"weight:"
 START_PREFIX = b"start:"
+NONCE_BYTES = 8
 
 _HEADER = struct.Struct(">qqqq?B?")
 _BY = ("group", "scope", "kind", "all")
@@ -48,6 +49,13 @@ def decode_weight(key: bytes, value: bytes) -> tuple[bytes, int] | None:
     """Return the scope and weight in a row, or None if it is invalid."""
     scope, weight = key.removeprefix(WEIGHT_PREFIX), int.from_bytes(value)
     return (scope, weight) if (len(scope), len(value)) == (SCOPE_BYTES, 2) and 1 < weight <= _MAX_WEIGHT else None
+
+
+def decode_start(key: bytes, value: bytes) -> tuple[bytes, int, bytes] | None:
+    """Return the limit's name, the time and the limit's key in a start row, or None if it is invalid."""
+    name, _, rest = key.removeprefix(START_PREFIX).partition(b"\0")
+    at_us = int.from_bytes(rest[:8], signed=True)
+    return (name, at_us, value) if len(rest) == 8 + NONCE_BYTES and at_us >= 0 else None
 
 
 def read_limits(store: Store) -> list[LimitSpec]:

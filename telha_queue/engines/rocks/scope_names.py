@@ -1,4 +1,4 @@
-"""Lookup and fsck of stored scope names.
+"""Lookup and validation of stored scope names.
 
 A name is valid if it hashes to its scope's key. This check is in Python because the compiled core has no SHA-1.
 """
@@ -7,14 +7,11 @@ from __future__ import annotations
 
 from telha_queue._rocks import Store
 from telha_queue.errors import InvalidScope, JobError
-from telha_queue.reports import Finding, FindingKind, FsckReport
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
 
 PREFIX = b"scope:"
-_PAGE_ROWS = 1000
 _MAX_CACHED_SCOPES = 1024
 """Each entry takes about 500 bytes. When the cache is full it is cleared, and refills on demand."""
-_MAX_FINDINGS = 1000
 
 
 class ScopeCache:
@@ -45,33 +42,6 @@ class ScopeCache:
             self._scopes.clear()
 
 
-def check_scope_names(store: Store, repair: bool, report: FsckReport) -> FsckReport:
-    """Return `report` plus a finding for each invalid scope name. With `repair`, delete those names."""
-    invalid_count = 0
-    findings: list[Finding] = []
-    after = PREFIX
-    while rows := store.list_meta_rows(PREFIX, after, _PAGE_ROWS):
-        for key, name in rows:
-            if _is_valid_name(key, name):
-                continue
-            invalid_count += 1
-            if repair:
-                store.delete_scope_name(key, name)
-            if len(findings) < _MAX_FINDINGS:
-                scope = key.removeprefix(PREFIX)
-                findings.append(
-                    Finding(FindingKind.NAME_WRONG, scope if len(scope) == SCOPE_BYTES else None, None, key)
-                )
-        after = rows[-1][0]
-    if not invalid_count:
-        return report
-    return report._replace(
-        found=report.found | {FindingKind.NAME_WRONG: invalid_count},
-        repaired=report.repaired | ({FindingKind.NAME_WRONG: invalid_count} if repair else {}),
-        findings=(*report.findings, *findings),
-    )
-
-
 def _stored_name(scope: bytes, store: Store) -> str | None:
     before = (int.from_bytes(scope) - 1).to_bytes(SCOPE_BYTES) if any(scope) else b""
     for key, name in store.list_meta_rows(PREFIX, PREFIX + before, 1):
@@ -80,7 +50,7 @@ def _stored_name(scope: bytes, store: Store) -> str | None:
     return None
 
 
-def _is_valid_name(key: bytes, name: bytes) -> bool:
+def is_valid_name(key: bytes, name: bytes) -> bool:
     try:
         return Scope.named(name.decode()).key == key.removeprefix(PREFIX)
     except (UnicodeDecodeError, InvalidScope):
