@@ -9,7 +9,8 @@ from telha_queue import Exact, JobState, Queue, Unique, connect, restore
 from telha_queue.postgres import latest_version, migrate
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
-from telha_queue.testing import ManualClock
+from telha_queue.testing import START_US, ManualClock
+from tests.compat.stored_limits import RECORDING, check_limits
 from tests.compat.stored_postgres import dump, load
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
 
@@ -84,6 +85,22 @@ def test_stored_pause_applies(queue):
     assert queue.lease_next(PAUSED, worker_id="worker") is None
     assert queue.resume(PAUSED)
     assert queue.lease_next(PAUSED, worker_id="worker").kind == "paused"
+
+
+def test_new_limits_count_stored_jobs(queue):
+    queue.set_limit("new", kinds=Exact("running"), running=1)
+    queue.enqueue(ACME, "running", group="customer")
+    assert lease(queue, "running") is None
+    [stored] = queue.list(state=JobState.LEASED, kinds=Exact("running"))
+    assert queue.complete(stored).group is None
+    assert lease(queue, "running").group == "customer"
+
+
+def test_limits_stored_in_a_directory_apply(tmp_path):
+    clock = ManualClock(START_US)
+    with Queue.open(shutil.copytree(RECORDING, tmp_path / "queue"), CONFIG, clock, create=False) as queue:
+        check_limits(queue, clock)
+        assert not queue.fsck().findings
 
 
 def test_stored_generation_floor_applies(queue):
