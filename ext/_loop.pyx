@@ -343,7 +343,7 @@ def check_job(check_options, max_payload_bytes, NewJob job not None):
         return check_options(job)
     return new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, None, None, None, None, None, None,
-        "hold", max_payload_bytes, 0
+        "hold", None, max_payload_bytes, 0
     )
 
 
