@@ -145,8 +145,10 @@ def test_no_accessibility_violations(
     job = make_dead_job("ingest:pdf", ERROR, payload=b'{"path": "q3.pdf"}')
     make_dead_job("ingest:pdf", ERROR)
     for _ in range(2):
-        queue.enqueue(ACME, "mail")
+        blocked = queue.enqueue(ACME, "mail", group="customer-7")
     queue.lease_next(ACME, worker_id="host-a:1")
+    queue.set_limit("smtp", by="group", running=1)
+    queue.set_weight(ACME, 3)
     queue.pause(kind="mail")
     page = open_page("/", color_scheme=scheme)
     paths = [
@@ -157,6 +159,8 @@ def test_no_accessibility_violations(
         "/dead",
         "/dead/retry",
         "/pauses",
+        "/limits",
+        f"/jobs/{blocked.job_id}",
         "/login",
         "/jobs/x",
     ]

@@ -19,7 +19,7 @@ def test_every_link_has_the_prefix(
 ) -> None:
     dead, _, pending = make_dead_job(), make_dead_job(), queue.enqueue(ACME, "mail")
     queue.pause(ACME)
-    pages = ["/", "/jobs?scope=acme", "/dead", "/dead/retry", "/pauses", "/login", "/jobs/invalid"]
+    pages = ["/", "/jobs?scope=acme", "/dead", "/dead/retry", "/pauses", "/limits", "/login", "/jobs/invalid"]
 
     def links(page: str, prefix: str) -> list[str]:
         text = client.get(page, headers={"X-Forwarded-Prefix": prefix}).text

@@ -33,15 +33,19 @@ def sign_in(client: DashboardClient, directory: Path) -> Callable[..., object]:
     return enter
 
 
-@pytest.mark.parametrize("path", ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses"])
+@pytest.mark.parametrize(
+    "path", ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses", "/limits"]
+)
 def test_job_content_is_escaped(
     path: str, client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
     job = make_dead_job(MARKUP, f"{MARKUP}\u202e\x1b", payload=MARKUP.encode())
-    queue.enqueue(ACME, MARKUP)
+    queue.set_limit(MARKUP, kinds=MARKUP, by="group", running=1)
+    queue.enqueue(ACME, MARKUP, group=MARKUP)
+    blocked = queue.enqueue(ACME, MARKUP, group=MARKUP)
     queue.lease_next(ACME, worker_id=MARKUP)
     queue.pause(ACME, MARKUP, actor=MARKUP)
-    for page in (client.get(path), client.get(f"/jobs/{job.job_id}")):
+    for page in (client.get(path), client.get(f"/jobs/{job.job_id}"), client.get(f"/jobs/{blocked.job_id}")):
         assert page.status_code == 200
         assert "&lt;script&gt;alert(1)" in page.text
         assert "<script>alert" not in page.text

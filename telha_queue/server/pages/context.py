@@ -51,9 +51,10 @@ class PageContext:
         self._params = params
         self._prefix = prefix
 
-    def param(self, name: str) -> str:
-        """Return a form, query or path parameter, stripped; empty if absent."""
-        return self._params.get(name, "").strip()
+    def param(self, name: str, *, strip: bool = True) -> str:
+        """Return a form, query or path parameter; empty if absent."""
+        value = self._params.get(name, "")
+        return value.strip() if strip else value
 
     @cached_property
     def scope(self) -> Scope | None:

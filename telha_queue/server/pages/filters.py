@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from telha_queue.render import pauses, scopes
+from telha_queue.render import limits, pauses, scopes, waiting
 from telha_queue.render.describe import age_of, error_line, headline, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 
@@ -36,6 +36,11 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "size": size,
     "scope": scopes.label,
     "pause": pauses.label,
+    "limit_rules": limits.rules,
+    "limit_target": limits.target,
+    "key_label": limits.key_label,
+    "usage_cells": limits.usage_cells,
+    "explain": waiting.explain,
     "state": state_of,
     "age_of": age_of,
     "status_note": status_note,

@@ -7,6 +7,8 @@ from collections import deque
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from telha_queue.job import JobState
+from telha_queue.render import counts
 from telha_queue.scope import Scope
 from telha_queue.server.session import Session
 
@@ -27,6 +29,8 @@ class Sample(NamedTuple):
     """Attempts failed so far."""
     wait_us: int
     """Wait time of the oldest ready job; 0 if no job is ready."""
+    ready: int | None = 0
+    """Jobs that could be leased; None if the backlog was too large to count them."""
 
 
 class Histories:
@@ -62,9 +66,11 @@ class Histories:
         now_us = self._session.now_us()
         ready_at_us = self._session.oldest_ready(scope)
         totals = self._session.throughput.totals(scope)
-        sample = Sample(
-            now_us, totals.completed, totals.failed, 0 if ready_at_us is None else max(now_us - ready_at_us, 0)
-        )
+        sample = Sample(now_us, totals.completed, totals.failed, 0)
+        if ready_at_us is not None:
+            is_small = self._session.counts(scope)[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
+            ready = self._session.ready_count(scope) if is_small else None
+            sample = sample._replace(wait_us=max(now_us - ready_at_us, 0), ready=ready)
         with self._lock:
             if scope in self._series:
                 self._series[scope].append(sample)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
 from telha_queue.job import JobRecord, JobState, last_error
-from telha_queue.render import describe, parse
+from telha_queue.render import describe, parse, waiting
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.timeline import timeline_of
@@ -12,6 +12,8 @@ from telha_queue.server.pages.timeline import timeline_of
 PAGE_JOBS = 50
 ARCHIVED = "archived"
 """Value of the state filter that selects the archive."""
+READY = "ready"
+"""Value of the state filter that selects the pending jobs that could be leased now."""
 CONTENTS = ("payload", "result", "continuation", "durable_continuation")
 
 
@@ -26,23 +28,30 @@ def find(ctx: PageContext) -> Redirect:
 
 
 def job_list(ctx: PageContext) -> Page:
-    """Show one page of jobs, filtered by scope, state and kind."""
+    """Show one page of jobs, filtered by scope, state, kind and group."""
     state_name = ctx.param("state") or ctx.param("status")
-    is_archived = state_name == ARCHIVED
-    state = None if is_archived or not state_name else _parse_state(state_name)
-    kind, after = ctx.param("kind"), ctx.param("after")
+    state = None if state_name in ("", ARCHIVED, READY) else _parse_state(state_name)
+    kind, group, after = ctx.param("kind"), ctx.param("group", strip=False), ctx.param("after")
     last = ctx.session.find(parse.job_id_of(after)) if after else None
     matches = ctx.session.list(
-        ctx.scope, state=state, kinds=kind or None, limit=PAGE_JOBS + 1, after=last, archived=is_archived
+        ctx.scope,
+        state=state,
+        kinds=kind or None,
+        limit=PAGE_JOBS + 1,
+        after=last,
+        archived=state_name == ARCHIVED,
+        group=group or None,
+        ready=state_name == READY,
     )
     jobs = matches[:PAGE_JOBS]
-    filters = {"state": state_name if state is None else str(state), "kind": kind}
+    filters = {"state": state_name if state is None else str(state), "kind": kind, "group": group}
     return Page(
         "jobs.html",
         {
             **filters,
             "jobs": jobs,
-            "states": ["", "pending", "leased", "completed", "dead", ARCHIVED],
+            "waits": waiting.notes(ctx.session, jobs),
+            "states": ["", "pending", READY, "leased", "completed", "dead", ARCHIVED],
             "has_previous": last is not None,
             "first_page": ctx.link("/jobs", **filters),
             "next_page": ctx.link("/jobs", **filters, after=jobs[-1].job_id) if len(matches) > PAGE_JOBS else None,
@@ -59,6 +68,8 @@ def show(ctx: PageContext) -> Page:
         {
             "job": job,
             "error": last_error(job),
+            "reasons": waiting.reasons_of(ctx.session, job),
+            "unblocked": waiting.UNBLOCKED,
             "timeline": timeline_of(job, ctx.session.now_us()),
             "trail": describe.trail(job),
             "contents": contents,
@@ -96,7 +107,7 @@ def job_link(ctx: PageContext, job: JobRecord) -> str:
 
 def _parse_state(name: str) -> JobState:
     if name not in parse.STATES:
-        raise InvalidArgument(f"state must be {', '.join(parse.STATES)} or {ARCHIVED}, not {short_repr(name)}")
+        raise InvalidArgument(f"state must be {', '.join(parse.STATES)}, {READY} or {ARCHIVED}, not {short_repr(name)}")
     return parse.STATES[name]
 
 

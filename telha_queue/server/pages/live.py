@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError
-from telha_queue.render import parse
+from telha_queue.render import parse, waiting
 from telha_queue.server.pages.context import PageContext
 
 POLL_SECS = 1.0
@@ -17,10 +17,10 @@ _KEEPALIVE_POLLS = 15
 
 
 def fingerprint(ctx: PageContext) -> object:
-    """Return a value that changes when the page would: the job record, or the counts and the latest sample."""
+    """Return a value that changes when the page would: a job and its wait reasons, or the counts and last sample."""
     if job_id := ctx.param("job"):
         job = ctx.session.find(parse.job_id_of(job_id))
-        return job.key, job.value
+        return job.key, job.value, waiting.reasons_of(ctx.session, job)
     return ctx.session.counts(ctx.scope), ctx.histories.samples(ctx.scope)[-1]
 
 

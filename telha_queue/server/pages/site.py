@@ -26,7 +26,7 @@ from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.proxy import prefix_of, route_path
-from telha_queue.server.pages import dead, jobs, overview, pauses
+from telha_queue.server.pages import dead, jobs, limits, overview, pauses
 from telha_queue.server.pages.context import Download, Page, PageContext, Redirect
 from telha_queue.server.pages.filters import FILTERS
 from telha_queue.server.pages.forms import CsrfTokens, read_params
@@ -40,12 +40,13 @@ ViewResult = Page | Redirect | Download
 GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]] = {
     "/": (overview.overview, ()),
     "/find": (jobs.find, ("q",)),
-    "/jobs": (jobs.job_list, ("state", "status", "kind", "after")),
+    "/jobs": (jobs.job_list, ("state", "status", "kind", "group", "after")),
     "/jobs/{job_id}": (jobs.show, ()),
     "/jobs/{job_id}/contents": (jobs.download, ("what",)),
     "/dead": (dead.dead_letters, ("after", "retried", "refused")),
     "/dead/retry": (dead.preview, ("kind", "error", "retried", "refused")),
     "/pauses": (pauses.pauses, ()),
+    "/limits": (limits.limits, ()),
 }
 """Read-only views, with the query parameters each accepts in addition to `scope`."""
 POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
