@@ -163,6 +163,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "pause": "telha_queue.cli.pauses:pause",
         "resume": "telha_queue.cli.pauses:resume",
         "paused": "telha_queue.cli.pauses:paused",
+        "limits": "telha_queue.cli.app:limits",
         "info": "telha_queue.cli.info:info",
         "migrate": "telha_queue.cli.migrate:migrate",
         "recover": "telha_queue.cli.recover:recover",
@@ -208,6 +209,31 @@ def telha() -> None:
 @group_options
 def token() -> None:
     """Manage access tokens for the server."""
+
+
+@click.group(
+    cls=LazyGroup,
+    invoke_without_command=True,
+    import_paths={
+        "list": "telha_queue.cli.limits:list_limits",
+        "set": "telha_queue.cli.limits:set_limit",
+        "remove": "telha_queue.cli.limits:remove",
+        "weights": "telha_queue.cli.limits:weights",
+        "set-weight": "telha_queue.cli.limits:set_weight",
+    },
+)
+@group_options
+@click.pass_context
+def limits(ctx: click.Context) -> None:
+    """Manage concurrency, rate and backlog limits, and fairness weights.
+
+    Without a command, list the limits.
+    """
+    if ctx.invoked_subcommand is None:
+        from telha_queue.cli.limits import list_limits
+
+        with list_limits.make_context("list", [], parent=ctx) as child:  # ctx.invoke would skip option callbacks
+            list_limits.invoke(child)
 
 
 @click.group(

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from telha_queue.scope import Scope
 
 _PAST_TENSE = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
-_FILTER_PARAMS = ("every", "scope", "state", "kinds", "older_secs", "error", "archived")
+_FILTER_PARAMS = ("every", "scope", "state", "kinds", "group", "older_secs", "error", "archived")
 _EXECUTION_PARAMS = ("dry_run", "limit", "per_second", "after")
 _FLAG_NAMES = {"every": "all", "kinds": "kind"}
 
@@ -41,6 +41,7 @@ _OPTIONS = (
         help="Select jobs in this state.",
     ),
     click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Select kinds with this prefix; repeatable."),
+    click.option("--group", metavar="GROUP", help="Select jobs in this group."),
     click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Select jobs enqueued at least SECS ago."),
     click.option("--error", metavar="TEXT", help="Select jobs whose last error or dead reason contains TEXT."),
     click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
@@ -72,7 +73,9 @@ class BulkRequest:
         if job_ids and present:
             raise CommandError(f"pass job IDs or --{_flag_name(present[0])}, not both")
         if not job_ids and not any(name in _FILTER_PARAMS and name != "archived" for name in present):
-            raise CommandError("no jobs selected; pass IDs, --all, --scope, --state, --kind, --older-secs or --error")
+            raise CommandError(
+                "no jobs selected; pass IDs, --all, --scope, --state, --kind, --group, --older-secs or --error"
+            )
         return not job_ids
 
     def run(self, path: str | None, as_json: bool, actor: str, reason: str = "") -> None:
@@ -93,7 +96,16 @@ class BulkRequest:
         scope: Scope | None = self.options["scope"]
         kinds = self.options["kinds"] or None
         archived: bool = self.options.get("archived", False)
-        return JobFilter(scope, state, kinds, self.options["older_secs"], None, self.options["error"], archived)
+        return JobFilter(
+            scope,
+            state,
+            kinds,
+            self.options["older_secs"],
+            None,
+            self.options["error"],
+            archived,
+            self.options["group"],
+        )
 
     def _print(self, report: BulkReport, names: scopes.ScopeNames) -> None:
         if self.options["dry_run"]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import groupby, islice
 from typing import IO, TYPE_CHECKING, Any
@@ -22,8 +22,8 @@ from telha_queue.cli.options import create_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.errors import JobNotFound
-from telha_queue.job import CONFLICTS, POLICIES, JobRecord, JobState, Unique, has_error
-from telha_queue.render import describe, parse, scopes
+from telha_queue.job import CONFLICTS, POLICIES, JobRecord, Unique, has_error
+from telha_queue.render import describe, parse, scopes, waiting
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -66,6 +66,7 @@ _not_before_option = click.option(
 )
 @_delay_option
 @_not_before_option
+@click.option("--group", metavar="GROUP", help="The job's group, which limits can count by.")
 @click.option("--idempotency-key", metavar="KEY", help="Return the existing job if one in the scope has this key.")
 @click.option("--unique", "unique_key", metavar="KEY", help="Allow only one job at a time to hold this key.")
 @click.option(
@@ -104,6 +105,7 @@ def enqueue(
     priority: int,
     delay_secs: float | None,
     not_before: int | None,
+    group: str | None,
     idempotency_key: str | None,
     unique_key: str | None,
     unique_until: str | float,
@@ -137,6 +139,7 @@ def enqueue(
             unique=None if unique_key is None else Unique(unique_key, unique_until, on_conflict),
             depends_on=depends_on,
             dependency_policy=dependency_policy,
+            group=group,
         )
         fields = {**describe.as_json(job, scopes.ScopeNames.of(queue)[job.scope]), "is_new": job.is_new}
     if not is_scope_explicit:
@@ -172,6 +175,8 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 )
 @click.option("--state", metavar="STATE", type=click.Choice(list(parse.STATES), case_sensitive=False), help=_STATE_HELP)
 @click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="List only kinds with this prefix; repeatable.")
+@click.option("--group", metavar="GROUP", help="List only jobs in this group.")
+@click.option("--ready", is_flag=True, help="List only jobs that could be leased now.")
 @click.option(
     "--limit",
     metavar="N",
@@ -191,6 +196,8 @@ def list_jobs(
     scope: Scope | None,
     state: str | None,
     kinds: tuple[str, ...],
+    group: str | None,
+    ready: bool,
     limit: int,
     after: UUID | None,
     error: str | None,
@@ -203,19 +210,22 @@ def list_jobs(
     with open_queue(path) as queue:
         last = None if after is None else queue.find(after)
         state_filter = None if state is None else parse.STATES[state]
-        matches = _iter_jobs(queue, scope, state_filter, kinds or None, last, archived)
+        matches = _iter_jobs(
+            queue, scope, last, state=state_filter, kinds=kinds or None, archived=archived, group=group, ready=ready
+        )
         if error is not None:
             part = error_filter(error)
             matches = (job for job in matches if has_error(job, part))
         jobs = list(islice(matches, limit))
         has_more = next(matches, None) is not None
         dead = {} if as_json else count_dead_dependencies(queue, jobs)
+        waits = {} if as_json else waiting.notes(queue, jobs)
         names = scopes.ScopeNames.of(queue)
     if as_json:
         for job in jobs:
-            click.echo(_json_line(job, names))
+            click.echo(json.dumps(describe.as_json(job, names[job.scope])))
     elif jobs:
-        tables.show(_table(jobs, names, dead, now_us()))
+        tables.show(_table(jobs, names, dead, waits, now_us()))
     if scope is not None and scope not in names:
         exits.warn_empty_scope(scope)
     elif not jobs:
@@ -224,32 +234,28 @@ def list_jobs(
         click.echo(f"more: {next_page_hint(jobs[-1].job_id)}", err=True)
 
 
-def _iter_jobs(
-    queue: Queue,
-    scope: Scope | None,
-    state: JobState | None,
-    kinds: Sequence[str] | None,
-    after: JobRecord | None,
-    archived: bool,
-) -> Iterator[JobRecord]:
+def _iter_jobs(queue: Queue, scope: Scope | None, after: JobRecord | None, **filters: Any) -> Iterator[JobRecord]:
     while True:
-        page = queue.list(scope, state=state, kinds=kinds, limit=_PAGE_JOBS, after=after, archived=archived)
+        page = queue.list(scope, limit=_PAGE_JOBS, after=after, **filters)
         yield from page
         if len(page) < _PAGE_JOBS:
             return
         after = page[-1]
 
 
-def _table(jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int], now: int) -> tables.Table:
+def _table(
+    jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int], waits: dict[UUID, str], now: int
+) -> tables.Table:
     """Build the job table: scope headings and note lines on a terminal, one greppable line per job in a pipe."""
     rows = []
     headings = tables.on_terminal()
-    for scope, group in groupby(jobs, key=lambda job: job.scope):
+    for scope, scope_jobs in groupby(jobs, key=lambda job: job.scope):
         label = scopes.label(names[scope])
         if headings:
             rows.append(tables.Row((), f"scope {label}"))
-        for job in group:
-            parts = describe.status_note(job, now, dead.get(job.job_id, 0)), describe.error_line(job)
+        for job in scope_jobs:
+            status = describe.status_note(job, now, dead.get(job.job_id, 0))
+            parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
             note = "; ".join(filter(None, parts))
             numbers = str(job.priority), str(job.attempts), describe.age_of(job, now)
             cells = str(job.job_id), describe.state_of(job), *numbers, job.kind
@@ -263,20 +269,25 @@ def _table(jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
 def show(path: str | None, as_json: bool, job_id: UUID, payload_only: bool) -> None:
-    """Show a job from any scope, with its event trail."""
+    """Show a job from any scope, with its event trail and why it is waiting."""
     if as_json and payload_only:
         raise exits.CommandError("pass --json or --payload, not both")
     with open_queue(path) as queue:
         job = queue.find(job_id)
         names = scopes.ScopeNames.of(queue)
         dead = count_dead_dependencies(queue, [job]).get(job_id, 0)
+        reasons = None if payload_only else waiting.reasons_of(queue, job)
         payload = job.payload  # may be loaded lazily, which needs the open queue
     if payload_only:
         sys.stdout.buffer.write(payload)
     elif as_json:
-        click.echo(_json_line(job, names, payload))
+        why = None if reasons is None else [waiting.as_json_of(reason) for reason in reasons]
+        click.echo(json.dumps(describe.as_json(job, names[job.scope], payload) | {"waiting": why}))
     else:
         fields = describe.fields(job, names[job.scope], payload, now_us(), dead)
+        if reasons is not None:
+            phrases = [waiting.explain(reason, now_us()) for reason in reasons] or [waiting.UNBLOCKED]
+            fields += [("waiting", phrase) for phrase in phrases]
         head = tables.Table(("", ""), [tables.Row(field) for field in fields], min_last_width=tables.ID_CHARS)
         trail = [tables.Row(step) for step in describe.trail_rows(job)]
         tables.show(head, tables.Table(("TIME", "SINCE", "STEP", "DETAIL"), trail, right=(1,), state=2))
@@ -343,7 +354,3 @@ def reap(path: str | None, as_json: bool) -> None:
         tables.show(tables.Table(("ID", "KIND"), rows))
     if report.corrupt:
         exits.print_error(f"{report.corrupt} leased rows could not be decoded and were left unchanged")
-
-
-def _json_line(job: JobRecord, names: scopes.ScopeNames, payload: bytes | None = None) -> str:
-    return json.dumps(describe.as_json(job, names[job.scope], payload))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 import click
@@ -11,7 +12,7 @@ from telha_queue.cli import arguments, exits, pauses, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.errors import PermissionDenied
+from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, scopes
 from telha_queue.render.counts import STATES, ScopeCounts
@@ -32,34 +33,60 @@ if TYPE_CHECKING:
     help="Count only this scope: system, a tenant UUID, UUID/UUID or a name.",
 )
 @click.option("--by-kind", is_flag=True, help="Add a row for each kind.")
-def stats(path: str | None, as_json: bool, scope: Scope | None, by_kind: bool) -> None:
+@click.option(
+    "--ready",
+    "needs_ready",
+    is_flag=True,
+    help=f"Count ready jobs even above {counts.MAX_READY_SCAN_JOBS:,} pending jobs.",
+)
+def stats(path: str | None, as_json: bool, scope: Scope | None, by_kind: bool, needs_ready: bool) -> None:
     """Count jobs by scope, kind and state.
 
-    WAIT is the longest time that a currently ready job has been waiting. Active pauses are listed below the counts.
-    Jobs are scanned only if the stored counts are out of date, as they are after a crash.
+    READY counts the pending jobs that could be leased now. WAIT is the longest time that a job has been waiting for a
+    worker or a limit. Active pauses are listed below the counts.
     """
     with open_queue(path) as queue:
         now = now_us()
         names = scopes.ScopeNames.of(queue)
         entries = counts.of_scopes(queue, names if scope is None else [names[scope]], now)
+        ready, total_ready = _ready(queue, entries, needs_ready)
         archived = _archived(queue)
         kinds = {entry.scope: counts.of_kinds(queue, entry.scope, now) for entry in entries if by_kind}
         paused = [pause for pause in queue.paused() if scope is None or pause.scope in (None, scope)]
     total = counts.total_of(entries)
     if as_json:
-        scopes_json = [counts.as_json(entry, kinds.get(entry.scope)) for entry in entries]
+        scopes_json = [counts.as_json(entry, kinds.get(entry.scope), ready.get(entry.scope)) for entry in entries]
         pauses_json = [as_json_of(pause) for pause in paused]
-        extras = {"archived_estimate": archived, "paused": pauses_json}
+        extras = {"ready": total_ready, "archived_estimate": archived, "paused": pauses_json}
         click.echo(json.dumps({"scopes": scopes_json, "total": counts.by_state_name(total), **extras}))
     if scope is not None and scope not in names:
         exits.warn_empty_scope(scope)
     elif not as_json:
-        _show(entries, kinds, total)
+        _show(entries, kinds, ready, total_ready)
         if archived:
             click.echo(f"and about {archived} in the archive")
         if paused:
             click.echo()
             tables.show(pauses.table(paused))
+
+
+def _ready(
+    queue: Queue, entries: list[ScopeCounts], is_required: bool
+) -> tuple[dict[Scope, dict[str, int]], int | None]:
+    """Return the ready jobs by scope and kind, and their total, which a limit across scopes can reduce."""
+    if not is_required and counts.total_of(entries)[JobState.PENDING] > counts.MAX_READY_SCAN_JOBS:
+        click.echo("the backlog is large; pass --ready to count its ready jobs", err=True)
+        return {}, None
+    try:
+        ready = counts.ready_by_scope(queue, entries)
+        with suppress(PermissionDenied):  # a token for several scopes cannot query them together
+            if len(entries) > 1:
+                return ready, queue.ready_count()
+    except UnsupportedByEngine:  # an older server
+        if is_required:
+            raise
+        return {}, None
+    return ready, sum(sum(by_kind.values()) for by_kind in ready.values())
 
 
 def _archived(queue: Queue) -> int | None:
@@ -70,31 +97,30 @@ def _archived(queue: Queue) -> int | None:
         return None
 
 
-def _show(entries: list[ScopeCounts], kinds: dict[Scope, list[ScopeCounts]], total: dict[JobState, int]) -> None:
-    rows = []
-    for entry in entries:
-        rows += [_row(entry), *map(_kind_row, kinds.get(entry.scope, []))]
-    jobs = sum(total.values())
-    rows.append(tables.Row((*_cells(total), "", f"{plural(len(entries), 'scope')}, {plural(jobs, 'job')}")))
-    header = (*(state.name for state in STATES), "WAIT", "SCOPE")
-    tables.show(tables.Table(header, rows, right=(0, 1, 2, 3, 4), min_last_width=tables.ID_CHARS))
+def _show(
+    entries: list[ScopeCounts],
+    kinds: dict[Scope, list[ScopeCounts]],
+    ready: dict[Scope, dict[str, int]],
+    total_ready: int | None,
+) -> None:
+    rows = [_row(row, ready.get(entry.scope)) for entry in entries for row in (entry, *kinds.get(entry.scope, []))]
+    total = counts.total_of(entries)
+    summary = f"{plural(len(entries), 'scope')}, {plural(sum(total.values()), 'job')}"
+    rows.append(tables.Row((*_cells(total, total_ready), "", summary)))
+    header = (*(state.name for state in STATES), "READY", "WAIT", "SCOPE")
+    tables.show(tables.Table(header, rows, right=range(6)))
 
 
-def _kind_row(entry: ScopeCounts) -> tables.Row:
-    return tables.Row((*_cells(entry.counts), _wait(entry), f"  {entry.kind or '(undecodable)'}"))
-
-
-def _wait(entry: ScopeCounts) -> str:
-    return "" if entry.wait_us is None else age(entry.wait_us)
-
-
-def _row(entry: ScopeCounts) -> tables.Row:
+def _row(entry: ScopeCounts, ready: dict[str, int] | None) -> tables.Row:
+    wait = "" if entry.wait_us is None else age(entry.wait_us)
+    cells = *_cells(entry.counts, None if ready is None else counts.ready_of(entry, ready)), wait
+    if entry.kind is not None:
+        return tables.Row((*cells, f"  {entry.kind or '(undecodable)'}"))
     scope = scopes.label(entry.scope)
-    cells = *_cells(entry.counts), _wait(entry)
-    if tables.on_terminal() and entry.scope.space_id.int:  # two UUIDs would wrap, so they go on the note line
-        return tables.Row((*cells, "tenant/space:"), scope)
+    if tables.on_terminal() and len(scope) >= tables.ID_CHARS:  # it would wrap at 80 columns, so use the note line
+        return tables.Row((*cells, "tenant/space:" if entry.scope.space_id.int else "tenant:"), scope)
     return tables.Row((*cells, scope))
 
 
-def _cells(by_state: dict[JobState, int]) -> list[str]:
-    return [str(by_state[state]) for state in STATES]
+def _cells(by_state: dict[JobState, int], ready: int | None) -> list[str]:
+    return [*(str(by_state[state]) for state in STATES), "?" if ready is None else str(ready)]

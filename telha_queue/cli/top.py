@@ -6,6 +6,7 @@ import json
 import threading
 from collections import Counter
 from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
@@ -15,6 +16,7 @@ from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
+from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses
 from telha_queue.render.text import duration, printable
@@ -88,6 +90,8 @@ class QueueSample(NamedTuple):
     """Longest wait of any ready job; 0 if none is ready."""
     holders: list[LeaseHolder]
     paused: list[Pause]
+    ready: dict[str, int] | None
+    """Ready jobs by kind, or None if the backlog is too large, or the server too old, to count them."""
 
     @property
     def total(self) -> dict[JobState, int]:
@@ -100,7 +104,11 @@ def sample_queue(queue: Queue) -> QueueSample:
     now_us, since = queue.now_us(), queue.oldest_ready()
     leased = queue.list(state=JobState.LEASED, limit=_MAX_LEASED_JOBS)
     wait_us = 0 if since is None else max(now_us - since, 0)
-    return QueueSample(now_us, queue.counts_by_kind(), wait_us, holders_of(leased), queue.paused())
+    kinds, ready = queue.counts_by_kind(), None
+    if sum(by_state[JobState.PENDING] for by_state in kinds.values()) <= counts.MAX_READY_SCAN_JOBS:
+        with suppress(UnsupportedByEngine):
+            ready = queue.ready_counts_by_kind()
+    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready)
 
 
 def _queue_json(now: QueueSample) -> dict[str, Any]:
@@ -110,6 +118,7 @@ def _queue_json(now: QueueSample) -> dict[str, Any]:
     ]
     return {
         "total": counts.by_state_name(now.total),
+        "ready": None if now.ready is None else sum(now.ready.values()),
         "wait_us": now.wait_us,
         "kinds": {kind: counts.by_state_name(by_state) for kind, by_state in now.kinds.items()},
         "workers": workers,
@@ -121,17 +130,19 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
     """Build the queue screen. Rates cover the time between the two samples."""
     from rich.console import Group
 
-    total = _table("", *map(str, counts.STATES), "oldest ready")
+    total = _table("", *map(str, counts.STATES), "ready", "oldest ready")
     _add_row(
         total,
         "all",
         *(f"{now.total[state]:,}" for state in counts.STATES),
+        "?" if now.ready is None else f"{sum(now.ready.values()):,}",
         duration(now.wait_us) if now.wait_us else "-",
     )
-    kinds = _table("kind", "jobs/s", *map(str, counts.STATES))
+    kinds = _table("kind", "jobs/s", *map(str, counts.STATES), "ready")
     busiest = sorted(now.kinds.items(), key=lambda item: -item[1][JobState.PENDING] - item[1][JobState.LEASED])
     for kind, by_state in busiest[:_MAX_ROWS]:
-        _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES))
+        ready = "?" if now.ready is None else f"{now.ready.get(kind, 0):,}"
+        _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES), ready)
     workers = _table("worker", "running", "longest", "kinds")
     for holder in now.holders[:_MAX_ROWS]:
         longest = duration(max(now.now_us - holder.first_us, 0))

@@ -11,6 +11,8 @@ from telha_queue.scope import Scope
 
 STATES = (JobState.PENDING, JobState.LEASED, JobState.COMPLETED, JobState.DEAD)
 """The states that a job can be in, in display order."""
+MAX_READY_SCAN_JOBS = 100_000
+"""Counting ready jobs may read every pending job, so monitors skip it for larger backlogs unless asked."""
 
 
 class Countable(Protocol):

@@ -49,6 +49,9 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "jobs purge --yes": (Permission.WRITE, dead, "purged"),
     "pause --scope acme --kind mail": (Permission.WRITE, no_setup, "mail"),
     "resume --scope acme": (Permission.WRITE, no_setup, "resumed"),
+    "limits set crm --running 2": (Permission.ADMIN, no_setup, "crm"),
+    "limits remove crm": (Permission.ADMIN, no_setup, "removed"),
+    "limits set-weight acme 3": (Permission.ADMIN, no_setup, "weight"),
     "jobs reap": (Permission.ADMIN, no_setup, "reclaimed"),
     "changes --keep 1000": (Permission.ADMIN, no_setup, "after"),
     "fsck --repair": (Permission.ADMIN, no_setup, "repaired"),
@@ -56,7 +59,7 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
 }
 READ_ONLY = {
     *("jobs list", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
-    *("top", "stats", "changes", "paused"),
+    *("top", "stats", "changes", "paused", "limits list", "limits weights"),
 }
 LONG_RUNNING = {"worker", "mcp"}
 
@@ -147,7 +150,12 @@ def test_tenant_reads_own_jobs_without_scope_flag(
     telha: Telha, queue: Queue, path: Path, monkeypatch: pytest.MonkeyPatch, args: str
 ) -> None:
     job = queue.complete(_lease_job(queue), result=b"sent")
-    queue.enqueue(Scope.named("globex"), "secret")
+    queue.enqueue(Scope.named("globex"), "secret", group="secret")
+    queue.lease_next(Scope.named("globex"), worker_id="w")
+    queue.set_limit("shared", by="group", running=1)
+    for name in ("acme", "secret"):
+        queue.set_limit(name, scope=Scope.named(name), running=1)
+        queue.set_weight(Scope.named(name), 2)
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
     id_args = [job.job_id] if args.partition(" ")[2] in ("show", "graph", "result", "wait", "watch") else []
     result = telha(*args.split(), *id_args)

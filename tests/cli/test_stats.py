@@ -30,17 +30,17 @@ def _jobs(open_queue: Callable[..., Queue]) -> None:
 
 def test_stats_shows_scopes_and_total(telha: Telha) -> None:
     header, *lines = [line.split() for line in telha("stats").stdout.splitlines()]
-    assert header == ["PENDING", "LEASED", "COMPLETED", "DEAD", "WAIT", "SCOPE"]
-    assert lines[0] == ["1", "0", "0", "0", "system"]
-    assert lines[1][:4] == ["2", "0", "1", "0"]
-    assert lines[1][5] == "acme"
-    assert lines[2] == ["3", "0", "1", "0", "2", "scopes,", "4", "jobs"]
+    assert header == ["PENDING", "LEASED", "COMPLETED", "DEAD", "READY", "WAIT", "SCOPE"]
+    assert lines[0] == ["1", "0", "0", "0", "0", "system"]
+    assert lines[1][:5] == ["2", "0", "1", "0", "2"]
+    assert lines[1][6] == "acme"
+    assert lines[2] == ["3", "0", "1", "0", "2", "2", "scopes,", "4", "jobs"]
 
 
 def test_stats_by_kind(telha: Telha) -> None:
     lines = [line.split() for line in telha("stats", "--by-kind").stdout.splitlines()]
-    assert lines[2] == ["1", "0", "0", "0", "system:gc"]
-    assert (lines[4][:4], lines[4][5]) == (["2", "0", "1", "0"], "ingest:md")
+    assert lines[2] == ["1", "0", "0", "0", "0", "system:gc"]
+    assert (lines[4][:5], lines[4][6]) == (["2", "0", "1", "0", "2"], "ingest:md")
     system, acme = json.loads(telha("stats", "--by-kind", "--json").stdout)["scopes"]
     [gc], [md] = system["kinds"], acme["kinds"]
     assert (gc["kind"], gc["pending"], gc["wait_us"]) == ("system:gc", 1, None)

@@ -1,0 +1,157 @@
+"""`telha limits`: concurrency, rate and backlog limits, and fairness weights."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import click
+
+from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.options import create_option, queue_options
+from telha_queue.job import Exact
+from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_WEIGHT, Limit, LimitUsage
+from telha_queue.queue import MAX_LIST
+from telha_queue.render import limits, scopes
+from telha_queue.render.text import printable
+from telha_queue.scope import Scope
+
+
+@click.command("list")
+@queue_options
+@click.argument("name", required=False)
+@click.option(
+    "--keys",
+    "max_keys",
+    metavar="N",
+    type=arguments.integer("--keys", 1, MAX_LIST),
+    default=10,
+    show_default=True,
+    help="Maximum number of keys per limit.",
+)
+def list_limits(path: str | None, as_json: bool, name: str | None, max_keys: int) -> None:
+    """List limits and their busiest keys.
+
+    The jobs of a key marked full wait until a slot or a start becomes available. NAME selects one limit.
+    """
+    with open_queue(path) as queue:
+        selection = [limit for limit in queue.limits() if name in (None, limit.name)]
+        usage = {limit: queue.limit_usage(limit.name, max_keys=max_keys) for limit in selection}
+    if name is not None and not usage:
+        raise exits.CommandError(f"no limit named {name!r}; telha limits lists them", exits.REJECTED)
+    if as_json:
+        items = [limits.as_json_of(limit) | {"usage": list(map(limits.usage_json, usage[limit]))} for limit in usage]
+        click.echo(json.dumps({"limits": items}))
+    elif usage:
+        _show(usage)
+        if max_keys < MAX_LIST and any(len(keys) == max_keys for keys in usage.values()):
+            click.echo("more keys may be in use; raise --keys of telha limits list", err=True)
+    else:
+        click.echo("no limits are set", err=True)
+
+
+def _show(usage: dict[Limit, list[LimitUsage]]) -> None:
+    definitions = [tables.Row((limit.name, limits.rules(limit), limits.target(limit))) for limit in usage]
+    tables.show(tables.Table(("LIMIT", "ALLOWS", "APPLIES TO"), definitions))
+    rows = [
+        tables.Row((limit.name, *limits.usage_cells(limit, key), limits.key_label(key)))
+        for limit, keys in usage.items()
+        for key in keys
+    ]
+    if rows:
+        click.echo()
+        tables.show(tables.Table(("LIMIT", "RUNNING", "STARTS", "STATUS", "KEY"), rows, right=(1, 2)))
+
+
+@click.command("set")
+@queue_options
+@click.argument("name")
+@click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Match only this scope.")
+@click.option("--kind", "prefixes", multiple=True, metavar="PREFIX", help="Match kinds with this prefix; repeatable.")
+@click.option("--exact-kind", "exact_kinds", multiple=True, metavar="KIND", help="Match this kind; repeatable.")
+@click.option(
+    "--by", type=click.Choice(LIMIT_KEYS), default="all", show_default=True, help="The key that jobs are counted by."
+)
+@click.option(
+    "--running", metavar="N", type=arguments.integer("--running", 1, MAX_LIMIT_JOBS), help="Leased jobs per key."
+)
+@click.option("--rate", metavar="N/DURATION", type=arguments.rate, help="Starts per key in any window, as in 600/1m.")
+@click.option("--ordered", is_flag=True, help="A job in backoff holds back its key. Requires --running 1.")
+@click.option(
+    "--waiting",
+    metavar="N",
+    type=arguments.integer("--waiting", 1, MAX_LIMIT_JOBS),
+    help="Pending jobs per key; further enqueues are rejected.",
+)
+@create_option
+def set_limit(
+    path: str | None,
+    as_json: bool,
+    prefixes: tuple[str, ...],
+    exact_kinds: tuple[str, ...],
+    create: bool,
+    **fields: Any,
+) -> None:
+    """Create or replace the limit NAME.
+
+    It takes effect immediately and survives restarts. Jobs that are already leased keep running. Options that you omit
+    are not carried over from the previous definition.
+    """
+    limit = Limit(kinds=(*prefixes, *map(Exact, exact_kinds)) or None, **fields)
+    if limit.ordered and limit.running != 1:
+        raise exits.CommandError("--ordered requires --running 1")
+    if limit.running is None and limit.rate is None and limit.waiting is None:
+        raise exits.CommandError("nothing to limit; pass --running, --rate or --waiting")
+    with open_queue(path, create=create) as queue:
+        queue.set_limit(**limit._asdict())
+    summary = printable(f"{limit.name}: {limits.rules(limit)}, for {limits.target(limit)}")
+    click.echo(json.dumps(limits.as_json_of(limit)) if as_json else summary)
+    if any(prefix.endswith("*") for prefix in prefixes):
+        exits.print_error("warning: --kind takes a prefix, so * matches only a literal asterisk")
+
+
+@click.command()
+@queue_options
+@click.argument("name")
+def remove(path: str | None, as_json: bool, name: str) -> None:
+    """Remove the limit NAME."""
+    with open_queue(path) as queue:
+        existed = queue.remove_limit(name)
+    if as_json:
+        click.echo(json.dumps({"removed": existed}))
+    elif existed:
+        click.echo(f"removed: {printable(name)}")
+    else:
+        click.echo(f"no limit named {name!r}", err=True)
+
+
+@click.command()
+@queue_options
+def weights(path: str | None, as_json: bool) -> None:
+    """List the scopes whose fairness weight is not 1."""
+    with open_queue(path) as queue:
+        entries = queue.weights().items()
+    if as_json:
+        click.echo(json.dumps({"weights": [limits.weight_json(*entry) for entry in entries]}))
+    elif entries:
+        rows = [tables.Row((str(weight), scopes.label(scope))) for scope, weight in entries]
+        tables.show(tables.Table(("WEIGHT", "SCOPE"), rows, right=(0,), min_last_width=tables.ID_CHARS))
+    else:
+        click.echo("every scope has weight 1", err=True)
+
+
+@click.command("set-weight")
+@queue_options
+@click.argument("scope", type=arguments.scope)
+@click.argument("weight", type=arguments.integer("WEIGHT", 1, MAX_WEIGHT))
+@create_option
+def set_weight(path: str | None, as_json: bool, scope: Scope, weight: int, create: bool) -> None:
+    """Give SCOPE a turn of WEIGHT consecutive leases.
+
+    WEIGHT is from 1 (the default) to 1000. It applies while the queue runs with TELHA_JOBS_FAIRNESS=fair.
+    """
+    with open_queue(path, create=create) as queue:
+        queue.set_weight(scope, weight)
+    summary = printable(f"{scopes.label(scope)}: weight {weight}, used when fairness is set to fair")
+    click.echo(json.dumps(limits.weight_json(scope, weight)) if as_json else summary)
