@@ -126,7 +126,7 @@ def test_top_wraps_long_cells_on_terminal(queue: Queue) -> None:
     sample, output = top.sample_queue(queue), StringIO()
     Console(width=80, file=output).print(top.queue_view(sample, sample))
     lines = [line.split() for line in output.getvalue().splitlines()]
-    assert ["kind", "jobs/s", "pending", "leased", "completed", "dead"] in lines
+    assert ["kind", "jobs/s", "pending", "leased", "completed", "dead", "ready"] in lines
     assert sum("layout" in "".join(line) for line in lines) > 2
     assert "…" not in output.getvalue()  # rich's truncation marker
 
