@@ -6,6 +6,7 @@ import os
 from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from enum import IntEnum
+from itertools import groupby
 from pathlib import Path
 
 from telha_queue._codec import JobRecord, decode_key
@@ -13,6 +14,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
 from telha_queue.copying.staging import StagingDirectory, path_errors
 from telha_queue.engines.rocks import RocksEngine
+from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, NONCE_BYTES, START_PREFIX, WEIGHT_PREFIX
 from telha_queue.engines.rocks.paths import sync, validate_path
 from telha_queue.errors import CorruptionError
 from telha_queue.job import JobState
@@ -41,6 +43,9 @@ _LOCATIONS = {
     Section.DATA: (Family.DATA, b""),
     Section.SCOPES: (Family.DEFAULT, b"scope:"),
     Section.PAUSES: (Family.DEFAULT, b"pause:"),
+    Section.LIMITS: (Family.DEFAULT, LIMIT_PREFIX),
+    Section.STARTS: (Family.DEFAULT, START_PREFIX),
+    Section.WEIGHTS: (Family.DEFAULT, WEIGHT_PREFIX),
     Section.CHANGES: (Family.CHANGES, b""),
     Section.FEED: (Family.DEFAULT, b"changes"),
     Section.FLOOR: (Family.DEFAULT, b"floor"),
@@ -59,7 +64,8 @@ class _Reader:
                 if os.path.lexists(self._tokens):
                     yield b"", self._tokens.read_bytes()
             return
-        for key, value in self._scan(*_LOCATIONS[section]):
+        rows = self._scan(*_LOCATIONS[section])
+        for key, value in _number_starts(rows) if section is Section.STARTS else rows:
             if section is Section.JOBS and (job := JobRecord(key, value)).is_held:
                 yield key, self._engine.find(job.job_id.bytes).value  # applies the settlement log
             elif section is Section.LINKS:
@@ -134,6 +140,13 @@ class DirectoryTarget(_Reader):
             temporary.write_bytes(document)
             sync(str(temporary))
             temporary.rename(self._tokens)
+
+
+def _number_starts(starts: Iterator[Row]) -> Iterator[Row]:
+    """Replace the random nonces, which PostgreSQL does not store."""
+    for prefix, rows in groupby(starts, lambda row: row[0][:-NONCE_BYTES]):
+        for number, value in enumerate(sorted(value for _, value in rows), 1):
+            yield prefix + number.to_bytes(NONCE_BYTES), value
 
 
 def _index_rows(jobs: list[Row]) -> Iterator[tuple[Family, bytes, bytes]]:

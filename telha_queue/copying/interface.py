@@ -32,6 +32,9 @@ class Section(StrEnum):
     DATA = "application data"
     SCOPES = "scope names"
     PAUSES = "pauses"
+    LIMITS = "limits"
+    STARTS = "rate limit starts"  # in place of a nonce, those of one limit and time are numbered from 1 in value order
+    WEIGHTS = "weights"
     CHANGES = "changes"
     FEED = "change feed settings"  # after the jobs, or writing them would add changes
     FLOOR = "generation floor"

@@ -62,7 +62,8 @@ class _Reader:
                 values = self._execute(SETTINGS[section].select)
             yield from ((b"", value) for (value,) in values)
         elif table := TABLES.get(section):
-            yield from self._stream(table.select, table.name, table.clauses)
+            with closing(self._stream(table.select, table.name, table.clauses)) as rows:
+                yield from map(table.row, rows)
         else:
             clauses = f"WHERE archived = {section is Section.ARCHIVE} ORDER BY scope, state, place"
             with closing(self._stream(ROW_COLUMNS, self._job_table, clauses)) as rows:
@@ -166,6 +167,7 @@ class PostgresTarget(_Reader):
             self._execute(_STORE_COUNTS, (seen_us, Scope.SYSTEM.key))
             self._execute("ANALYZE " + _qualified(_UNFINISHED, *ROW_TABLES))
             self._execute("ALTER TABLE {schema}.unfinished_copy RENAME TO job; COMMENT ON TABLE {schema}.job IS NULL")
+            self._execute("SELECT {schema}.restore_limits_v1()")
 
     def close(self) -> None:
         self._resources.close()

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import struct
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
-from telha_queue.copying.interface import Section
+from telha_queue.copying.interface import Row, Section
+from telha_queue.engines.postgres.limit_rows import LIMIT_COLUMNS, limit_values, read_limit
+from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, decode_limit, encode_limit
 from telha_queue.errors import CorruptionError
 from telha_queue.model.record import JOB_ID_BYTES
 from telha_queue.scope import SCOPE_BYTES
@@ -19,12 +21,13 @@ class Table(NamedTuple):
 
     name: str
     select: str
-    """The key and the value."""
     clauses: str
     """Selects the section's rows in key order."""
     columns: str
     values: Callable[[bytes, bytes], tuple[object, ...]]
     """Converts a key and a value to `columns`."""
+    row: Callable[[Any], Row] = tuple
+    """Converts the values of `select` to a key and a value."""
 
 
 def _blobs(is_result: bool) -> Table:
@@ -50,6 +53,22 @@ def _keys(is_unique: bool) -> Table:
 def _pause(key: bytes, value: bytes) -> tuple[object, ...]:
     kind_offset = 1 + SCOPE_BYTES * key[0]
     return key[1:kind_offset], key[kind_offset:], int.from_bytes(value[:8]), value[8:]
+
+
+def _limit(key: bytes, value: bytes) -> tuple[object, ...]:
+    if (spec := decode_limit(LIMIT_PREFIX + key, value)) is None:
+        raise CorruptionError(f"limit {key!r} of the source is malformed; run telha fsck --repair on it")
+    return limit_values(spec)
+
+
+def _limit_row(values: Any) -> Row:
+    spec = read_limit(values)
+    return spec.name.encode(), encode_limit(spec)
+
+
+def _start(key: bytes, value: bytes) -> tuple[object, ...]:
+    name, _, rest = key.partition(b"\0")
+    return name, int.from_bytes(rest[:8]), value
 
 
 def _change(key: bytes, value: bytes) -> tuple[object, ...]:
@@ -84,6 +103,22 @@ TABLES = {
         "ORDER BY scope, kind",
         "scope, kind, at, actor",
         _pause,
+    ),
+    Section.LIMITS: Table("job_limit", LIMIT_COLUMNS, "ORDER BY name", LIMIT_COLUMNS, _limit, _limit_row),
+    Section.STARTS: Table(
+        "limit_start",
+        """name || decode('00', 'hex') || int8send(at)
+            || int8send(row_number() OVER (PARTITION BY name, at ORDER BY key)), key""",
+        "ORDER BY 1",
+        "name, at, key",
+        _start,
+    ),
+    Section.WEIGHTS: Table(
+        "weight",
+        "scope, int2send(weight::smallint)",
+        "ORDER BY scope",
+        "scope, weight",
+        lambda key, value: (key, int.from_bytes(value)),
     ),
     Section.CHANGES: Table(
         "change",

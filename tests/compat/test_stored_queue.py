@@ -103,6 +103,11 @@ def test_limits_stored_in_a_directory_apply(tmp_path):
         assert not queue.fsck().findings
 
 
+@pytest.mark.parametrize("recording", SCHEMAS, indirect=True)
+def test_limits_stored_in_a_schema_apply(queue, clock):
+    check_limits(queue, clock)
+
+
 def test_stored_generation_floor_applies(queue):
     assert lease(queue, "restored").lease_generation == job_of(queue, "running").lease_generation > 2**20
 

@@ -11,6 +11,7 @@ from telha_queue.copying.directory import Family
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.errors import LeaseConflict
 from telha_queue.testing import START_US, ManualClock
+from tests.compat.stored_limits import add_limits, check_limits
 from tests.compat.stored_queue import ACME, STORED, contents, lease, start
 from tests.postgres.copies import ends as ends
 from tests.postgres.copies import open_queue
@@ -21,7 +22,7 @@ def test_a_released_queue_survives_the_round_trip(stored, postgres_url, tmp_path
     expected = json.loads((STORED / "format_1/contents.json").read_text())
     back = tmp_path / "back"
     report = copy_queue(stored, postgres_url)
-    assert all(report.rows.values()), "the sample must have rows in every section"
+    assert [name for name, rows in report.rows.items() if not rows] == ["limits", "rate limit starts", "weights"]
     assert report.jobs == sum(name.startswith("job ") for name in expected)
     assert copy_queue(postgres_url, back).rows == report.rows
     assert (back / "telha.tokens").read_bytes() == (stored / "telha.tokens").read_bytes()
@@ -65,6 +66,18 @@ def test_leases_stay_fenced_and_logged_dependencies_stay_settled(ends):
         assert queue.complete(current).lease_generation == 2
         queue.complete(lease(queue, "part"))
         assert lease(queue, "total").job_id == total.job_id
+        assert queue.fsck().found == {}
+
+
+def test_limits_starts_and_weights_stay_in_force(ends):
+    source, target = ends
+    clock = ManualClock(START_US)
+    with open_queue(source, clock) as queue:
+        add_limits(queue)
+    rows = copy_queue(source, target).rows
+    assert (rows["limits"], rows["rate limit starts"], rows["weights"]) == (4, 5, 1)
+    with open_queue(target, clock) as queue:
+        check_limits(queue, clock)
         assert queue.fsck().found == {}
 
 
@@ -114,7 +127,8 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
     names = {
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
-    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"count_delta", "migration", "receipt"}
+    derived = {"backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
+    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", "receipt", *derived}
 
 
 def test_the_column_families_match_the_store(tmp_path):

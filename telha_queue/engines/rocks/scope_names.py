@@ -51,6 +51,7 @@ def _stored_name(scope: bytes, store: Store) -> str | None:
 
 
 def is_valid_name(key: bytes, name: bytes) -> bool:
+    """Return whether the name in a row hashes to the scope in its key."""
     try:
         return Scope.named(name.decode()).key == key.removeprefix(PREFIX)
     except (UnicodeDecodeError, InvalidScope):
