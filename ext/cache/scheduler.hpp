@@ -107,15 +107,11 @@ class Scheduler {
     is_fair_ = is_fair;
     is_active_ = is_fair || !limits.all.empty();
     may_be_active_.store(is_active_);
-    if (std::exchange(has_lanes_, has_lanes) != has_lanes || !is_active_) return forget_jobs();
-    recount();
-  }
-
-  // Empties the index, which must then be loaded again.
-  void forget_jobs() noexcept {
-    index_ = Index();
-    has_jobs = false;
-    scan_position.clear();
+    if (std::exchange(has_lanes_, has_lanes) != has_lanes || !is_active_) {
+      index_ = Index();
+      has_jobs = false;
+      scan_position.clear();
+    }
     recount();
   }
 
@@ -124,9 +120,32 @@ class Scheduler {
   }
 
   bool is_running(const char* key) const noexcept { return index_.running.contains(id_of(key)); }
-  bool has_room_for_rows() const noexcept { return index_.row_bytes < kMaxRowBytes; }
 
-  // Records a job's current state. `old_key` differs from `key` if its priority has changed, and `row` may be null.
+  // Call when the row of the next job is not cached. Returns how many rows of its scope to offer to cache_row().
+  size_t rows_to_read() noexcept {
+    if (index_.row_bytes < max_row_bytes()) return index_.scopes.size() > kManyScopes ? kFlowRows : kReadAheadRows;
+    if (++index_.misses == kMissesPerSweep) drop_rows();  // they belong to jobs that are not being leased
+    return 0;
+  }
+
+  // Caches a stored row. Returns false if the job is not due or has a row, or if there is no room.
+  bool cache_row(Lane* likely, const char* key, const Bytes& value) noexcept {
+    const JobOrder order(key + JobKey::kOrderAt);
+    DueJob* due = likely->due.find(order);
+    record::UninitializedView job;
+    const char* reason = nullptr;
+    if (due == nullptr && record::decode(value.data, value.size, &job.view, &reason) == record::kOk) {
+      Lane& lane = lane_of(JobTraits::of(key, job.view));
+      due = lane.due.find(order);
+      if (lane.pending == 0) settle(lane);
+    }
+    if (due == nullptr || !due->row.is_null() || index_.row_bytes >= max_row_bytes()) return false;
+    due->row = Row::of(key, value);
+    index_.row_bytes += due->row.bytes();
+    return true;
+  }
+
+  // Records a job's current state. `old_key` differs from `key` if its priority has changed.
   // Returns whether the job was indexed before.
   bool update(const char* old_key, const char* key, const record::RecordView& job, const Row& row) noexcept {
     const JobOrder order(key + JobKey::kOrderAt), old_order(old_key + JobKey::kOrderAt);
@@ -269,8 +288,14 @@ class Scheduler {
 
  private:
   static constexpr int64_t kNever = INT64_MAX;
-  static constexpr size_t kMaxRowBytes = 8 << 20;
-  static constexpr size_t kMaxLaneRows = 4096;  // so that a blocked backlog cannot take all of kMaxRowBytes
+  static constexpr size_t kNewRowBytes = 4 << 20;
+  static constexpr size_t kMaxRowBytes = 32 << 20;
+  static constexpr size_t kScopeRowBytes = 4 << 10;
+  static constexpr size_t kFlowRows = 10;       // cached for each of many scopes
+  static constexpr size_t kMaxLaneRows = 2048;  // so that a blocked backlog cannot take all of kNewRowBytes
+  static constexpr size_t kReadAheadRows = 64;
+  static constexpr size_t kManyScopes = 256;
+  static constexpr size_t kMissesPerSweep = 64 * 1024;
   static constexpr size_t kMaxLookahead = 1024;
 
   enum class Level { kLane, kFlow, kKind };
@@ -303,6 +328,7 @@ class Scheduler {
     SortedList<TimedJob> timed;
     SortedList<Timer> timers;
     size_t row_bytes = 0;
+    size_t misses = 0;  // of rows, while there was no room for more
   };
 
   static JobId id_of(const char* key) noexcept { return JobId(key + Row::kJobIdAt); }
@@ -315,6 +341,29 @@ class Scheduler {
   }
   bool is_paused(const Flow& flow) const noexcept {
     return pauses_->is_paused(flow.scope.data(), {flow.kind->name.data(), flow.kind->name.size()});
+  }
+
+  // Caching rows.
+
+  size_t max_row_bytes() const noexcept {
+    return std::min(2 * kNewRowBytes + index_.scopes.size() * kScopeRowBytes, kMaxRowBytes);
+  }
+
+  bool should_cache_new_row(const Lane& lane) const noexcept {
+    // A new job with none before it is probably leased soon, even if blocked backlogs have used up kNewRowBytes.
+    const bool is_first = lane.flow->pending <= int64_t{kFlowRows} ||
+                          (has_jobs && lane.pending == 1 && lane.flow->eligible.size() < kMaxLaneRows);
+    if (is_first) return index_.row_bytes < max_row_bytes();
+    return lane.pending <= kMaxLaneRows && index_.row_bytes < kNewRowBytes;
+  }
+
+  void drop_rows() noexcept {
+    for_each_flow(nullptr, KindFilter(), [](Flow& flow) {
+      for (auto& [group, lane] : flow.lanes) {
+        for (SortedList<DueJob>::Position position; DueJob* const due = lane.due.next(&position);) due->row = Row();
+      }
+    });
+    index_.row_bytes = index_.misses = 0;
   }
 
   // Choosing jobs.
@@ -469,7 +518,7 @@ class Scheduler {
   void schedule(const Job& job, int64_t not_before, int64_t expires_at, const Row& row) noexcept {
     if (0 <= expires_at && expires_at <= now_us_) return index_.timed.insert({job.order, kNever, expires_at});
     if (not_before <= now_us_) {
-      const bool is_cached = !row.is_null() && has_room_for_rows() && job.lane->pending <= kMaxLaneRows;
+      const bool is_cached = !row.is_null() && should_cache_new_row(*job.lane);
       index_.row_bytes += is_cached ? row.bytes() : 0;
       job.lane->due.insert({job.order, is_cached ? row : Row()});
     }

@@ -29,10 +29,10 @@ class SortedList {
   }
 
   // Returns the item at `position` and advances it, or returns null at the end.
-  const Item* next(Position* position) noexcept {
+  Item* next(Position* position) noexcept {
     if (position->chunk == chunks_.size()) return nullptr;
     Chunk& chunk = chunks_[position->chunk];
-    const Item* const item = &chunk.items[chunk.first + position->offset++];
+    Item* const item = &chunk.items[chunk.first + position->offset++];
     if (item == &chunk.items.back()) *position = {position->chunk + 1, 0};
     return item;
   }

@@ -22,12 +22,18 @@ class TrialLease {
     scheduler_->for_each_flow(scope, kinds, [&](Scheduler::Flow& flow) {
       if (flow.next.lane == nullptr) return;
       for (const auto& [order, lane] : flow.eligible) {
-        Head head{scheduler_->first_eligible(*lane), {}, rooms_.size(), 0};
+        Head head{scheduler_->first_eligible(*lane), {}, rooms_.size()};
         if (head.job.lane == nullptr) continue;
-        add_rooms(*lane);
-        head.room_count = rooms_.size() - head.first_room;
+        add_rooms(&head);
         lane->due.next(&head.position);  // `job` is a later one only under an ordered limit, which it then fills
-        head.room_count == 0 ? take_lane(*lane) : heads.push(head);
+        if (head.room_count > 0) {
+          heads.push(head);
+        } else if (head.own_room == INT64_MAX) {
+          take_lane(*lane);
+        } else {
+          do take_job(head.job);
+          while (advance(&head));
+        }
       }
     });
     while (!heads.empty()) {
@@ -36,10 +42,7 @@ class TrialLease {
       if (!has_room(head)) continue;
       for (int64_t* room : rooms_of(head)) --*room;
       take_job(head.job);
-      const Scheduler::DueJob* const next = head.job.lane->due.next(&head.position);
-      if (next == nullptr || !has_room(head)) continue;
-      head.job.order = next->order;
-      heads.push(head);
+      if (has_room(head) && advance(&head)) heads.push(head);
     }
   }
 
@@ -48,18 +51,32 @@ class TrialLease {
     Scheduler::Job job;
     SortedList<Scheduler::DueJob>::Position position;
     size_t first_room;
-    size_t room_count;
+    size_t room_count = 0;
+    int64_t own_room = INT64_MAX;  // under the keys that no other lane competes for
 
     bool operator<(const Head& other) const noexcept { return other.job.order < job.order; }
   };
 
-  void add_rooms(const Lane& lane) noexcept {
+  static bool advance(Head* head) noexcept {
+    const Scheduler::DueJob* const next = --head->own_room > 0 ? head->job.lane->due.next(&head->position) : nullptr;
+    if (next != nullptr) head->job.order = next->order;
+    return next != nullptr;
+  }
+
+  void add_rooms(Head* head) noexcept {
+    const JobTraits traits = head->job.lane->traits();
     for (Limit& limit : scheduler_->limits.all) {
-      if (!limit.restricts_leases() || !limit.matches(lane.traits())) continue;
-      const int64_t room = limit.room(limit.usage_of(lane.traits()));
-      rooms_.push_back(&(entry_of(room_by_key_[&limit], limit.key_of(lane.traits())).second = room));
+      if (!limit.restricts_leases() || !limit.matches(traits)) continue;
+      const int64_t room = limit.room(limit.usage_of(traits));
+      if (limit.is_within_scope() && scheduler_->pending_count(limit, traits) == head->job.lane->pending) {
+        head->own_room = std::min(head->own_room, room);
+      } else {
+        rooms_.push_back(&(entry_of(room_by_key_[&limit], limit.key_of(traits)).second = room));
+        ++head->room_count;
+      }
     }
   }
+
   std::span<int64_t*> rooms_of(const Head& head) noexcept { return {&rooms_[head.first_room], head.room_count}; }
   bool has_room(const Head& head) noexcept {
     return std::ranges::all_of(rooms_of(head), [](const int64_t* room) { return *room > 0; });
@@ -88,7 +105,7 @@ struct ReadySet {
 // Requires a CallGuard.
 inline Status find_ready(Store* store, const char* scope, const KindFilter* kinds, int64_t now_us,
                          ReadySet* out) noexcept {
-  std::lock_guard lock(store->mutex);
+  std::unique_lock lock(store->mutex);
   const Status status = load_scheduler_at(store, now_us);
   if (!status.ok()) return status;
   out->now_us = now_us;
@@ -98,6 +115,8 @@ inline Status find_ready(Store* store, const char* scope, const KindFilter* kind
   }
   const auto admit = [&](const Scheduler::Job& job) { out->admitted.push_back(job.order); };
   TrialLease(&store->scheduler).run(scope, *kinds, [](Scheduler::Lane&) {}, admit);
+  lock.unlock();
+  std::ranges::sort(out->admitted);
   return status;
 }
 

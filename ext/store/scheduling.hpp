@@ -100,8 +100,7 @@ inline Status load_next_jobs(Store* store) noexcept {
       continue;
     }
     if (decode_job(key, value, &job)) {
-      const Row row = scheduler.has_room_for_rows() ? Row::of(key.data(), {value.data(), value.size()}) : Row();
-      scheduler.update(key.data(), key.data(), job, row);
+      scheduler.update(key.data(), key.data(), job, Row::of(key.data(), {value.data(), value.size()}));
     } else {
       store->corrupt_rows.fetch_add(1);
     }
@@ -160,12 +159,35 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   }
 }
 
+// Caches the row of a job and those after it, which is cheaper than a point read each. On error, the lease makes one.
+inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
+  constexpr uint64_t kMaxTombstones = 64;
+  size_t count = store->scheduler.rows_to_read();
+  if (count == 0) return;
+  const JobKey first = Scheduler::key_of(job);
+  JobKey end = first;
+  ++end.bytes[Row::kStateAt];
+  const rocksdb::Slice upper(end.bytes, JobKey::kOrderAt);
+  rocksdb::ReadOptions options;
+  options.iterate_upper_bound = &upper;
+  options.max_skippable_internal_keys = kMaxTombstones;
+  const std::unique_ptr<rocksdb::Iterator> rows(
+      store->database.db()->NewIterator(options, store->database.family(ColumnFamily::kJobs)));
+  for (rows->Seek({first.bytes, JobKey::kBytes}); rows->Valid() && rows->key().size() == JobKey::kBytes; rows->Next()) {
+    const Bytes value{rows->value().data(), rows->value().size()};
+    if (!store->scheduler.cache_row(job.lane, rows->key().data(), value) || --count == 0) break;
+  }
+}
+
 // Finds the job to lease next, with its key and cached row. Returns false if there is none.
 [[gnu::noinline]] inline bool next_scheduled(Store* store, const char* scope, const KindFilter& kinds,
                                              Scheduler::Job* job, ReadyJob* out) noexcept {
   *job = store->scheduler.next(scope, kinds);
   if (job->lane == nullptr) return false;
-  *out = {Scheduler::key_of(*job), job->lane->due.find(job->order)->row};
+  const Row& row = job->lane->due.find(job->order)->row;
+  if (row.is_null()) read_ahead(store, *job);
+  row.prefetch();
+  *out = {Scheduler::key_of(*job), row};
   return true;
 }
 
