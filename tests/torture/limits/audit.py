@@ -6,7 +6,7 @@ from collections import Counter
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue import JobState, Queue, Scope
+from telha_queue import JobState, Queue
 from tests.torture.limits.oracle import Limit, Oracle, describe
 
 
@@ -14,7 +14,7 @@ class _Job(NamedTuple):
     """The fields of a record that the oracle needs, as of a position in the feed."""
 
     job_id: UUID
-    scope: Scope
+    key: bytes
     kind: str
     group: str | None
     lease_generation: int
@@ -44,7 +44,7 @@ def _replay(queue: Queue, oracle: Oracle, counters: Counter[str]) -> list[str]:
         for change in changes:
             job_id = change.job_id
             group = groups[job_id] if job_id in groups else queue.get(change.scope, job_id).group
-            job = _Job(job_id, change.scope, change.kind, group, generations[job_id])
+            job = _Job(job_id, change.scope.key, change.kind, group, generations[job_id])
             oracle.now_us = max(oracle.now_us, change.at_us)  # a call reads the clock before it waits for its turn
             broken = []
             if change.transition == "leased":

@@ -7,11 +7,12 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from telha_queue import Exact, JobRecord, JobState, Queue, Scope
+from telha_queue.scope import SCOPE_BYTES
 
 
 def matches(job: JobRecord, scope: Scope | None, kinds: str | None) -> bool:
     has_kind = job.kind == kinds if isinstance(kinds, Exact) else job.kind.startswith(kinds or "")
-    return has_kind and scope in (None, job.scope)
+    return has_kind and (scope is None or job.key.startswith(scope.key))
 
 
 class Limit(NamedTuple):
@@ -29,7 +30,8 @@ class Limit(NamedTuple):
         """Return what the job counts against, or None if it is exempt."""
         if not matches(job, self.scope, self.kinds):
             return None
-        return {"group": job.group and (job.scope, job.group), "scope": job.scope, "kind": job.kind, "all": 1}[self.by]
+        scope = job.key[:SCOPE_BYTES]  # much faster than `job.scope`
+        return {"group": job.group and (scope, job.group), "scope": scope, "kind": job.kind, "all": 1}[self.by]
 
     def peers(self, job: JobRecord, jobs: Iterable[JobRecord]) -> list[JobRecord]:
         key = self.key(job)
@@ -88,7 +90,7 @@ class Oracle:
     def is_due(self, job: JobRecord) -> bool:
         """Return whether the job could be leased if there were no limits."""
         is_in_time = (job.not_before or 0) <= self.now_us < (job.expires_at or 2**63)
-        return is_in_time and job.scope not in self.paused and not job.waits_for
+        return is_in_time and not job.waits_for and not any(matches(job, scope, None) for scope in self.paused)
 
     def eligible(self, scope: Scope | None = None, kinds: str | None = None) -> list[JobRecord]:
         """Return the jobs of which any one may be leased now, in lease order."""

@@ -82,7 +82,7 @@ class Sequence:
         ]
         before = len(oracle.pending)
         for spec, outcome in zip(specs, self._call("enqueue_many", scope, specs), strict=True):
-            is_full = oracle.is_full(SimpleNamespace(scope=scope, kind=spec.kind, group=spec.group), oracle.pending)
+            is_full = oracle.is_full(SimpleNamespace(key=scope.key, kind=spec.kind, group=spec.group), oracle.pending)
             assert isinstance(outcome, BacklogFull if is_full else JobRecord), f"{spec} gave {outcome!r}"
             self.counters["rejected jobs"] += is_full
             oracle.pending += [] if is_full else [outcome]
@@ -103,7 +103,8 @@ class Sequence:
             assert not oracle.blockers(job), f"limit exceeded: {describe(job)} despite {oracle.blockers(job)}"
             eligible = oracle.eligible(scope, kinds)
             if is_fair:
-                turns = {self._next_turn(*turn, {other.scope for other in eligible}) for turn in turns}
+                scopes = {other.scope for other in eligible}
+                turns = {self._next_turn(*turn, scopes) for turn in turns}
                 turns = {turn for turn in turns if turn[0] == job.scope}
                 assert turns, f"{describe(job)} was leased out of turn; weights {self._weights}"
                 eligible = [other for other in eligible if other.scope == job.scope]
