@@ -100,6 +100,12 @@ bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
 	@$(PY) -m bench.postgres $(ARGS)
 
+.PHONY: bench-limits
+bench-limits: export TELHA_ROCKSDB = bundled
+bench-limits: rocksdb build ## Benchmark leases under limits on both engines (3 minutes): make bench-limits [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench.limits $(ARGS)
+
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
 	@touch $@
