@@ -11,7 +11,7 @@ from typing import NamedTuple, TypeVar
 
 from telha_queue._codec import make_job_id
 from telha_queue.engines.interface import JobGroup
-from telha_queue.engines.postgres.backlogs import LockedBacklogs
+from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBacklogs
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
 from telha_queue.engines.rules import updates
@@ -106,6 +106,10 @@ class Attempts(EngineBase):
                 return attempt() if losses < OPTIMISTIC_ATTEMPTS else self._under_locks(rows, bounded, attempt)
             except StaleRead:
                 losses += 1
+            except BacklogNearlyFull:
+                for created_at in reversed(rows.creation_times):
+                    self._return_created_at(created_at)
+                raise
             except UnsettledJobs as unsettled:
                 self._release_all(unsettled.args)
 

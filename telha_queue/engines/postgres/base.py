@@ -83,6 +83,12 @@ class EngineBase(ABC):
             self._last_created_us = first + count - 1
         return first
 
+    def _return_created_at(self, first_us: int, count: int = 1) -> None:
+        """Give back creation times that no job was stored with, unless later ones have been reserved."""
+        with self._created_lock:
+            if self._last_created_us == first_us + count - 1:
+                self._last_created_us = first_us - 1
+
     def _commit(self, write: Write) -> bool:
         """Apply a write. Returns False, with nothing written, if a job or key has changed since it was read.
 

@@ -54,6 +54,17 @@ _COUNT_ERRORS = """
         SELECT scope, kind, state, 1 AS n FROM {schema}.job WHERE NOT archived
         UNION ALL SELECT scope, kind, state, -delta FROM {schema}.count_delta WHERE state >= 0
     ) terms GROUP BY scope, kind, state HAVING sum(n) <> 0"""
+_LOST_LANES = """
+    SELECT count(*) FROM (
+        SELECT FROM (
+            SELECT scope, kind, job_group, place, true AS is_job FROM {schema}.job
+            WHERE ready AND width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)) % 2 = 1
+            UNION ALL SELECT *, false FROM {schema}.lane_update WHERE place IS NOT NULL
+            UNION ALL SELECT scope, kind, job_group, place, false FROM {schema}.lane l WHERE closed_until IS NOT NULL
+                OR place >= (SELECT place FROM {schema}.scope_head WHERE scope = l.scope AND kind = l.kind)
+        ) places GROUP BY scope, kind, job_group
+        HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
+    ) lost HAVING count(*) > 0"""
 
 _PUT_KEY = """
     INSERT INTO {schema}.job_key (scope, is_unique, key, id) VALUES ($1, $2, $3, $4)
@@ -215,6 +226,9 @@ class _Audit:
             detail = f"the count of kind {kind.decode(errors='replace')!r} in state {state} is off by {-missing:+}"
             finding = Finding(FindingKind.COUNT_WRONG, scope, None, kind, detail)
             self._report(finding, _CORRECT_COUNTS, scope, kind, state)
+        for (lanes,) in self._scan(_LOST_LANES):
+            finding = Finding(FindingKind.LIMIT_WRONG, None, None, b"", f"lanes that omit ready jobs: {lanes}")
+            self._report(finding, "SELECT true FROM {schema}.restore_limits_v1()")
 
     def _scan(self, query: str) -> Iterator[tuple[Any, ...]]:
         self._database.read(f"DECLARE fsck NO SCROLL CURSOR FOR {query}")

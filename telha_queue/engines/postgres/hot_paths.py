@@ -47,7 +47,7 @@ class HotPaths(Leasing, Operations):
         try:
             self._commit(write)  # it has no conditions, so it cannot lose a race
         except BacklogNearlyFull:
-            pass  # the rules decide which jobs fit
+            self._return_created_at(first_us, len(jobs))
         else:
             return [*stored]
         return self.enqueue_with_rules(scope, jobs, atomic, now_us, is_nearly_full=True)

@@ -17,9 +17,6 @@ from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
 from telha_queue.job import JobRecord
 
-SCHEDULED_JOBS = 128
-"""The most jobs that one call leases under limits or fairness, during which other such calls wait."""
-
 _CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 15)})"
 _WRITE_AND_CLAIM = f"""
 SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, 8)}) result
@@ -29,6 +26,8 @@ LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholde
 
 Multiplying the number of jobs by the result makes the claim run after the write, and lease nothing if that lost.
 """
+_UNFINISHED = b""
+"""The id in the row of `unfinished_claim_v1`."""
 _MAX_BIGINT = 2**63 - 1
 _place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
 
@@ -46,7 +45,7 @@ class Claim(NamedTuple):
 
 
 class Leasing(EngineBase):
-    """Leases jobs in one round trip. See `Engine` for the contract of each public method."""
+    """Leases jobs, usually in one round trip. See `Engine` for the contract of each public method."""
 
     def lease_next(
         self, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
@@ -61,8 +60,9 @@ class Leasing(EngineBase):
         leased: JobRecords = []
         try:
             while rows := self.database.write(_CLAIM, self._claim_arguments(claim, bool(leased)), prepare=True):
+                is_unfinished = rows[-1][0] == _UNFINISHED
                 leased += (jobs := self._accept(claim, rows))
-                if leased and (len(rows) != SCHEDULED_JOBS or len(leased) == n):
+                if leased and not is_unfinished:
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
                 claim = claim._replace(n=n - len(leased), max_bytes=bytes_left)
@@ -106,6 +106,8 @@ class Leasing(EngineBase):
 
     def _accept(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
         """Decode and cache claimed rows, and return their jobs in lease order. Sets corrupt rows aside."""
+        if rows[-1][0] == _UNFINISHED and not (rows := rows[:-1]):
+            return []
         leased = []
         if not self._is_fair(claim):
             rows = sorted(rows, key=_place_of)

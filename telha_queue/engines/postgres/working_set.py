@@ -71,6 +71,7 @@ class WorkingSet:
         """The finish time of each loaded job whose dependents had not all been updated."""
         self.corrupt: dict[bytes, tuple[int, CorruptRecord]] = {}
         """The version and error of each row that could not be decoded."""
+        self.creation_times: list[int] = []
         self._context = context
         self._backlogs = backlogs
         self._write = Write(now_us)
@@ -177,7 +178,9 @@ class WorkingSet:
         return self._jobs[job_id]
 
     def new_id(self, now_us: int) -> tuple[bytes, int]:
-        return self._context.new_id(now_us)
+        job_id, created_at = self._context.new_id(now_us)
+        self.creation_times.append(created_at)
+        return job_id, created_at
 
     def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
         policy = self._context.policy(fields.kind)._replace(generation_floor=self._generation_floor)

@@ -214,10 +214,6 @@ BEGIN
         INSERT INTO {schema}.count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
     END IF;
 
-    -- The snapshot of an application's transaction may be older than a limit, so assume that every kind has one.
-    IF p_call IS NULL AND current_setting('transaction_isolation') <> 'read committed' THEN
-        v_meta.limited_kinds := ARRAY[''::bytea];
-    END IF;
     IF v_meta.limited_kinds IS NOT NULL THEN
         INSERT INTO {schema}.lane_update
         SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END

@@ -1,7 +1,7 @@
 -- `waiting` limits. A producer locks the keys of its new jobs until it commits, and then counts their pending jobs.
 
--- Keys hash to these rows. Unlike an advisory lock, an update also fails a transaction whose snapshot is out of date.
-CREATE TABLE {schema}.backlog_lock (bucket integer PRIMARY KEY) WITH (fillfactor = 50);
+-- Keys hash to these rows. Advisory locks on the keys of a large transaction could exhaust shared memory.
+CREATE TABLE {schema}.backlog_lock (bucket integer PRIMARY KEY);
 
 CREATE TYPE {schema}.lane_v1 AS (scope bytea, kind bytea, job_group bytea);
 
@@ -25,7 +25,7 @@ DECLARE
 BEGIN
     INSERT INTO {schema}.backlog_lock
     SELECT DISTINCT hashtext(encode((b.l).name || b.key, 'hex')) & 65535 FROM {schema}.backlog_keys_v1(p_jobs) b
-    ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket;
+    ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket WHERE false;  -- only locks the row
     FOR k IN SELECT * FROM {schema}.backlog_keys_v1(p_jobs) LOOP
         spec := k.l;
         key := k.key;

@@ -42,56 +42,55 @@ BEGIN
     PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM {schema}.meta;  -- "lane"
 END $$;
 
--- Applies lane_update, and opens the rows whose time has come. Requires the scheduler lock.
-CREATE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS void LANGUAGE plpgsql
+-- Applies one batch of lane_update, and opens rows whose time has come. Returns false if more may remain.
+-- Requires the scheduler lock.
+CREATE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 AS $$
 DECLARE
-    v_batch CONSTANT integer := 100000;
+    v_batch CONSTANT integer := 10000;
     v_updates {schema}.lane_update[];
     v_opened {schema}.lane_update[];
     v_heads tid[];
 BEGIN
-    LOOP
-        WITH taken AS (
-            DELETE FROM {schema}.lane_update u
-            WHERE ctid = ANY (ARRAY(SELECT ctid FROM {schema}.lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
-        )
-        SELECT array_agg(u) INTO v_updates FROM taken;
-        v_opened := ARRAY(
-            SELECT (scope, kind, job_group, place)::{schema}.lane_update FROM (
-                SELECT * FROM {schema}.lane WHERE closed_until <= p_now
-                UNION ALL
-                SELECT l.* FROM unnest(v_updates) u, LATERAL (
-                    SELECT * FROM {schema}.lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
-                ) l WHERE l.closed_until IS NOT NULL
-            ) closed
-            UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
-        );
-        IF cardinality(v_opened) > 0 THEN
-            WITH opened AS (
-                INSERT INTO {schema}.lane
-                SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
-                ON CONFLICT (scope, job_group, kind) DO UPDATE
-                SET place = least(lane.place, excluded.place), closed_until = NULL
-                WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
-                RETURNING *
-            )
-            INSERT INTO {schema}.scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
-            ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
-        END IF;
-        v_heads := ARRAY(
-            SELECT ctid FROM {schema}.scope_head WHERE closed_until <= p_now
+    WITH taken AS (
+        DELETE FROM {schema}.lane_update u
+        WHERE ctid = ANY (ARRAY(SELECT ctid FROM {schema}.lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
+    )
+    SELECT array_agg(u) INTO v_updates FROM taken;
+    v_opened := ARRAY(
+        SELECT (scope, kind, job_group, place)::{schema}.lane_update FROM (
+            (SELECT * FROM {schema}.lane WHERE closed_until <= p_now ORDER BY closed_until LIMIT v_batch)
             UNION ALL
-            SELECT h.ctid FROM unnest(v_updates) u, LATERAL (
-                SELECT ctid, closed_until FROM {schema}.scope_head WHERE scope = u.scope OFFSET 0
-            ) h WHERE h.closed_until IS NOT NULL
-        );
-        IF cardinality(v_heads) > 0 THEN
-            UPDATE {schema}.scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
-        END IF;
-        EXIT WHEN coalesce(cardinality(v_updates), 0) < v_batch;
-    END LOOP;
+            SELECT l.* FROM unnest(v_updates) u, LATERAL (
+                SELECT * FROM {schema}.lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
+            ) l WHERE l.closed_until IS NOT NULL
+        ) closed
+        UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
+    );
+    IF cardinality(v_opened) > 0 THEN
+        WITH opened AS (
+            INSERT INTO {schema}.lane
+            SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
+            ON CONFLICT (scope, job_group, kind) DO UPDATE
+            SET place = least(lane.place, excluded.place), closed_until = NULL
+            WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
+            RETURNING *
+        )
+        INSERT INTO {schema}.scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
+        ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
+    END IF;
+    v_heads := ARRAY(
+        SELECT ctid FROM {schema}.scope_head WHERE closed_until <= p_now
+        UNION ALL
+        SELECT h.ctid FROM unnest(v_updates) u, LATERAL (
+            SELECT ctid, closed_until FROM {schema}.scope_head WHERE scope = u.scope OFFSET 0
+        ) h WHERE h.closed_until IS NOT NULL
+    );
+    IF cardinality(v_heads) > 0 THEN
+        UPDATE {schema}.scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
+    END IF;
+    RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
 END $$;
 
 -- Brings `meta` and the lanes up to date with job_limit. If that changes what job writes must do, it first waits for
@@ -122,9 +121,11 @@ BEGIN
     END IF;
     PERFORM {schema}.lock_scheduler_v1();
     UPDATE {schema}.meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
-    PERFORM {schema}.update_lanes_v1(9223372036854775807);
+    DELETE FROM {schema}.lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
     DELETE FROM {schema}.lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
     DELETE FROM {schema}.scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.lane WHERE closed_until IS NOT NULL;
+    UPDATE {schema}.scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
 END $$;
 
 -- Rebuilds everything that is derived from the jobs, the limits and the times of starts.

@@ -150,7 +150,12 @@ CREATE TYPE {schema}.claimed_v1 AS (
     stamp_worker bytea, stamp_ttl bigint, stamp_floor bigint
 );
 
--- Leases up to p_n jobs and returns their rows in no particular order. A call that has already been applied returns
+-- A last row with an empty id asks the client to call again. This bounds how long a call holds the scheduler lock, and
+-- commits its work on the lanes, which a timeout would undo.
+CREATE FUNCTION {schema}.unfinished_claim_v1() RETURNS {schema}.claimed_v1 LANGUAGE sql STABLE
+RETURN json_populate_record(NULL::{schema}.claimed_v1, '{"id": ""}');
+
+-- Leases up to p_n jobs and returns their rows, in order only if scheduled. A call that was already applied returns
 -- those of its jobs that still have that lease. For the settings, see write_v1.
 CREATE FUNCTION {schema}.claim_v1(
     p_n bigint,
@@ -231,7 +236,7 @@ BEGIN
         );
         p_due_after := 0;
     END IF;
-    WHILE v_has_due LOOP
+    IF v_has_due THEN
         -- The record does not change, so neither does the version.
         WITH due AS (
             UPDATE {schema}.job SET ready = true WHERE id = ANY (ARRAY(
@@ -244,11 +249,11 @@ BEGIN
         )
         SELECT least(p_after, (SELECT substr(place, 1, 9) FROM due ORDER BY place LIMIT 1)), count(*)
         INTO p_after, v_count FROM due;
-        -- Under limits, all of these jobs may be blocked. The bound keeps the call within its timeout.
-        v_has_due := v_is_scheduled AND v_count = 10000 AND clock_timestamp() < statement_timestamp() + '2s';
-    END LOOP;
-    IF v_is_scheduled AND v_limited_kinds IS NOT NULL THEN
-        PERFORM {schema}.update_lanes_v1(p_now);  -- before listing the kinds, so that they include those of all lanes
+    END IF;
+    -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT {schema}.update_lanes_v1(p_now) OR v_count = 10000) THEN
+        RETURN NEXT {schema}.unfinished_claim_v1();
+        RETURN;
     END IF;
 
     FOREACH v_prefix IN ARRAY p_prefixes LOOP

@@ -8,6 +8,7 @@ WITH (fillfactor = 50);
 
 CREATE TYPE {schema}.search_v1 AS (
     now bigint,
+    yields_at timestamptz,  -- after this, a search that has corrected a row stops and returns the empty place
     limits {schema}.job_limit[],  -- those with `running` or a rate
     has_pauses boolean,
     skipped_places bytea[],  -- of jobs that are locked, or that changed during the search
@@ -97,10 +98,12 @@ DECLARE
     v_lane record;
     v_job record;
     v_first_open bytea;
+    v_corrected integer := 0;
     v_best bytea;
 BEGIN
     IF v_check.closed_until IS NOT NULL THEN
         UPDATE {schema}.scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
     END IF;
     IF NOT v_check.is_open OR (s.has_pauses AND {schema}.is_paused_v1(p_head.scope, p_head.kind)) THEN
         RETURN v_check.only_place;
@@ -110,19 +113,25 @@ BEGIN
         WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
         ORDER BY place LIMIT 1;
         EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
+        IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
+            RETURN '';
+        END IF;
         v_after := v_lane.place;
         SELECT * INTO v_job FROM {schema}.lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
         LIMIT 1;
         IF NOT FOUND THEN
             DELETE FROM {schema}.lane WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
             CONTINUE;
         ELSIF v_job.place > v_after THEN
             UPDATE {schema}.lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_check := {schema}.check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
         IF v_check.closed_until IS NOT NULL THEN
             UPDATE {schema}.lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
             CONTINUE;
         END IF;
         v_first_open := coalesce(v_first_open, v_after);
@@ -138,7 +147,7 @@ BEGIN
     ELSIF v_first_open > p_head.place THEN
         UPDATE {schema}.scope_head SET place = v_first_open WHERE ctid = p_row;
     END IF;
-    RETURN v_best;
+    RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
 END $$;
 
 -- Returns the place of the first job that may be leased, among kinds with and without limits.
@@ -275,7 +284,7 @@ CREATE FUNCTION {schema}.schedule_v1(
     p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
 DECLARE
-    s {schema}.search_v1 := (p_now, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
+    s {schema}.search_v1 := (p_now, clock_timestamp() + '500ms', NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l {schema}.job_limit;
     v_meta {schema}.meta;
     v_limited bytea[] := '{}';
@@ -301,8 +310,10 @@ BEGIN
         SELECT * INTO v_turn FROM {schema}.turn WHERE filter = p_filter;
     END IF;
 
-    WHILE cardinality(v_leased) < least(p_n, 128) LOOP  -- SCHEDULED_JOBS in leasing.py
-        IF p_filter IS NULL THEN
+    WHILE cardinality(v_leased) < p_n LOOP
+        IF cardinality(v_leased) = 128 THEN  -- each job also leaves row versions that the next one must step over
+            v_place := '';
+        ELSIF p_filter IS NULL THEN
             v_place := {schema}.first_eligible_v1(s, p_scope, v_limited, v_free);
         ELSE
             v_stays := EXISTS (SELECT FROM {schema}.weight WHERE scope = v_turn.scope AND weight > v_turn.used);
@@ -314,7 +325,10 @@ BEGIN
                 {schema}.first_in_turn_v1(s, '', v_limited, v_free)
             );
         END IF;
-        EXIT WHEN v_place IS NULL;
+        IF v_place = '' THEN
+            RETURN NEXT {schema}.unfinished_claim_v1();
+        END IF;
+        EXIT WHEN v_place IS NULL OR v_place = '';
         SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
         FROM {schema}.job WHERE id = substr(v_place, 10)
             AND CASE WHEN ready AND place = v_place THEN {schema}.is_due_v1(not_before, expires_at, moved_at, p_now) END
