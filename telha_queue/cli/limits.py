@@ -52,8 +52,8 @@ def list_limits(path: str | None, as_json: bool, name: str | None, max_keys: int
 
 
 def _show(usage: dict[Limit, list[LimitUsage]]) -> None:
-    definitions = [tables.Row((limit.name, limits.rules(limit), limits.target(limit))) for limit in usage]
-    tables.show(tables.Table(("LIMIT", "ALLOWS", "APPLIES TO"), definitions))
+    definitions = [tables.Row((limit.name, limits.target(limit), limits.rules(limit))) for limit in usage]
+    tables.show(tables.Table(("LIMIT", "APPLIES TO", "ALLOWS"), definitions))
     rows = [
         tables.Row((limit.name, *limits.usage_cells(limit, key), limits.key_label(key)))
         for limit, keys in usage.items()
