@@ -226,7 +226,7 @@ class WakeupQueue:
             return since_us
         key = None if scope is None else scope.key
         due_us = self._queue._engine.next_due_us(key, check.kind_filter(kinds), poll_us)
-        return due_us if due_us is not None and due_us <= now_us else None
+        return max(due_us, poll_us + 1) if due_us is not None and due_us <= now_us else None
 
     def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:
         """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""
