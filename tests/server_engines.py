@@ -109,13 +109,14 @@ class ServedEngine(ServerEngine):
         self.queue.close()
 
 
-def _with_clock_sync(name: str) -> Any:
+def _with_clock_sync(name: str, parameter: str = "now_us") -> Any:
     method = getattr(ServerEngine, name)
-    position = [*inspect.signature(method).parameters].index("now_us")
+    position = [*inspect.signature(method).parameters].index(parameter)
 
     @wraps(method)
     def call(self: ServedEngine, *arguments: Any) -> Any:
-        self.clock.now_us = max(self.clock.now_us, (self, *arguments)[position])
+        if position <= len(arguments):
+            self.clock.now_us = max(self.clock.now_us, (self, *arguments)[position] or 0)
         return method(self, *arguments)
 
     return call
@@ -124,6 +125,7 @@ def _with_clock_sync(name: str) -> Any:
 for _name, _method in inspect.getmembers(Engine, inspect.isfunction):
     if "now_us" in inspect.signature(_method).parameters and _name != "next_due_us":
         setattr(ServedEngine, _name, _with_clock_sync(_name))
+ServedEngine.list = _with_clock_sync("list", "ready_at_us")  # type: ignore[method-assign]
 
 
 def serve(path: Path, config: QueueConfig, *, is_tls: bool = False) -> tuple[ServerAddress, Queue, ClientDrivenClock]:

@@ -227,7 +227,7 @@ class WaitReasons(BaseModel):
 class KindFilter(_RequestBody):
     """A kind prefix, or one kind if `exact` is set."""
 
-    kind: str = Field(max_length=MAX_KIND_BYTES)
+    kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES)
     exact: bool = False
 
 
