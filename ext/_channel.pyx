@@ -306,11 +306,12 @@ cdef int _put_token(string* out, LeaseToken token) except -1:
 
 
 cdef int _put_plain_job(string* out, NewJob job) except -1:
-    out.push_back(c"J")
+    out.push_back(c"J" if job.group is None else c"G")
     out.push_back(<char>job.priority)
     _put_text(out, job.kind)
     _put_span(out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
-    return _put(out, job.idempotency_key, 0)
+    _put(out, job.idempotency_key, 0)
+    return 0 if job.group is None else _put(out, job.group, 0)
 
 
 # Decoding.
@@ -361,8 +362,8 @@ cdef class _Reader:
             return read_record(&self.rest, self.source, self.is_trusted)
         if tag == c"L":
             return self.token()
-        if tag == c"J":
-            return self.plain_job(depth)
+        if tag == c"J" or tag == c"G":
+            return self.plain_job(depth, tag == c"G")
         size = read_u32(&self.rest)
         if tag == c"b":
             return self.take(size)
@@ -420,11 +421,13 @@ cdef class _Reader:
         token.worker = checked_utf8("worker_id", token._worker_id)
         return token
 
-    cdef NewJob plain_job(self, int depth):
+    cdef NewJob plain_job(self, int depth, bint has_group):
         cdef NewJob job = NewJob.__new__(NewJob)
         job.not_before_us = job.attempt_limit = job.expires_at_us = -1
         job.priority = <uint8_t>read_bytes(&self.rest, 1)[0]
         job.kind = self.name()
         job.payload = self.take(read_u32(&self.rest))
         job.idempotency_key = self.value(depth + 1)
+        if has_group:
+            job.group = self.value(depth + 1)
         return job

@@ -343,7 +343,7 @@ def check_job(check_options, max_payload_bytes, NewJob job not None):
         return check_options(job)
     return new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, None, None, None, None, None, None,
-        "hold", None, max_payload_bytes, 0
+        "hold", job.group, max_payload_bytes, 0
     )
 
 
@@ -366,6 +366,7 @@ def check_jobs(check, values):
 cdef bint _is_covered_by(NewJob job, NewJob valid) noexcept:
     """Return whether a job must be valid, because it is a plain one of a valid job's kind and no larger."""
     return job is not None and valid is not None and is_plain(job) and job.idempotency_key is None \
+        and job.group is None \
         and job.kind is valid.kind and PyBytes_GET_SIZE(job.payload) <= PyBytes_GET_SIZE(valid.payload)
 
 

@@ -125,7 +125,7 @@ def pack_new_jobs(jobs not None):
     cdef uint8_t sizes[3]
     for item in jobs:
         job = <NewJob?>item
-        if not is_plain(job):
+        if not is_plain(job) or job.group is not None:
             return None
         kind = job.kind.encode()
         key = b"" if job.idempotency_key is None else job.idempotency_key.encode()

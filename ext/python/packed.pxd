@@ -82,7 +82,7 @@ cdef inline JobRecord read_record(Input* packed, source, bint is_trusted):
 
 
 cdef inline bint is_plain(NewJob job) noexcept:
-    """Return whether a job is initialized and sets no field other than kind, payload, priority and idempotency key."""
+    """Return whether a job is initialized and sets only kind, payload, priority, idempotency key and group."""
     return (
         job.not_before_us == -1
         and job.attempt_limit == -1
@@ -90,5 +90,4 @@ cdef inline bint is_plain(NewJob job) noexcept:
         and job.headers_value is None
         and job.unique_key is None
         and job.depends_on is None
-        and job.group is None
     )

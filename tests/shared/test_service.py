@@ -115,6 +115,8 @@ def test_invalid_arguments_store_nothing(connect, store):
         ("enqueue", SCOPE.key, job()),
         ("enqueue_many", SCOPE.key, [job()] * 1001, False, 0),
         ("enqueue_many", SCOPE.key, [job(payload=LARGE)] * 17, False, 0),
+        ("enqueue", SCOPE.key, job(group=""), 0),
+        ("enqueue_many", SCOPE.key, [job(), job(group="g" * 256)], True, 0),
         ("transact", [], [JobGroup(SCOPE.key, [job()] * 600), JobGroup(bytes(32), [job()] * 600)], [], 0),
         ("transact", [JobUpdate(SCOPE.key, bytes(16), Command(Operation.SETTLE))], [], [], 0),
         ("set_scope_name", SCOPE.key, "another name"),
