@@ -152,8 +152,9 @@ class Scheduler {
     const auto running = index_.running.find(id_of(key));
     bool is_known = running != index_.running.end();
     if (is_known && job.state == record::kLeased) return true;
-    Lane& lane = is_known ? *running->second : lane_of(JobTraits::of(key, job));
+    Lane& lane = is_known ? *running->second.lane : lane_of(JobTraits::of(key, job));
     if (is_known) {
+      if (running->second.is_staged) count_pending(lane, -1);
       index_.running.erase(running);
       count_running(lane, -1);
     } else {
@@ -161,7 +162,7 @@ class Scheduler {
     }
     if (old_order != order) is_known |= remove_pending(lane, old_order);
     if (job.state == kPending) add_pending(lane, order, job, row);
-    if (job.state == record::kLeased) add_running(lane, key);
+    if (job.state == record::kLeased) add_running(lane, key, false);
     settle(lane);
     return is_known;
   }
@@ -169,7 +170,7 @@ class Scheduler {
   // Takes the slots of a job that next() returned, and calls `save(row key, value)` for each start to be stored.
   void start(const Job& job, int64_t now_us, uint64_t nonce, auto save) noexcept {
     remove_pending(*job.lane, job.order);
-    add_running(*job.lane, key_of(job).bytes);
+    add_running(*job.lane, key_of(job).bytes, true);
     const JobTraits traits = job.lane->traits();
     for (Limit& limit : limits.all) {
       if (!limit.has_rate() || !limit.matches(traits)) continue;
@@ -178,6 +179,14 @@ class Scheduler {
       if (limit.is_at_rate(limit.usage_of(traits))) refresh_key(limit, traits);
     }
     refresh(*job.lane);
+  }
+
+  // Reports that a lease is written, which frees the job's place in backlogs. Returns false if it is not indexed.
+  bool confirm_lease(const char* key) noexcept {
+    const auto running = index_.running.find(id_of(key));
+    if (running == index_.running.end()) return false;
+    if (std::exchange(running->second.is_staged, false)) count_pending(*running->second.lane, -1);
+    return true;
   }
 
   // Removes a job whose row is missing or corrupt.
@@ -316,6 +325,11 @@ class Scheduler {
     std::pair<int64_t, JobOrder> key() const noexcept { return {at_us, job.order}; }
   };
 
+  struct RunningJob {
+    Lane* lane;
+    bool is_staged;  // its lease is not written yet, so it also counts as pending
+  };
+
   struct IdHash {
     size_t operator()(const JobId& id) const noexcept { return big_endian(id.words[0]); }
   };
@@ -323,7 +337,7 @@ class Scheduler {
   struct Index {
     TextMap<Kind> kinds;
     TextMap<Flows> scopes;
-    std::unordered_map<JobId, Lane*, IdHash> running;
+    std::unordered_map<JobId, RunningJob, IdHash> running;
     std::map<JobOrder, Lane*> retried;  // pending jobs that were leased before
     SortedList<TimedJob> timed;
     SortedList<Timer> timers;
@@ -510,8 +524,9 @@ class Scheduler {
     return true;
   }
 
-  void add_running(Lane& lane, const char* key) noexcept {
-    index_.running.emplace(id_of(key), &lane);
+  void add_running(Lane& lane, const char* key, bool is_staged) noexcept {
+    index_.running.emplace(id_of(key), RunningJob{&lane, is_staged});
+    if (is_staged) count_pending(lane, 1);
     count_running(lane, 1);
   }
 

@@ -133,7 +133,7 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
 // Reports a committed change to an active scheduler, after cache_version was incremented for it.
 [[gnu::noinline]] inline void schedule_updated(Store* store, const Outcome* outcome) noexcept {
   const Row& row = outcome->row;
-  if (row.key()[Row::kStateAt] == record::kLeased && store->scheduler.is_running(row.key())) return;
+  if (row.key()[Row::kStateAt] == record::kLeased && store->scheduler.confirm_lease(row.key())) return;
   record::UninitializedView job;
   if (!decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job.view)) return;
   const char* const old_key = outcome->old_row.is_null() ? row.key() : outcome->old_row.key();
