@@ -285,7 +285,8 @@ class Worker:
     def wait_idle(self, timeout_secs: float = 60) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
-        Jobs in backoff are not due. Returns False on timeout or if the worker is not running.
+        It does not wait for jobs that are in backoff or that a limit holds back. Returns False on timeout or if the
+        worker is not running.
         """
         deadline = time.monotonic() + timeout_secs
         while self._poller.is_alive and self._slots.wait_drained(deadline, should_abort=self._should_abort):

@@ -72,7 +72,7 @@ class QueueCollector:
         wait_secs = 0 if ready_at_us is None else max(session.now_us() - ready_at_us, 0) / 1_000_000
         yield core.GaugeMetricFamily(
             "telha_queue_oldest_ready_seconds",
-            "Wait time of the oldest ready job; 0 if no job is ready.",
+            "Wait time of the oldest job that is ready or waits only for a limit; 0 if there is none.",
             value=wait_secs,
         )
         yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(session.paused()))
