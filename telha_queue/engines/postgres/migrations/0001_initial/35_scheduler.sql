@@ -1,4 +1,5 @@
 -- Leasing under limits and fairness. These functions require the scheduler lock and the settings of claim_v1.
+-- substr(place, 10) is a job's id. "Ready" refers to the column, which ignores pauses and limits.
 
 CREATE TABLE {schema}.weight (scope bytea PRIMARY KEY, weight integer NOT NULL);
 
@@ -94,7 +95,7 @@ CREATE FUNCTION {schema}.search_lanes_v1(s {schema}.search_v1, p_row tid, p_head
 LANGUAGE plpgsql AS $$
 DECLARE
     v_check record := {schema}.check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
-    v_after bytea := substr(p_head.place, 1, 24);
+    v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
     v_lane record;
     v_job record;
     v_first_open bytea;
@@ -197,6 +198,7 @@ CREATE FUNCTION {schema}.next_ready_scope_v1(p_from bytea, p_before bytea, p_kin
 LANGUAGE plpgsql STABLE AS $$
 DECLARE
     v_sample CONSTANT integer := 1000;
+    v_sample_after CONSTANT integer := 32;
     v_kind bytea := '';
     v_misses integer := 0;
     v_few record;
@@ -208,7 +210,7 @@ BEGIN
             RETURN p_from;
         END IF;
         v_misses := v_misses + 1;
-        IF v_misses = 32 THEN  -- the kinds are rare, so reading all their jobs may be quicker
+        IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
             SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
                 SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
                     SELECT scope FROM {schema}.job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
@@ -279,12 +281,15 @@ BEGIN
 END $$;
 
 -- Leases jobs one at a time, so that each counts against the next, and returns them in that order. See claim_v1.
+-- p_filter is NULL unless the lease is fair.
 CREATE FUNCTION {schema}.schedule_v1(
     p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint,
     p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean
 ) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql SET enable_incremental_sort = off AS $$
 DECLARE
-    s {schema}.search_v1 := (p_now, clock_timestamp() + '500ms', NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
+    v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
+    v_max_time CONSTANT interval := '500ms';
+    s {schema}.search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
     l {schema}.job_limit;
     v_meta {schema}.meta;
     v_limited bytea[] := '{}';
@@ -311,7 +316,7 @@ BEGIN
     END IF;
 
     WHILE cardinality(v_leased) < p_n LOOP
-        IF cardinality(v_leased) = 128 THEN  -- each job also leaves row versions that the next one must step over
+        IF cardinality(v_leased) = v_max_jobs THEN
             v_place := '';
         ELSIF p_filter IS NULL THEN
             v_place := {schema}.first_eligible_v1(s, p_scope, v_limited, v_free);
