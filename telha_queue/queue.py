@@ -501,7 +501,8 @@ class Queue(QueueBase):
             check.integer("limit", limit, 1, MAX_LIST),
             check.page_key(after),
             check.flag("archived", archived),
-            *((check.group_name(group), self._now_us() if ready else None) if ready or group is not None else ()),
+            check.group_name(group),
+            self._now_us() if ready else None,
         )
 
     def dependents(
