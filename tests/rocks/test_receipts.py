@@ -48,7 +48,7 @@ def queue(path: Path, clock: ManualClock) -> Iterator[Queue]:
 def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock, name, durability):
     config, crashed = QueueConfig(durability=durability), path.with_name("crashed")
     with Queue.open(path, config, clock) as queue:
-        jobs = Jobs(queue)
+        jobs = Jobs(queue, limited=name == "remove_limit")
         with call(queue):
             first = comparable(WRITES[name](queue, jobs))
         copy_live_directory(path, crashed)

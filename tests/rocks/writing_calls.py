@@ -20,7 +20,7 @@ def leased(queue: Queue, kind: str = "x", **options: Any) -> JobRecord:
 class Jobs:
     """Fills a queue with jobs in every state."""
 
-    def __init__(self, queue: Queue) -> None:
+    def __init__(self, queue: Queue, *, limited: bool = False) -> None:
         queue.keep_changes()
         self.done = queue.complete(leased(queue))
         self.dead = queue.fail(leased(queue), "error", retryable=False)
@@ -32,6 +32,8 @@ class Jobs:
         self.ids = [self.done.job_id, self.pending.job_id, MISSING, self.dead.job_id]
         queue.enqueue(ACME, "child", depends_on=[self.parent])
         queue.pause(ACME, "paused")
+        if limited:
+            queue.set_limit("old", running=100)
 
 
 def transact(queue: Queue, jobs: Jobs) -> object:
@@ -83,6 +85,9 @@ WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
     "pause": lambda q, _: q.pause(ACME),
     "resume": lambda q, _: q.resume(ACME, "paused"),
     "keep_changes": lambda q, _: q.keep_changes(5000),
+    "set_limit": lambda q, _: q.set_limit("new", running=1),
+    "remove_limit": lambda q, _: q.remove_limit("old"),
+    "set_weight": lambda q, _: q.set_weight(ACME, 3),
 }
 
 
@@ -95,4 +100,4 @@ def comparable(result: object) -> object:
 
 
 def contents(queue: Queue) -> object:
-    return queue.list(), queue.list(archived=True), queue.paused(), queue.changes()
+    return queue.list(), queue.list(archived=True), queue.paused(), queue.limits(), queue.weights(), queue.changes()
