@@ -48,8 +48,10 @@ def _replay(queue: Queue, oracle: Oracle, counters: Counter[str]) -> list[str]:
             oracle.now_us = max(oracle.now_us, change.at_us)  # a call reads the clock before it waits for its turn
             broken = []
             if change.transition == "leased":
-                broken = oracle.blockers(job)
+                blockers = oracle.blockers(job)
                 oracle.lease(job, change.at_us)
+                broken = [rule for rule in blockers if not _was_overtaken(oracle, rule, job, change.at_us)]
+                counters["overtaken leases"] += broken != blockers
                 generations[job_id] += 1
                 counters["leases"] += 1
                 counters["leases that reached a limit"] += bool(oracle.blockers(job))
@@ -63,3 +65,15 @@ def _replay(queue: Queue, oracle: Oracle, counters: Counter[str]) -> list[str]:
                 oracle.pending += [job] if change.state == JobState.PENDING else []
             failures += [f"limit exceeded ({rule}) in group {group}: {change}" for rule in broken]
     return failures
+
+
+def _was_overtaken(oracle: Oracle, rule: str, job: _Job, at_us: int) -> bool:
+    """Return whether a lease is within its rate, and only committed after the leases of a later window."""
+    name, _, reason = rule.partition(": ")
+    if reason != "rate":
+        return False
+    limit = oracle.limits[name]
+    count, window_us = limit.rate[0], round(limit.rate[1] * 1e6)
+    nearby = (start for start in oracle.starts[name] if abs(start[0] - at_us) < window_us)
+    times = sorted(start_us for start_us, other in nearby if limit.key(other) == limit.key(job))
+    return all(last - first >= window_us for first, last in zip(times, times[count:], strict=False))
