@@ -18,8 +18,8 @@ from python.values cimport (
 )
 from record.command cimport APPLIED, COALESCE, CoalescedFields, Command
 from record.record cimport (
-    Bytes, RecordView, Row, archived_row_of, decode, is_nil, kOk, kProgressScale, kUnsupportedVersion, matches_key, nil,
-    row_of,
+    Bytes, RecordView, Row, archived_row_of, decode, finished_at_us, is_nil, kOk, kProgressScale, kUnsupportedVersion,
+    matches_key, nil, row_of,
 )
 
 cdef enum:
@@ -151,6 +151,12 @@ cdef class JobRecord:
     def created_at(self):
         """When the job was enqueued, in microseconds since the epoch. Unique within a queue."""
         return self.view().created_at
+
+    @property
+    def ended_at(self):
+        """When the job was completed or died, in microseconds since the epoch, or None if it is unfinished."""
+        cdef const RecordView* job = self.view()
+        return finished_at_us(job[0]) if job.state == keys.COMPLETED or job.state == keys.DEAD else None
 
     @property
     def state(self):

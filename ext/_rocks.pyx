@@ -7,10 +7,13 @@ borrowed from Python objects that the caller keeps alive, so nothing is copied b
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize
 from cpython.exc cimport PyErr_CheckSignals
-from libc.stdint cimport INT64_MAX, int64_t, uint16_t, uint64_t
+from libc.stdint cimport INT64_MAX, int64_t, uint8_t, uint16_t, uint64_t
 from libcpp.string cimport string
 
-from cache.cache cimport KindCount, KindFilter, List, MetaRow, Outcome, StateCounts, Waiter, assign_bytes
+from cache.cache cimport (
+    POSITION_BYTES, KindCount, KindFilter, List, MetaRow, NewestQuery, Outcome, StateCounts, Waiter, assign_bytes,
+    decode_position,
+)
 from fsck.audit cimport Audit, FindingCode
 from fsck.fsck cimport fsck
 from keeper.renew cimport last_seen_of, renew_leases
@@ -19,8 +22,9 @@ from ops.dependencies cimport list_dependents
 from ops.enqueue cimport enqueue
 from ops.lease cimport complete_and_lease, lease, next_due_time
 from ops.limits cimport LimitBlock, UsedKey, list_blocks, list_usage, write_limit, write_weight
-from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_jobs
+from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_id_range, list_jobs, list_key_owner
 from ops.new_job cimport NewJobView, any_has_constraints
+from ops.newest cimport list_newest
 from ops.raw_rows cimport RawRow, put_rows, scan_rows
 from ops.ready cimport count_ready
 from ops.reaper cimport ReapCounts, reap
@@ -60,7 +64,7 @@ from store.meta cimport load_metadata
 from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, wake_all
 from store.pauses cimport pause, resume
 from store.receipts cimport SLOT_BYTES, begin_call, end_call, expire_receipts, load_receipt, thread_call
-from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores
+from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores, slice_of_bytes
 from telha_queue._codec cimport JobRecord
 from telha_queue._facade cimport NewJob, LeaseToken
 from telha_queue._keeper cimport Renewer
@@ -718,6 +722,46 @@ cdef class Store:
         raise_for(&status)
         return records_of(&out, self)
 
+    def list_newest(
+        self, bytes scope, uint8_t state, bint archived, uint64_t since_us, bytes before not None, size_t limit
+    ):
+        cdef NewestQuery query
+        cdef List[Outcome] out
+        cdef Status status
+        query.scope = bytes_or_null(scope, SCOPE_BYTES)
+        query.state = state
+        query.is_archived = archived
+        query.low.at_us = since_us
+        query.high = decode_position(bytes_or_null(before, POSITION_BYTES))
+        with nogil:
+            status = list_newest(self._c, query, limit, &out)
+        raise_for(&status)
+        return records_of(&out, self)
+
+    def list_id_range(self, bytes scope, bytes low not None, bytes high not None, size_t limit):
+        """Return the live and archived jobs with `low` <= id < `high`, highest id first."""
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Bytes c_low = borrow_bytes(low)
+        cdef Bytes c_high = borrow_bytes(high)
+        cdef List[Outcome] out
+        cdef Status status
+        with nogil:
+            status = list_id_range(self._c, c_scope, slice_of_bytes(c_low), slice_of_bytes(c_high), limit, &out)
+        raise_for(&status)
+        return records_of(&out, self)
+
+    def list_key_owner(self, bytes scope not None, str key not None):
+        """Return a list with the last owner of an idempotency key, if any."""
+        bytes_or_null(scope, SCOPE_BYTES)
+        cdef bytes row_key = scope + key.encode()
+        cdef Bytes c_row_key = borrow_bytes(row_key)
+        cdef List[Outcome] out
+        cdef Status status
+        with nogil:
+            status = list_key_owner(self._c, slice_of_bytes(c_row_key), &out)
+        raise_for(&status)
+        return records_of(&out, self)
+
     def dependents(self, bytes scope not None, bytes job_id not None, size_t limit, bytes after):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef const char* c_job_id = bytes_or_null(job_id, JOB_ID_BYTES)
@@ -767,6 +811,14 @@ cdef class Store:
     def limit_counts(self, size_t pairs):
         """Limit the number of (scope, kind) pairs whose counts are cached. For tests."""
         self._c.observers.counts.set_limit(pairs)
+
+    def finished_scans(self):
+        """Return the number of scans that have filled a finished window. For tests."""
+        return self._c.observers.finished.scans()
+
+    def limit_finished_windows(self, size_t jobs):
+        """Limit the number of jobs in each finished window. For tests."""
+        self._c.observers.finished.set_max_jobs(jobs)
 
     def cache_version(self):
         """Return the number of job updates and ready window scan steps so far. For tests."""

@@ -313,14 +313,22 @@ def state(value: JobState | None) -> JobState | None:
     return value
 
 
-def error_filter(text: str) -> str:
-    """Validate a substring to search for in errors. It must be non-empty and storable in an event trail."""
-    substring = detail(text, "error")
+def text_filter(label: str, text: str) -> str:
+    """Validate text to search for. It must be non-empty and storable in an event trail."""
+    substring = detail(text, label)
     if not substring:
-        raise InvalidArgument("error is empty; pass None to match any error")
+        raise InvalidArgument(f"{label} is empty; pass None to match any {label}")
     if substring != text:
-        raise InvalidArgument("error cannot be encoded as UTF-8")
+        raise InvalidArgument(f"{label} cannot be encoded as UTF-8")
     return substring
+
+
+def id_prefix(text: str) -> str:
+    """Return the start of a job id as lowercase hexadecimal digits. Eight digits select about a minute of enqueues."""
+    digits = _text("id_prefix", text).strip().lower().replace("-", "")
+    if not 8 <= len(digits) <= 32 or digits.strip("0123456789abcdef"):
+        raise InvalidArgument(f"an id prefix must have 8 to 32 hexadecimal digits, not {short_repr(text)}")
+    return digits
 
 
 def page_key(after: JobRecord | bytes | None) -> bytes | None:

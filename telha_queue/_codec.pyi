@@ -81,6 +81,10 @@ class JobRecord:
         """When the job was enqueued, in microseconds since the epoch. Unique within a queue."""
 
     @property
+    def ended_at(self) -> int | None:
+        """When the job was completed or died, in microseconds since the epoch, or None if it is unfinished."""
+
+    @property
     def state(self) -> JobState:
         """The job's state when this record was returned."""
 

@@ -128,6 +128,8 @@ class Operations:
     find = Declaration(Queue.find, Permission.READ, Check.CUSTOM, preload=True)
     wait = Declaration(Queue.wait, Permission.READ, Check.SCOPE, "Wait", preload=True)
     list = Declaration(Queue.list, Permission.READ, Check.SCOPE, "List", ("scope",))
+    search = Declaration(Queue.search, Permission.READ, Check.CUSTOM, "Search")
+    get_by_idempotency_key = Declaration(Queue.get_by_idempotency_key, Permission.READ, Check.SCOPE, preload=True)
     dependents = Declaration(Queue.dependents, Permission.READ, Check.SCOPE, "Dependents", ("scope", "job_id"))
     counts = Declaration(Queue.counts, Permission.READ, Check.SCOPE, "Counts", ("scope", "kinds"))
     counts_by_kind = Declaration(Queue.counts_by_kind, Permission.READ, Check.SCOPE, "CountsByKind")

@@ -7,19 +7,20 @@ after it was read is skipped.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
+from functools import partial
 from typing import NamedTuple
 
 from telha_queue import _arguments as check
 from telha_queue._clock import MAX_TIME_US, Clock
-from telha_queue._facade import scope_key
 from telha_queue._waiting import sleep_until
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
-from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords, JobState, KindArgument, Outcomes, has_error
+from telha_queue.job import FINISHED_STATES, POSITION_BYTES, JobRecord, JobRecords, JobState, Outcomes
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
+from telha_queue.search import Candidates, JobFilter, Selection
 
 __all__ = ["ACTIONS", "Action", "Bulk", "BulkReport", "JobFilter"]
 
@@ -27,27 +28,7 @@ MAX_GROUPS = 1000
 MAX_SAMPLE_JOBS = 10
 MAX_PER_SECOND = 1_000_000
 _PAGE_JOBS = 200
-_CURSOR = re.compile(r"([0-9]{1,19})\.([0-9a-f]{116})", re.ASCII)
-
-
-class JobFilter(NamedTuple):
-    """Selects the jobs that satisfy every field that is set. An empty filter matches all live jobs."""
-
-    scope: Scope | None = None
-    state: JobState | None = None
-    """One of the states that the action applies to. None matches all of them."""
-    kinds: KindArgument = None
-    """As in `lease_next`: a plain string is a prefix, and `Exact("embed")` is an exact match."""
-    older_than_secs: float | None = None
-    """Enqueued at least this long ago."""
-    before: int | None = None
-    """Enqueued before this timestamp, in microseconds."""
-    error: str | None = None
-    """A substring of the last error, the `dead_reason`, or that reason's label, such as "out of attempts"."""
-    archived: bool = False
-    """Select archived jobs instead of live ones."""
-    group: str | None = None
-    """The `group` that the jobs were enqueued with."""
+_CURSOR = re.compile(r"([0-9]{1,19})\.([0-9a-f]{116}|[0-7][0-9a-f]{47})", re.ASCII)
 
 
 class BulkReport(NamedTuple):
@@ -117,21 +98,15 @@ class Bulk:
     def __init__(self, engine: Engine, now_us: Clock, action: str, which: JobFilter, after: str | None) -> None:
         self._action = action_of(action)
         states = self._action.states
-        if type(which) is not JobFilter:
-            raise InvalidType(f"the filter must be a JobFilter, not {type(which).__name__}")
-        if which.state is not None and check.state(which.state) not in states:
+        self._selection = selection = Selection(which, now_us(), states)
+        if not selection.states:
             raise InvalidArgument(f"{action} applies to {' or '.join(map(str, states))} jobs, not {which.state} jobs")
-        if check.flag("archived", which.archived) and not self._action.is_for_archived:
+        if selection.archived and not self._action.is_for_archived:
             raise InvalidArgument(f"{action} does not apply to archived jobs")
+        if selection.created_before_us is None:  # so that new jobs cannot prolong the run
+            selection.created_before_us = min(max(now_us(), engine.last_seen_us()) + 1, MAX_TIME_US)
         self._engine = engine
         self._now_us = now_us
-        self._archived = which.archived
-        self._states = states if which.state is None else (which.state,)
-        self._scope = None if which.scope is None else scope_key(which.scope)
-        self._kinds = check.kind_filter(which.kinds)
-        self._group = check.group_name(which.group)
-        self._error = None if which.error is None else check.error_filter(which.error)
-        self._before_us = self._cutoff_us(which)
         self._after = None if after is None else self._read_cursor(after)
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
@@ -146,7 +121,7 @@ class Bulk:
         batch: JobRecords = []
         jobs = self._matching()
         while matched < max_jobs:
-            job = next(jobs, None)
+            position, job = next(jobs, (b"", None))
             if job is not None:
                 matched += 1
                 self._add_to_report(job)
@@ -162,25 +137,28 @@ class Bulk:
                 batch = []
             if job is None:
                 return BulkReport(matched, done, tried - done, None, self._groups, tuple(self._first))
-            last = job
-        after = f"{self._before_us}.{last.key.hex()}"
+        after = f"{self._selection.created_before_us}.{position.hex()}"
         return BulkReport(matched, done, tried - done, after, self._groups, tuple(self._first))
 
-    def _matching(self) -> Iterator[JobRecord]:
-        """Yield the matching jobs one state at a time, in key order."""
-        after = self._after
-        for state in self._states:
+    def _matching(self) -> Candidates:
+        """Yield the matching jobs, each with the position or key from which a later run can resume."""
+        selection = self._selection
+        jobs = selection.candidates(self._engine, self._after, _PAGE_JOBS) if selection.is_indexed else self._by_key()
+        for position, job in jobs:
+            if selection.matches(job) and (self._action.is_for_archived or not job.is_archived):
+                yield position, job
+
+    def _by_key(self) -> Candidates:
+        """Yield the jobs one state at a time, in key order."""
+        selection, after = self._selection, self._after
+        for state in selection.states:
             if after is not None and after[SCOPE_BYTES] != state:
                 continue  # the cursor is already past this state
-            while page := self._engine.list(self._scope, state, self._kinds, _PAGE_JOBS, after, self._archived):
+            read = partial(self._engine.list, selection.scope, state, selection.kinds, _PAGE_JOBS)
+            while page := read(after, selection.archived):
                 after = page[-1].key
-                yield from filter(self._matches, page)
+                yield from ((job.key, job) for job in page)
             after = None
-
-    def _matches(self, job: JobRecord) -> bool:
-        if job.created_at >= self._before_us or (self._group is not None and job.group != self._group):
-            return False
-        return self._error is None or has_error(job, self._error)
 
     def _add_to_report(self, job: JobRecord) -> None:
         group = job.scope, job.kind
@@ -189,27 +167,22 @@ class Bulk:
         if len(self._first) < MAX_SAMPLE_JOBS:
             self._first.append(job)
 
-    def _cutoff_us(self, which: JobFilter) -> int:
-        """Return the exclusive limit on `created_at`. It defaults to now, so new jobs cannot prolong the run."""
-        now_us = self._now_us()
-        if which.before is not None and which.older_than_secs is not None:
-            raise InvalidArgument("specify before or older_than_secs, not both")
-        if which.before is not None:
-            return check.integer("before", which.before, 0, MAX_TIME_US)
-        if which.older_than_secs is not None:
-            return max(now_us - check.duration_us("older_than_secs", which.older_than_secs) + 1, 0)
-        return min(max(now_us, self._engine.last_seen_us()) + 1, MAX_TIME_US)
-
     def _read_cursor(self, after: str) -> bytes:
-        """Return the key to resume after, and restore the cutoff time of the first run."""
+        """Return the position or key to resume after, and restore the cutoff time of the first run."""
         match = _CURSOR.fullmatch(exact_text(after) or "")
         key = bytes.fromhex(match[2]) if match else b""
-        if not match or key[SCOPE_BYTES] not in self._states or self._scope not in (None, key[:SCOPE_BYTES]):
+        if not match or not self._can_resume_at(key):
             raise InvalidArgument(
                 f"after must come from a BulkReport for the same action and filter, not {short_repr(after)}"
             )
-        self._before_us = min(int(match[1]), MAX_TIME_US)
+        self._selection.created_before_us = min(int(match[1]), MAX_TIME_US)
         return key
+
+    def _can_resume_at(self, key: bytes) -> bool:
+        selection = self._selection
+        if selection.is_indexed or len(key) == POSITION_BYTES:
+            return selection.is_indexed and len(key) == POSITION_BYTES
+        return key[SCOPE_BYTES] in selection.states and selection.scope in (None, key[:SCOPE_BYTES])
 
 
 def _rate(per_second: float) -> float:

@@ -16,6 +16,9 @@ from telha_queue.errors import JobError
 from telha_queue.scope import Scope
 
 ID_BYTES = 16
+LAST_ID = b"\xff" * ID_BYTES
+"""Greater than every job id."""
+POSITION_BYTES = 8 + ID_BYTES
 KEY_BYTES = 58
 """Size of a job key: scope, state, priority, created_at and id."""
 
@@ -212,6 +215,28 @@ def pack_ids(ids: Iterable[bytes]) -> bytes | None:
 def unpack_ids(packed: bytes | None) -> list[bytes]:
     """Split the result of `pack_ids` into job ids."""
     return [packed[start : start + ID_BYTES] for start in range(0, len(packed), ID_BYTES)] if packed else []
+
+
+def time_of(job: JobRecord) -> int:
+    """Return the time by which newest-first listings sort a job: when it finished, or else when it was enqueued."""
+    ended_at = job.ended_at
+    return job.created_at if ended_at is None else ended_at
+
+
+def position_at(at_us: int, job_id: bytes = bytes(ID_BYTES)) -> bytes:
+    """Encode a position in a newest-first listing. Positions compare as bytes, by time and then by id."""
+    return at_us.to_bytes(POSITION_BYTES - ID_BYTES) + job_id
+
+
+def position_of(job: JobRecord) -> bytes:
+    """Return a job's position in a newest-first listing."""
+    return position_at(time_of(job), job.key[-ID_BYTES:])
+
+
+def id_range(prefix: str, before: bytes) -> tuple[bytes, bytes]:
+    """Return the half-open range of the ids that start with these hexadecimal digits and are less than `before`."""
+    low, high = (bytes.fromhex(prefix.ljust(2 * ID_BYTES, digit)) for digit in "0f")
+    return low, min(high + b"\0", before)
 
 
 def last_error(job: JobRecord) -> str | None:

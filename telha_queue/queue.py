@@ -10,6 +10,7 @@ Jobs are accessed only through `self._engine`, so wrapping that attribute is eno
 from __future__ import annotations
 
 import builtins
+import math
 import os
 import threading
 from collections.abc import Callable, Iterable
@@ -31,8 +32,8 @@ from telha_queue._waiting import (
     wait_ready,
     wait_until_finished,
 )
-from telha_queue.bulk import Bulk, BulkReport, JobFilter, action_of
-from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS, QueueConfig
+from telha_queue.bulk import Bulk, BulkReport, action_of
+from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
 from telha_queue.engines.interface import Engine, LeaseToken, LimitSpec, NewJob, TransactionResult
 from telha_queue.errors import (
@@ -46,6 +47,7 @@ from telha_queue.errors import (
 )
 from telha_queue.job import (
     ID_BYTES,
+    LAST_ID,
     Exact,
     JobRecord,
     JobRecords,
@@ -56,12 +58,14 @@ from telha_queue.job import (
     Outcomes,
     ReapReport,
     Recovered,
+    position_of,
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
 from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitUsage, WaitReason
 from telha_queue.reaper import Reaper
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored
+from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage, Selection, read_cursor
 from telha_queue.transaction import Transaction, WriteSet
 
 if TYPE_CHECKING:
@@ -471,6 +475,14 @@ class Queue(QueueBase):
         record = self._engine.find(check.uuid_bytes(job_id))
         return record if record.state == JobState.LEASED else None
 
+    def get_by_idempotency_key(self, scope: Scope, key: str) -> JobRecord | None:
+        """Return the last job that was enqueued with this idempotency key, or None. Enqueues nothing.
+
+        The job is found until it is purged, even if it is archived or the key has expired.
+        """
+        valid_key = check.name("idempotency_key", key, MAX_IDEMPOTENCY_KEY_BYTES)
+        return next(iter(self._engine.list_by_key(scope_key(scope), valid_key, LAST_ID, 1)), None)
+
     def list(
         self,
         scope: Scope | None = None,
@@ -482,6 +494,9 @@ class Queue(QueueBase):
         archived: bool = False,
         group: str | None = None,
         ready: bool = False,
+        newest: bool = False,
+        since: int | None = None,
+        until: int | None = None,
     ) -> JobRecords:
         """Return up to `limit` (1 to 1,000) jobs, ordered by scope, state, priority and `created_at`.
 
@@ -489,7 +504,18 @@ class Queue(QueueBase):
         as `after`. A job that changes state between pages may appear twice or be missed.
 
         `group` selects the jobs of one group. `ready=True` selects the jobs that `ready_count(scope, kinds)` counts.
+
+        `newest=True` orders by `ended_at`, or by `created_at` for an unfinished job, latest first. `since` (inclusive)
+        and `until` (exclusive) are timestamps that bound this time, and imply `newest`. `after` must then be a record.
+        The call reads jobs until the page is full; use `search` to bound the work.
         """
+        if check.flag("newest", newest) or since is not None or until is not None:
+            if check.flag("ready", ready):
+                raise InvalidArgument("ready cannot be combined with newest, since or until")
+            if after is not None and type(after) is not JobRecord:
+                raise InvalidType(f"with newest, after must be a JobRecord, not {type(after).__name__}")
+            which = JobFilter(scope, state, kinds, archived=archived, group=group, since=since, until=until)
+            return self._search(which, limit, None if after is None else position_of(after), math.inf).jobs
         if check.flag("ready", ready):
             if check.state(state) not in (None, JobState.PENDING) or check.flag("archived", archived):
                 raise InvalidArgument("only live, pending jobs can be ready; omit ready, or omit state and archived")
@@ -504,6 +530,16 @@ class Queue(QueueBase):
             check.group_name(group),
             self._now_us() if ready else None,
         )
+
+    def search(self, which: JobFilter, *, limit: int = 100, after: str | None = None) -> SearchPage:
+        """Return up to `limit` (1 to 1,000) jobs that match a `JobFilter`, newest first as in `list`.
+
+        One call examines at most 10,000 jobs, so a page can be short or empty although older jobs match. Pass the
+        page's `after` to continue, until it is None. The scope, state, time range, id prefix and idempotency key narrow
+        the jobs that are examined; the other fields are compared with each of them. With `id_prefix` or
+        `idempotency_key`, jobs are ordered by id, highest first. See docs/guides/search.md.
+        """
+        return self._search(which, limit, read_cursor(after), MAX_SCANNED_JOBS)
 
     def dependents(
         self, scope: Scope, job_id: UUID, *, limit: int = 100, after: JobRecord | bytes | None = None
@@ -990,6 +1026,10 @@ class Queue(QueueBase):
             tx.complete(lease, result=result, late=late)
             tx.enqueue_many(lease.scope, then)
         return tx.jobs
+
+    def _search(self, which: JobFilter, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
+        selection = Selection(which, self._now_us())
+        return selection.page(self._engine, check.integer("limit", limit, 1, MAX_LIST), before, max_scanned)
 
     def _fsync(self) -> None:
         """Make the preceding write durable. In "sync" mode it already is."""

@@ -280,6 +280,45 @@ cdef extern from "cache/job_counts.hpp" namespace "telha" nogil:
         void decrement(const char* key, const Bytes& kind, uint8_t state) noexcept
         void transfer(const char* key, const Bytes& kind, uint8_t old_state, uint8_t state) noexcept
 
+cdef extern from "cache/finished_windows.hpp" namespace "telha" nogil:
+    enum:
+        POSITION_BYTES "telha::Position::kBytes"
+
+    cdef cppclass Position:
+        uint64_t at_us
+        uint64_t id_high
+        void encode(char* out) noexcept
+        bint operator<=(const Position& other) noexcept
+
+    Position decode_position "telha::Position::decode"(const char* data) noexcept
+    Position highest_position "telha::Position::highest"() noexcept
+
+    cdef cppclass NewestQuery:
+        const char* scope
+        uint8_t state
+        bint is_archived
+        Position low
+        Position high
+
+    cdef cppclass FinishedJob:
+        uint64_t ended_at_us
+        const char* job_key "job_key.bytes"
+        Position key() noexcept
+
+    cdef cppclass FinishedDeltas:
+        void add(const char* key, bint is_archived, uint64_t ended_at_us) noexcept
+        void remove(const char* key, bint is_archived, uint64_t ended_at_us) noexcept
+
+    cdef cppclass FinishedWindows:
+        Mutex fill_mutex
+        bint read(const NewestQuery& query, size_t limit, List[FinishedJob]* out) noexcept
+        void begin_fill(const NewestQuery& query) noexcept
+        void fill(const char* key, bint is_archived, uint64_t ended_at_us) noexcept
+        void end_fill(bint is_complete) noexcept
+        size_t max_jobs() noexcept
+        void set_max_jobs(size_t jobs) noexcept
+        uint64_t scans() noexcept
+
 cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
     cdef cppclass ScheduledJob "telha::Scheduler::Job":
         pass

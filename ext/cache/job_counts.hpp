@@ -347,24 +347,17 @@ class JobCounts {
     reset(Phase::kUnknown);
   }
 
-  // Serializes the counts for a clean close, prefixed with the store's final sequence number. Returns false if the
-  // counts are unknown.
-  bool save(uint64_t sequence, std::string* out) noexcept {
+  // Serializes the counts for a clean close. Returns false if they are unknown.
+  bool save(std::string* out) noexcept {
     std::lock_guard lock(mutex_);
-    if (phase_ != Phase::kKnown) return false;
-    for (int shift = 56; shift >= 0; shift -= 8) out->push_back(static_cast<char>(sequence >> shift));
-    table_.write(out);
-    return true;
+    if (phase_ == Phase::kKnown) table_.write(out);
+    return phase_ == Phase::kKnown;
   }
 
-  // Loads a value from save(), unless the sequence number shows that the store was written to afterwards.
-  void load_if_current(uint64_t sequence, const Bytes& row) noexcept {
+  // Loads a value from save(). Requires that the counts are unknown, and leaves them so if it is malformed.
+  void load(std::string_view saved) noexcept {
     std::lock_guard lock(mutex_);
-    uint64_t saved_sequence = 0;
-    if (row.size < 8) return;
-    for (size_t i = 0; i < 8; ++i) saved_sequence = saved_sequence << 8 | static_cast<unsigned char>(row.data[i]);
-    if (saved_sequence != sequence) return;
-    phase_ = table_.read({row.data + 8, row.size - 8}) ? Phase::kKnown : Phase::kUnknown;
+    phase_ = table_.read(saved) ? Phase::kKnown : Phase::kUnknown;
     if (phase_ == Phase::kUnknown) reset(phase_);
   }
 

@@ -43,6 +43,20 @@ class SortedList {
     return item->key() == key ? &*item : nullptr;
   }
 
+  // Calls `visit` with the items below `key`, highest first, until it returns false.
+  void visit_descending(const auto& key, auto visit) const noexcept {
+    const auto is_below = [&](const Item& item) { return item.key() < key; };
+    auto chunk = std::partition_point(chunks_.begin(), chunks_.end(),
+                                      [&](const Chunk& other) { return is_below(other.items[other.first]); });
+    while (chunk != chunks_.begin()) {
+      --chunk;
+      const auto first = chunk->items.begin() + static_cast<ptrdiff_t>(chunk->first);
+      for (auto item = std::partition_point(first, chunk->items.end(), is_below); item != first;) {
+        if (!visit(*--item)) return;
+      }
+    }
+  }
+
   // Requires that the key is absent.
   void insert(Item item) noexcept {
     if (is_empty() || last_key() < item.key()) {

@@ -73,7 +73,7 @@ cdef inline Status _check_once(Store* store, Audit* audit, bint* was_interrupted
         status = check_pauses(store, audit)
     audit.reader.end()
     if audit.is_repairing:
-        store.observers.counts.invalidate()  # force a recount: duplicate job rows may have skewed the counts
+        store.observers.invalidate()  # force a recount: duplicate job rows may have skewed the counts
     lock.unlock()
     was_interrupted[0] = status.code == CODE_CLOSED  # by close() or reopen()
     return status

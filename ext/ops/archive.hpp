@@ -8,7 +8,6 @@
 #include <string>
 
 #include "ops/enqueue_throttle.hpp"
-#include "record/record.hpp"
 
 namespace telha {
 
@@ -88,17 +87,5 @@ struct DueJob {
   std::string key;
   std::string idempotency_row;  // row key; empty unless the job has an idempotency key and is to be purged
 };
-
-// The time at which a job finished: that of its last event other than "archived".
-inline int64_t finished_at_us(const record::RecordView& job) noexcept {
-  record::Event last;
-  last.at = job.created_at;
-  if (!is_nil(job.last_event)) {
-    record::Reader reader(job.last_event);
-    record::read_event(reader, &last);
-    if (equal(last.transition, text("archived"))) last.at = record::last_event_time_except(job, last.transition);
-  }
-  return static_cast<int64_t>(last.at);
-}
 
 }  // namespace telha

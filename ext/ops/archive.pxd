@@ -18,8 +18,8 @@ from record.keys cimport (
     state_prefix,
 )
 from record.record cimport (
-    Bytes, NewEvent, RecordView, Row, archived_row_of, encode_row, equal, has_external_result, is_nil, kind_of, nil,
-    row_of, text,
+    Bytes, NewEvent, RecordView, Row, archived_row_of, encode_row, equal, finished_at_us, has_external_result, is_nil,
+    nil, row_of, text,
 )
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport (
@@ -34,7 +34,7 @@ from store.notify cimport commit_and_unlock
 from store.receipts cimport ARCHIVE_RECEIPT, is_replay, put_receipt, replay
 from store.store cimport (
     CallGuard, Cursor, Store, bytes_of, decode_row, put_release_marker, reset_thread_batch, slice_of, slice_of_bytes,
-    thread_count_deltas,
+    thread_count_deltas, thread_finished_deltas,
 )
 
 cdef extern from "ops/archive.hpp" namespace "telha" nogil:
@@ -64,7 +64,6 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
         string key
         string idempotency_row
 
-    int64_t finished_at_us(const RecordView& job) noexcept
     int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept
 
 cdef enum:
@@ -336,7 +335,7 @@ cdef inline Status _process_one(
         batch_counts.purged += 1
         return _delete_job(store, batch, row, &job, &due.idempotency_row)
     batch_counts.archived += 1
-    _put_archived(store, batch, row)
+    _put_archived(store, batch, row, &job)
     return Status()
 
 
@@ -439,6 +438,7 @@ cdef inline Status _archive_or_purge_one(
     """Archive or purge one locked job. Per-job errors go in `out.status`; only storage errors are returned."""
     cdef RecordView job
     cdef NewEvent event
+    cdef Row row
     out.status = find_locked(store, scope, job_ref.job_id, NULL, COMPLETED, &out.row)
     if out.status.ok() and job_ref.expected_row != NULL and not is_unchanged(out.row, job_ref.expected_row[0]):
         out.status = status_of(CODE_NOT_FOUND)
@@ -454,14 +454,15 @@ cdef inline Status _archive_or_purge_one(
     if request.is_purge:
         return _delete_job(store, batch, out.row, &job, row_key)
     if not out.row.is_archived():
+        row = out.row  # `job` points into out.row
         if not is_nil(request.detail):
             event.at = request.now_us
             event.transition = text(b"archived")
             event.detail = request.detail
             event.prefix = event.suffix = nil()
-            out.row = encode_row(out.row.key(), job, &event)
-        _put_archived(store, batch, out.row)
-        out.row = archived_row_of(out.row.key(), out.row.value())
+            row = encode_row(row.key(), job, &event)
+        _put_archived(store, batch, row, &job)
+        out.row = archived_row_of(row.key(), row.value())
     return Status()
 
 
@@ -490,12 +491,14 @@ cdef inline void _encode_idempotency_row(const char* key, const RecordView* job,
         append_bytes(row_key, job.idempotency_key.data, job.idempotency_key.size)
 
 
-cdef inline void _put_archived(Store* store, WriteBatch* batch, const Row& row) noexcept nogil:
+cdef inline void _put_archived(Store* store, WriteBatch* batch, const Row& row, const RecordView* job) noexcept nogil:
     """Stage the move of a job row into the archive. Its index, payload and result rows stay in place."""
     cdef Slice key = Slice(row.key(), KEY_BYTES)
     batch.Delete(store.database.family(JOBS), key)
     batch.Put(store.database.family(ARCHIVE), key, slice_of_bytes(row.value()))
-    thread_count_deltas().decrement(row.key(), kind_of(row.value()), key_state(row.key()))
+    thread_count_deltas().decrement(row.key(), job.kind, key_state(row.key()))
+    thread_finished_deltas().remove(row.key(), False, <uint64_t>finished_at_us(job[0]))
+    thread_finished_deltas().add(row.key(), True, <uint64_t>finished_at_us(job[0]))
 
 
 cdef inline Status _delete_job(
@@ -511,6 +514,7 @@ cdef inline Status _delete_job(
     batch.Delete(store.database.family(ARCHIVE if row.is_archived() else JOBS), Slice(row.key(), KEY_BYTES))
     if not row.is_archived():
         thread_count_deltas().decrement(row.key(), job.kind, key_state(row.key()))
+    thread_finished_deltas().remove(row.key(), row.is_archived(), <uint64_t>finished_at_us(job[0]))
     batch.Delete(store.database.family(IDS), job_id)
     if not is_nil(job.depends_on):
         delete_links(store, batch, job)

@@ -1,17 +1,20 @@
 """Lists jobs page by page. Takes no job locks."""
 
 from libc.stdint cimport int64_t, uint64_t
-from libc.string cimport memcpy
+from libc.string cimport memcmp, memcpy
 
 from cache.cache cimport KindFilter, List, Outcome
 from ops.ready cimport ReadySet, find_ready
-from record.keys cimport KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix
-from record.record cimport Bytes, RecordView, archived_row_of, equal, is_nil, row_of
-from storage.rocksdb cimport Slice
-from storage.storage cimport ARCHIVE, Status
+from record.keys cimport JOB_ID_BYTES, KEY_BYTES, SCOPE_BYTES, STATE_PREFIX_BYTES, key_state, state_prefix
+from record.record cimport Bytes, RecordView, Row, archived_row_of, equal, is_nil, row_of
+from storage.rocksdb cimport PinnableSlice, Slice
+from storage.storage cimport (
+    ARCHIVE, CODE_CORRUPT, CODE_NOT_FOUND, CODE_UNSUPPORTED_VERSION, IDEMPOTENCY, IDS, Status,
+)
 from store.lease_order cimport decode_at, has_job_key, matches_kind
+from store.lookup cimport ID_ROW_BYTES, find_row, get_value
 from store.settlement_log cimport apply_settlement_log
-from store.store cimport CallGuard, Cursor, Store, bytes_of
+from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 cdef enum:
     ANY_STATE = -1
@@ -55,29 +58,35 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
         memcpy(start, page.after, KEY_BYTES)
         start[KEY_BYTES] = 0  # immediate successor of `after`
         cursor.open_at(store, prefix, prefix_bytes, start, KEY_BYTES + 1)
-    while out.size() < page.limit and cursor.valid():
+    while out.size() < page.limit and next_in_state(store, &cursor, page.state):
+        if not decode_at(&cursor, &job).ok():
+            store.corrupt_rows.fetch_add(1)
+        elif (
+            matches_kind(page.kinds, job.kind)
+            and (is_nil(page.group) or equal(page.group, job.group))
+            and (page.ready_at_us < 0 or ready.contains(cursor.key().data(), job))
+        ):
+            if page.is_archived:
+                out.add().row = archived_row_of(cursor.key().data(), bytes_of(cursor.value()))
+            else:
+                out.add().row = row_of(cursor.key().data(), bytes_of(cursor.value()))
+                status = apply_settlement_log(store, &out.at(out.size() - 1).row)
+                if not status.ok():
+                    return status
+        cursor.next()
+    return cursor.status()
+
+
+cdef inline bint next_in_state(Store* store, Cursor* cursor, int state) noexcept nogil:
+    """Advance the cursor, if necessary, to a job in `state` (or ANY_STATE). Returns False if there is none."""
+    while cursor.valid():
         if not has_job_key(store, cursor.key()):
             cursor.next()
-        elif page.state != ANY_STATE and key_state(cursor.key().data()) != page.state:
-            if not _skip_to_state(&cursor, page.state):
-                break
-        else:
-            if not decode_at(&cursor, &job).ok():
-                store.corrupt_rows.fetch_add(1)
-            elif (
-                matches_kind(page.kinds, job.kind)
-                and (is_nil(page.group) or equal(page.group, job.group))
-                and (page.ready_at_us < 0 or ready.contains(cursor.key().data(), job))
-            ):
-                if page.is_archived:
-                    out.add().row = archived_row_of(cursor.key().data(), bytes_of(cursor.value()))
-                else:
-                    out.add().row = row_of(cursor.key().data(), bytes_of(cursor.value()))
-                    status = apply_settlement_log(store, &out.at(out.size() - 1).row)
-                    if not status.ok():
-                        return status
-            cursor.next()
-    return cursor.status()
+        elif state == ANY_STATE or key_state(cursor.key().data()) == state:
+            return True
+        elif not _skip_to_state(cursor, state):
+            break
+    return False
 
 
 cdef inline bint _skip_to_state(Cursor* cursor, int state) noexcept nogil:
@@ -89,6 +98,55 @@ cdef inline bint _skip_to_state(Cursor* cursor, int state) noexcept nogil:
         cursor.seek(prefix, STATE_PREFIX_BYTES)
         return cursor.valid()
     return cursor.skip_prefix(prefix, SCOPE_BYTES)
+
+
+cdef inline Status list_id_range(
+    Store* store, const char* scope, Slice low, Slice high, size_t limit, List[Outcome]* out
+) noexcept nogil:
+    """Append the live and archived jobs of a scope (NULL: all) with `low` <= id < `high`, highest id first."""
+    cdef CallGuard guard
+    cdef Cursor ids
+    cdef Status status = guard.enter(store)
+    if not status.ok() or high.compare(low) <= 0:
+        return status
+    ids.set_source(IDS, NULL)
+    ids.open_at_last(store, low, high)
+    while status.ok() and out.size() < limit and ids.valid():
+        if ids.key().size() == JOB_ID_BYTES and ids.value().size() == ID_ROW_BYTES:
+            if scope == NULL or memcmp(ids.value().data(), scope, SCOPE_BYTES) == 0:
+                status = _append_by_id(store, scope, ids.key().data(), out)
+        ids.previous()
+    return ids.status() if status.ok() else status
+
+
+cdef inline Status list_key_owner(Store* store, Slice row_key, List[Outcome]* out) noexcept nogil:
+    """Append the job, if any, that a row of the `idempotency` column family points to."""
+    cdef CallGuard guard
+    cdef PinnableSlice job_id
+    cdef Status status = guard.enter(store)
+    if status.ok():
+        status = get_value(store, IDEMPOTENCY, row_key, &job_id)
+    if status.ok() and job_id.size() == JOB_ID_BYTES:
+        status = _append_by_id(store, row_key.data(), job_id.data(), out)
+    return Status() if status.code == CODE_NOT_FOUND else status
+
+
+cdef inline Status _append_by_id(
+    Store* store, const char* scope, const char* job_id, List[Outcome]* out
+) noexcept nogil:
+    """Append a job unless it has been purged or is corrupt."""
+    cdef Row row
+    cdef RecordView job
+    cdef Status status = find_row(store, scope, job_id, &row)
+    if status.ok():
+        status = decode_row(row.key(), row.value(), &job)
+    if status.ok():
+        out.add().row = row
+    elif status.code == CODE_CORRUPT or status.code == CODE_UNSUPPORTED_VERSION:
+        store.corrupt_rows.fetch_add(1)
+    elif status.code != CODE_NOT_FOUND:
+        return status
+    return Status()
 
 
 cdef inline Status estimate_archived(Store* store, uint64_t* jobs) noexcept nogil:

@@ -30,6 +30,7 @@ cdef inline Status put_rows(Store* store, List[RawRow]* rows, int64_t seen_us) n
         row = rows.at(i)
         batch.Put(store.database.family(row.family), slice_of_bytes(row.key), slice_of_bytes(row.value))
     store.advance_time(seen_us)
+    store.observers.invalidate()
     put_clock(store, &batch)
     return store.commit(&batch)
 

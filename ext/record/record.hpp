@@ -134,6 +134,7 @@ constexpr size_t kJobIdBytes = 16;
 constexpr size_t kMaxKindBytes = 128;
 constexpr uint64_t kMaxState = 4;
 constexpr uint8_t kLeased = 1;
+constexpr uint8_t kCompleted = 2;
 constexpr uint8_t kDead = 4;
 
 enum DecodeResult { kOk, kCorrupt, kUnsupportedVersion };
@@ -374,6 +375,18 @@ inline bool matches_key(const RecordView& view, const char* key) noexcept {
          static_cast<unsigned char>(key[kPriorityAt]) == view.priority &&
          big_endian(load<uint64_t>(key + kCreatedAtAt)) == view.created_at &&
          std::memcmp(key + kJobIdAt, view.job_id.data, kJobIdBytes) == 0;
+}
+
+// The time at which a job finished: that of its last event other than "archived".
+inline int64_t finished_at_us(const RecordView& job) noexcept {
+  Event last;
+  last.at = job.created_at;
+  if (!is_nil(job.last_event)) {
+    Reader reader(job.last_event);
+    read_event(reader, &last);
+    if (equal(last.transition, text("archived"))) last.at = last_event_time_except(job, last.transition);
+  }
+  return static_cast<int64_t>(last.at);
 }
 
 }  // namespace telha::record

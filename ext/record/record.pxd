@@ -90,6 +90,7 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     void extend_trail(RecordView* view, const NewEvent& event, string* buffer) noexcept
     bint has_external_result(const RecordView& view) noexcept
     bint has_event(const RecordView& view, const char* transition) noexcept
+    int64_t finished_at_us(const RecordView& view) noexcept
     bint matches_key(const RecordView& view, const char* key) noexcept
 
 cdef extern from "record/row.hpp" namespace "telha" nogil:

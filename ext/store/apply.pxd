@@ -8,7 +8,7 @@ from cache.cache cimport Outcome
 from record.backoff cimport Policy
 from record.command cimport APPLIED, LEASE_CONFLICT, Command, TransitionEvent
 from record.keys cimport COMPLETED, DEAD, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_priority, key_state, put_be64
-from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row, is_nil, kind_of
+from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row, finished_at_us, is_nil, kind_of
 from record.transitions cimport step
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, WriteBatch
 from storage.storage cimport (
@@ -16,7 +16,9 @@ from storage.storage cimport (
     Status, status_rejected,
 )
 from store.lookup cimport ID_ROW_BYTES, encode_id_row
-from store.store cimport Store, decode_row, put_release_marker, slice_of, slice_of_bytes, thread_count_deltas
+from store.store cimport (
+    Store, decode_row, put_release_marker, slice_of, slice_of_bytes, thread_count_deltas, thread_finished_deltas,
+)
 
 
 cdef inline Status apply_command(
@@ -62,8 +64,12 @@ cdef inline Status apply_decoded(
     if key_priority(row.key()) != updated.priority or row.is_archived():
         outcome.old_row = row
     put_updated_job(store, batch, job.kind, row, outcome.row)
-    if updated.has_dependents >= 0 and (updated.state == COMPLETED or updated.state == DEAD):
-        put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
+    if job.state == DEAD:  # a retry, the only command that a finished job accepts
+        thread_finished_deltas().remove(row.key(), row.is_archived(), <uint64_t>finished_at_us(job[0]))
+    if updated.state == COMPLETED or updated.state == DEAD:
+        thread_finished_deltas().add(outcome.row.key(), False, <uint64_t>transition.event.at)
+        if updated.has_dependents >= 0:
+            put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
     if job.expires_at >= 0 and job.state == DEAD and updated.state == PENDING:
         # The reaper may have deleted the expiry row while the job was dead. Rewrite it, or delete it if the job no
         # longer expires.
@@ -77,7 +83,7 @@ cdef inline Status apply_decoded(
 # Staging rows.
 #
 # All rows of a job go into the same WriteBatch as its record, so a crash cannot leave them inconsistent. The batch must
-# come from reset_thread_batch(), because the count deltas are recorded alongside that batch.
+# come from reset_thread_batch(), because the deltas for the caches are recorded alongside that batch.
 
 
 cdef enum:

@@ -54,6 +54,20 @@ class Cursor {
     seek(target.data(), target.size());
   }
 
+  // Seeks to the last key in [low, high), for a scan with previous(). Does not support use_empty_ranges().
+  void open_at_last(Store* store, const rocksdb::Slice& low, const rocksdb::Slice& high) noexcept {
+    lower_bound_ = low.ToString();
+    bound_ = high.ToString();
+    lower_ = lower_bound_;
+    upper_ = bound_;
+    options_.iterate_lower_bound = &lower_;
+    options_.iterate_upper_bound = &upper_;
+    store_ = store;
+    create_iterator();
+    iterator_->SeekToLast();
+  }
+  void previous() noexcept { iterator_->Prev(); }
+
   void seek(const char* key, size_t size) noexcept {
     iterator_->Seek(rocksdb::Slice(key, size));
     if (is_interrupted()) resume({key, size});
@@ -151,7 +165,9 @@ class Cursor {
   std::string previous_key_;
   // Order matters: the iterator refers to the members above it and must be destroyed first.
   ColumnFamily family_ = ColumnFamily::kJobs;
+  std::string lower_bound_;
   std::string bound_;
+  rocksdb::Slice lower_;
   rocksdb::Slice upper_;
   rocksdb::ReadOptions options_;
   std::unique_ptr<rocksdb::Iterator> iterator_;

@@ -14,6 +14,7 @@
 #include "cache/backlog_reservations.hpp"
 #include "cache/clock.hpp"
 #include "cache/empty_ranges.hpp"
+#include "cache/finished_windows.hpp"
 #include "cache/job_counts.hpp"
 #include "cache/job_locks.hpp"
 #include "cache/outcome.hpp"
@@ -37,15 +38,16 @@
 
 namespace telha {
 
-// Derived state that every write updates: the job counts, the change feed and the empty key ranges.
+// Derived state that every write updates: job counts, finished windows, the change feed and empty key ranges.
 struct WriteObservers {
   WriteBarrier barrier;
   JobCounts counts;
+  FinishedWindows finished;
   ChangeFeed feed;
   EmptyRanges empty_ranges;
 
   struct Entry {
-    CountDeltas* deltas;    // null if the write changes no counts
+    ThreadBatch* staged;    // null if the write cannot have deltas
     uint64_t first_change;  // 0 if the write adds nothing to the feed
   };
 
@@ -53,29 +55,44 @@ struct WriteObservers {
   Entry begin(const Database& database, rocksdb::WriteBatch* batch, uint64_t now_us) noexcept {
     barrier.enter();
     empty_ranges.before_write(database, *batch);
-    return {count_deltas_of(batch), feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0};
+    return {thread_state_of(batch), feed.is_enabled() ? feed.begin_write(database, batch, now_us) : 0};
   }
 
   void end(const Entry& entry, bool is_written) noexcept {
-    if (entry.deltas != nullptr) counts.apply(is_written, entry.deltas);
+    if (ThreadBatch* const staged = entry.staged) {
+      if (!staged->deltas.is_empty()) counts.apply(is_written, &staged->deltas);
+      if (!staged->finished_deltas.is_empty()) finished.apply(is_written, &staged->finished_deltas);
+    }
     if (entry.first_change != 0) feed.end_write(entry.first_change, is_written);
     barrier.leave();
   }
+
+  // Discards the counts and windows, which the next queries rebuild from the rows.
+  void invalidate() noexcept {
+    counts.invalidate();
+    finished.invalidate();
+  }
 };
 
-// The final write of a clean close. Saves the clock and job counts for the next open, syncs the WAL and updates the
-// sync mark. Requires that no other thread writes.
+inline std::string encode_be64(uint64_t number) noexcept {
+  number = big_endian(number);
+  return {reinterpret_cast<const char*>(&number), sizeof number};
+}
+
+// The final write of a clean close. Saves the clock, job counts and finished windows for the next open, syncs the WAL
+// and updates the sync mark. Requires that no other thread writes.
 inline void write_shutdown_rows(Database* database, uint64_t seen_us, WriteObservers* observers,
                                 WriteFailure* failure) noexcept {
-  constexpr uint64_t kRows = 2;
-  char clock[8];
-  for (int i = 0; i < 8; ++i) clock[i] = static_cast<char>(seen_us >> (56 - 8 * i));
+  rocksdb::ColumnFamilyHandle* const meta = database->family(ColumnFamily::kMeta);
+  std::string counts;
+  const bool has_counts = observers->counts.save(&counts);
+  const std::string sequence = encode_be64(database->db()->GetLatestSequenceNumber() + (has_counts ? 3 : 2));
+  std::string newest = sequence;
+  observers->finished.save(&newest);
   rocksdb::WriteBatch rows;
-  std::string saved_counts;
-  rocksdb::Status status = rows.Put(database->family(ColumnFamily::kMeta), "clock", {clock, sizeof clock});
-  if (observers->counts.save(database->db()->GetLatestSequenceNumber() + kRows, &saved_counts)) {
-    (void)rows.Put(database->family(ColumnFamily::kMeta), "counts", saved_counts);
-  }
+  rocksdb::Status status = rows.Put(meta, "clock", encode_be64(seen_us));
+  (void)rows.Put(meta, "newest", newest);
+  if (has_counts) (void)rows.Put(meta, "counts", sequence + counts);
   rocksdb::WriteOptions options;
   options.sync = true;
   if (status.ok()) status = database->db()->Write(options, &rows);
@@ -83,21 +100,28 @@ inline void write_shutdown_rows(Database* database, uint64_t seen_us, WriteObser
   (void)database->mark(database->db()->GetLatestSequenceNumber());
 }
 
-// Loads the job counts and the change feed after an open. Saved counts are used only if no write followed them and no
-// data was lost. Closes the database on error.
+// Reads a row that write_shutdown_rows() saved, without its sequence number. Returns false if any write followed it.
+inline bool read_shutdown_row(const Database& database, const char* key, std::string* out) noexcept {
+  const std::string sequence = encode_be64(database.db()->GetLatestSequenceNumber());
+  if (!database.db()->Get(rocksdb::ReadOptions(), database.family(ColumnFamily::kMeta), key, out).ok()) return false;
+  if (!out->starts_with(sequence)) return false;
+  out->erase(0, sequence.size());
+  return true;
+}
+
+// Loads the derived state after an open. Saved rows are ignored if data was lost. Closes the database on error.
 inline rocksdb::Status load_observers(Database* database, const DataLoss& data_loss,
                                       WriteObservers* observers) noexcept {
-  observers->counts.invalidate();
-  rocksdb::Status status;
-  {
-    rocksdb::PinnableSlice saved_counts;
-    status =
-        database->db()->Get(rocksdb::ReadOptions(), database->family(ColumnFamily::kMeta), "counts", &saved_counts);
-    const uint64_t sequence = database->db()->GetLatestSequenceNumber();
-    if (status.ok() && data_loss.damage.empty())
-      observers->counts.load_if_current(sequence, {saved_counts.data(), saved_counts.size()});
+  observers->invalidate();
+  if (data_loss.damage.empty()) {
+    std::string saved;
+    if (read_shutdown_row(*database, "counts", &saved)) observers->counts.load(saved);
+    if (read_shutdown_row(*database, "newest", &saved)) observers->finished.load(saved);
+    if (database->db()->GetLatestSequenceNumber() == 0) {  // a new store
+      for (const uint8_t state : {record::kCompleted, record::kDead}) observers->finished.add_empty_head(state);
+    }
   }
-  status = observers->feed.load(*database);
+  const rocksdb::Status status = observers->feed.load(*database);
   if (!status.ok()) (void)database->close();
   return status;
 }
@@ -348,7 +372,7 @@ class Store : public StoreClock {
     reconstruct(&scopes);
     reconstruct(&observers.empty_ranges);
     group_commit_.reset();
-    observers.counts.invalidate();
+    observers.invalidate();
     lease_deadlines.clear();
     are_leases_loaded = false;
     corrupt_leases = 0;

@@ -4,8 +4,8 @@ from libc.stdint cimport int64_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport (
-    CountDeltas, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows, Scheduler, TimerHeap, Waiters,
-    WriteBarrier,
+    CountDeltas, FinishedDeltas, FinishedWindows, JobCounts, JobLocks, KnownScopes, LeasedRows, Mutex, ReadyWindows,
+    Scheduler, TimerHeap, Waiters, WriteBarrier,
 )
 from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
@@ -39,7 +39,9 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
     cdef cppclass WriteObservers:
         WriteBarrier barrier
         JobCounts counts
+        FinishedWindows finished
         ChangeFeed feed
+        void invalidate() noexcept
 
     cdef cppclass AtomicCounter "std::atomic<uint64_t>":
         uint64_t load() noexcept
@@ -103,6 +105,8 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
         void use_empty_ranges() noexcept
         void open(Store* store, const char* prefix, size_t size) noexcept
         void open_at(Store* store, const char* prefix, size_t size, const char* start, size_t start_size) noexcept
+        void open_at_last(Store* store, const Slice& low, const Slice& high) noexcept
+        void previous() noexcept
         void seek(const char* key, size_t size) noexcept
         bint valid() noexcept
         void next() noexcept
@@ -114,8 +118,9 @@ cdef extern from "store/cursor.hpp" namespace "telha" nogil:
 cdef extern from "store/write_batch.hpp" namespace "telha" nogil:
     # Clears and returns the calling thread's batch, invalidating any earlier use of it.
     WriteBatch* reset_thread_batch() noexcept
-    # The count deltas of that batch.
+    # The deltas of that batch.
     CountDeltas* thread_count_deltas() noexcept
+    FinishedDeltas* thread_finished_deltas() noexcept
 
 
 cdef inline Slice slice_of(const string& text) noexcept nogil:

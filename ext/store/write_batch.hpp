@@ -1,10 +1,11 @@
-// The reusable per-thread write batch, with its count deltas and the finished jobs that have dependents.
+// The reusable per-thread write batch, with its deltas for the caches and the finished jobs that have dependents.
 #pragma once
 
 #include <rocksdb/write_batch.h>
 
 #include <cstring>
 
+#include "cache/finished_windows.hpp"
 #include "cache/job_counts.hpp"
 #include "record/job_id.hpp"
 #include "storage/durability_sync.hpp"
@@ -16,6 +17,7 @@ namespace telha {
 struct ThreadBatch {
   rocksdb::WriteBatch batch;
   CountDeltas deltas;
+  FinishedDeltas finished_deltas;
   IdSet finished;  // jobs with dependents to release; accumulates across an operation's batches
   ClientCall call;
   GroupCommit::Deferral deferral;
@@ -54,16 +56,18 @@ inline rocksdb::WriteBatch* reset_thread_batch() noexcept {
     state.batch.Clear();
   }
   state.deltas.clear();
+  state.finished_deltas.clear();
   return &state.batch;
 }
 
-// The count deltas of the calling thread's batch.
+// The deltas of the calling thread's batch.
 inline CountDeltas* thread_count_deltas() noexcept { return &ThreadBatch::of_thread().deltas; }
+inline FinishedDeltas* thread_finished_deltas() noexcept { return &ThreadBatch::of_thread().finished_deltas; }
 
-// Returns null unless `batch` is the calling thread's batch and has count deltas.
-inline CountDeltas* count_deltas_of(const rocksdb::WriteBatch* batch) noexcept {
+// Returns null unless `batch` is the calling thread's batch.
+inline ThreadBatch* thread_state_of(const rocksdb::WriteBatch* batch) noexcept {
   ThreadBatch& state = ThreadBatch::of_thread();
-  return batch == &state.batch && !state.deltas.is_empty() ? &state.deltas : nullptr;
+  return batch == &state.batch ? &state : nullptr;
 }
 
 // When a job with dependents finishes, a release marker is written in the same batch, so that the dependents are

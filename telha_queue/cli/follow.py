@@ -12,6 +12,7 @@ from uuid import UUID
 
 import click
 
+from telha_queue.causes import headline
 from telha_queue.cli import arguments, exits
 from telha_queue.cli.connection import database_url, is_remote, open_queue
 from telha_queue.cli.options import queue_options
@@ -125,7 +126,7 @@ def _print_new_events(job: JobRecord, seen_count: int, as_json: bool) -> int:
             click.echo(json.dumps(event._asdict()))
     elif new:
         for step in describe.trail(job)[-new:]:
-            line = f"{step.at}  {step.since:>11}  {step.name:<10}  {describe.headline(step.detail)}"
+            line = f"{step.at}  {step.since:>11}  {step.name:<10}  {headline(step.detail)}"
             click.echo(printable(line.rstrip()))
     return total
 

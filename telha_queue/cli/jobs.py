@@ -12,7 +12,7 @@ from uuid import UUID
 
 import click
 
-from telha_queue._arguments import MAX_ATTEMPTS, error_filter
+from telha_queue._arguments import MAX_ATTEMPTS, text_filter
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
@@ -214,7 +214,7 @@ def list_jobs(
             queue, scope, last, state=state_filter, kinds=kinds or None, archived=archived, group=group, ready=ready
         )
         if error is not None:
-            part = error_filter(error)
+            part = text_filter("error", error)
             matches = (job for job in matches if has_error(job, part))
         jobs = list(islice(matches, limit))
         has_more = next(matches, None) is not None

@@ -35,14 +35,15 @@ from telha_queue.engines.interface import (
     Weights,
 )
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
-from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport
+from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
 from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
+from telha_queue.wire.features import LIMITS_FEATURE, SEARCH_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
-from telha_queue.wire.limits import LIMITS_FEATURE, limit_message, limit_of
+from telha_queue.wire.limits import limit_message, limit_of
 from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 
@@ -290,6 +291,23 @@ class ServerEngine:
         self._require_limits("the group and ready filters")
         return self._jobs("ListFiltered", request)
 
+    def list_newest(
+        self, scope: bytes | None, state: JobState, archived: bool, since_us: int, before: bytes, limit: int
+    ) -> JobRecords:
+        return self._search(scope, before, limit, state=state, archived=archived, since=since_us)
+
+    def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
+        return self._search(scope, position_at(0, before), limit, id_prefix=id_prefix)
+
+    def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
+        return self._search(scope, position_at(0, before), limit, idempotency_key=idempotency_key)
+
+    def _search(self, scope: bytes | None, before: bytes, limit: int, **fields: Any) -> JobRecords:
+        """Search by indexed fields only, so that every examined job matches and the page is never cut short."""
+        self._require("searches and newest-first lists", SEARCH_FEATURE)
+        request = messages.SearchRequest(scope=_scope_message(scope), after=before.hex(), limit=limit, **fields)
+        return self.jobs_of(self.transport.call("Search", request).jobs)
+
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         cursor = None if after is None else after.rjust(KEY_BYTES, b"\0")
         request = messages.DependentsRequest(scope=_scope_message(scope), job_id=job_id, limit=limit, after=cursor)
@@ -505,16 +523,19 @@ class ServerEngine:
 
     # Older servers, which ignore fields that they do not know.
 
-    def _has_limits(self) -> bool:
-        if LIMITS_FEATURE not in self.transport.greeting.features:
+    def _supports(self, feature: str) -> bool:
+        if feature not in self.transport.greeting.features:
             self._greet_again()  # the server may have been upgraded
-        return LIMITS_FEATURE in self.transport.greeting.features
+        return feature in self.transport.greeting.features
 
     def _greet_again(self) -> None:
         self.transport.in_flight.run(self.transport.refresh_handshake)
 
     def _require_limits(self, what: str) -> None:
-        if not self._has_limits():
+        self._require(what, LIMITS_FEATURE)
+
+    def _require(self, what: str, feature: str) -> None:
+        if not self._supports(feature):
             version = self.transport.greeting.version
             raise UnsupportedByEngine(f"the server (telha-queue {version}) does not support {what}; upgrade it")
 
@@ -536,11 +557,11 @@ class ServerEngine:
     def _read_limits(self, name: str, request: Any) -> Any:
         """Make a call, or return an empty reply if the server does not support limits."""
         try:
-            if self._has_limits():
+            if self._supports(LIMITS_FEATURE):
                 return self.transport.call(name, request)
         except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
             self._greet_again()
-            if self._has_limits():
+            if self._supports(LIMITS_FEATURE):
                 raise
         return messages.CALLS[name].decode_reply(b"")
 

@@ -248,6 +248,21 @@ class Engine(Protocol):
         Corrupt rows are skipped; the RocksDB engine counts them in `corrupt_rows`.
         """
 
+    def list_newest(
+        self, scope: bytes | None, state: JobState, archived: bool, since_us: int, before: bytes, limit: int
+    ) -> JobRecords:
+        """Return the live or archived jobs of one state whose `position_of` is below `before`, highest first.
+
+        Jobs whose `time_of` is earlier than `since_us` are omitted. `archived` requires a finished state. This method
+        and the next two skip corrupt rows, and return fewer than `limit` jobs only if there are no more.
+        """
+
+    def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
+        """Return the live and archived jobs in `id_range(id_prefix, before)`, highest id first."""
+
+    def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
+        """Return each scope's last owner of an idempotency key if its id is below `before`, highest id first."""
+
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         """Return the live and archived dependents of a job in id order, starting after the id `after`."""
 

@@ -6,6 +6,7 @@ import base64
 import codecs
 from typing import Any, NamedTuple
 
+from telha_queue.causes import headline
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, last_error
 from telha_queue.render import scopes
 from telha_queue.render.parse import STATUSES
@@ -74,12 +75,6 @@ def dead_job_note(job: DeadJob, scope: Scope) -> str:
 def error_line(job: JobRecord) -> str:
     """Return a one-line summary of the last error."""
     return clipped(headline(last_error(job) or ""), _PREVIEW_CHARS)
-
-
-def headline(text: str) -> str:
-    """Return the first line of `text`, or the last line if it is a Python traceback."""
-    first, *more = text.strip().splitlines() or [""]
-    return more[-1].strip() if more and first.startswith("Traceback ") else first
 
 
 def fields(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0) -> list[tuple[str, str]]:
@@ -209,6 +204,7 @@ def as_json(job: JobRecord, scope: Scope, payload: bytes | None = None) -> dict[
         "status": STATUSES[job.state],
         "priority": job.priority,
         "created_at": job.created_at,
+        "ended_at": job.ended_at,
         "attempts": job.attempts,
         "crashes": job.crashes,
         "max_attempts": job.max_attempts,

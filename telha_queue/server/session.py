@@ -16,7 +16,7 @@ from telha_queue._arguments import integer
 from telha_queue._facade import LeaseToken
 from telha_queue._operations import OPERATIONS, Check, Operations
 from telha_queue._wakeup_queue import WakeupQueue, always_connected
-from telha_queue.bulk import BulkReport, JobFilter
+from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
 from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
 from telha_queue.job import Failure, JobRecord, KindArgument, Lease
@@ -24,6 +24,7 @@ from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reports import Changes, Pause, SnapshotReport
 from telha_queue.scope import SCOPE_BYTES, Scope
+from telha_queue.search import JobFilter, SearchPage
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.address import Exposure
 from telha_queue.server.snapshots import Snapshots
@@ -224,6 +225,11 @@ class Session(Operations):
     def find(self, job_id: UUID) -> JobRecord:
         """Find a job in the caller's scopes. Raises the same JobNotFound for unknown and inaccessible jobs."""
         return self._find(job_id)
+
+    def search(self, which: JobFilter, *, limit: int = 100, after: str | None = None) -> SearchPage:
+        """Return a page of the jobs that match a filter. A filter without a scope requires all scopes."""
+        self.principal.require_scope(which.scope)
+        return self._target.search(which, limit=limit, after=after)
 
     def changes(self, after: int = 0, *, limit: int = 1000, scope: Scope | None = None) -> Changes:
         """Read the change feed after a sequence number."""

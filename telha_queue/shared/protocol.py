@@ -58,7 +58,7 @@ _INLINE_READS = {
 _REPEATABLE = {
     *_INLINE_READS,
     *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
-    *("wait_ready", "wait_finished", "archived_estimate"),
+    *("wait_ready", "wait_finished", "archived_estimate", "list_newest", "list_by_id_prefix", "list_by_key"),
     *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }

@@ -15,19 +15,30 @@ from telha_queue import _arguments as check
 from telha_queue._clock import MAX_TIME_US
 from telha_queue._facade import worker
 from telha_queue._loop import check_each, check_job, check_jobs, check_optional, check_token
-from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, MAX_KIND_BYTES, MAX_SECS, MAX_UNIQUE_KEY_BYTES
+from telha_queue.config import (
+    MAX_BATCH_BYTES,
+    MAX_BATCH_JOBS,
+    MAX_IDEMPOTENCY_KEY_BYTES,
+    MAX_KIND_BYTES,
+    MAX_SECS,
+    MAX_UNIQUE_KEY_BYTES,
+)
 from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
 from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, Kinds, LimitSpec, NewJob
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     CONFLICTS,
+    FINISHED_STATES,
     ID_BYTES,
+    LAST_ID,
     MAX_DEPENDENCIES,
     POLICIES,
+    POSITION_BYTES,
     Cause,
     Exact,
     JobRecord,
     JobState,
+    position_at,
     unpack_ids,
 )
 from telha_queue.limits import MAX_WEIGHT
@@ -115,6 +126,11 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "max_bytes": _integer("max_bytes", 0, MAX_LEASE_BYTES),
         "kept": lambda kept: check.integer("kept", kept, MIN_KEPT_CHANGES if kept else 0, MAX_KEPT_CHANGES),
         "list.after": check.page_key,
+        "since_us": _time,
+        "before": _job_id,
+        "list_newest.before": _position,
+        "id_prefix": check.id_prefix,
+        "idempotency_key": partial(check.name, "idempotency_key", limit_bytes=MAX_IDEMPOTENCY_KEY_BYTES),
         "dependents.after": _optional(_job_id),
         "changes.after": _integer("after", 0, MAX_CHANGE_NUMBER),
         "key": _data_key,
@@ -160,6 +176,12 @@ def _job_id(job_id: bytes) -> bytes:
     if type(job_id) is not bytes or len(job_id) != ID_BYTES:
         raise InvalidType(f"a job id must be {ID_BYTES} bytes, not {short_repr(job_id)}")
     return job_id
+
+
+def _position(position: bytes) -> bytes:
+    if type(position) is not bytes or len(position) != POSITION_BYTES or position > position_at(MAX_TIME_US, LAST_ID):
+        raise InvalidType(f"a position must be a timestamp and a job id, not {short_repr(position)}")
+    return position
 
 
 def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
@@ -280,9 +302,15 @@ def _list_filters(*args: object) -> None:
         raise InvalidArgument("only live, pending jobs can be ready")
 
 
+def _newest_filters(_scope: bytes | None, state: JobState | None, archived: bool, *_: object) -> None:
+    if state is None or (archived and state not in FINISHED_STATES):
+        raise InvalidArgument("a newest-first listing needs a state, and only finished jobs can be archived")
+
+
 CALL_CHECKS: dict[str, Callable[..., object]] = {
     "set_scope_name": Scope,
     "list": _list_filters,
+    "list_newest": _newest_filters,
     "transact": _transaction_size,
     "pause": lambda scope, kind, *_: check.pause_target(check_optional(Scope, scope), kind),
     "fail_many": lambda tokens, failures, *_: check.integer("len(failures)", len(failures), len(tokens), len(tokens)),

@@ -11,9 +11,6 @@ from telha_queue.scope import Scope
 from telha_queue.wire import messages
 from telha_queue.wire.values import US_PER_SEC, kinds_message, kinds_of, scope_message, secs_of
 
-LIMITS_FEATURE = "limits"
-"""The entry of `Greeting.features` for groups, limits, weights and ready counts."""
-
 
 def limit_message(spec: LimitSpec, scope: Any) -> Any:
     """Encode a limit. `scope` is its `Scope` message, or None."""

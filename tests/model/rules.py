@@ -331,6 +331,20 @@ def list_jobs(machine, draw):
     )
 
 
+@rule(4, max_transitions=0)
+def list_newest(machine, draw):
+    machine.call(
+        "list",
+        draw.choice(SCOPES_OR_ALL),
+        state=draw.choice((None, None, *JobState)),
+        limit=draw.randint(1, 5),
+        after=draw.job() if draw.flag(0.3) else None,
+        archived=machine.all_features and draw.flag(0.3),
+        newest=True,
+        since=draw.job().created_at if draw.flag(0.3) else None,
+    )
+
+
 @rule(4, "extended", max_transitions=0)
 def pause_or_resume(machine, draw):
     machine.call(draw.choice(("pause", "resume")), draw.choice(SCOPES_OR_ALL), draw.choice((None, "a", "b")))

@@ -63,6 +63,8 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "find": lambda: queue.find(lease.job_id),
         "find_leased_any": lambda: queue.find_leased_any(lease.job_id),
         "list": lambda: queue.list(),
+        "search": lambda: queue.search(JobFilter()),
+        "get_by_idempotency_key": lambda: queue.get_by_idempotency_key(ACME, "key"),
         "dependents": lambda: queue.dependents(ACME, lease.job_id),
         "counts": lambda: queue.counts(),
         "counts_by_kind": lambda: queue.counts_by_kind(),

@@ -114,7 +114,18 @@ def test_payload_over_4096_bytes_has_separate_row(path, ldb):
 
 
 def test_default_column_family_stores_format_and_clock(jobs, ldb, clock):
-    assert ldb.rows("default") == {b"format": b"1", b"clock": clock().to_bytes(8, "big")}
+    rows = ldb.rows("default")
+    del rows[b"newest"]
+    assert rows == {b"format": b"1", b"clock": clock().to_bytes(8, "big")}
+
+
+def test_newest_row_lists_the_finished_jobs_of_each_state(jobs, ldb):
+    def window(state):
+        rows = sorted((job.ended_at, job.job_id, job.key) for job in jobs.values() if job.state == state)
+        entries = b"".join(ended_at.to_bytes(8, "big") + key for ended_at, _, key in rows)
+        return bytes([state]) + bytes(24) + len(rows).to_bytes(8, "big") + entries
+
+    assert ldb.rows("default")[b"newest"][8:] == window(JobState.DEAD) + window(JobState.COMPLETED)
 
 
 def test_only_named_scopes_have_name_rows(path, ldb, clock):
@@ -124,7 +135,7 @@ def test_only_named_scopes_have_name_rows(path, ldb, clock):
             for scope in (acme, non_ascii, Scope.SYSTEM, Scope.tenant(TENANT, SPACE)):
                 queue.enqueue(scope, "x")
         rows = ldb.rows("default")
-        assert {key: value for key, value in rows.items() if key not in (b"format", b"clock")} == {
+        assert {key: value for key, value in rows.items() if key not in (b"format", b"clock", b"newest")} == {
             b"scope:" + acme.key: b"acme",
             b"scope:" + non_ascii.key: "größe-🔑".encode(),
         }
@@ -132,7 +143,9 @@ def test_only_named_scopes_have_name_rows(path, ldb, clock):
 
 def test_empty_queue_stores_only_format_and_zero_clock(path, ldb):
     Queue.open(path, QueueConfig(durability="os")).close()
-    assert ldb.all_rows() == {
+    rows = ldb.all_rows()
+    assert rows["default"].pop(b"newest")[8:] == b"\4" + bytes(32) + b"\2" + bytes(32)
+    assert rows == {
         "default": {b"format": b"1", b"clock": bytes(8)}, "jobs": {}, "ids": {}, "idempotency": {}, "payloads": {},
         "results": {}, "expiries": {}, "data": {}, "unique": {}, "links": {}, "archive": {}, "changes": {},
     }  # fmt: skip

@@ -43,6 +43,8 @@ OPERATIONS: dict[str, tuple[Permission, Operation]] = {
     "find": (Permission.READ, lambda session, job: session.find(job.job_id)),
     "wait": (Permission.READ, lambda session, job: session.wait(job.scope, job.job_id, 0)),
     "list": (Permission.READ, lambda session, job: session.list(job.scope)),
+    "search": (Permission.READ, lambda session, job: session.search(JobFilter(job.scope))),
+    "get_by_idempotency_key": (Permission.READ, lambda session, job: session.get_by_idempotency_key(job.scope, "key")),
     "dependents": (Permission.READ, lambda session, job: session.dependents(job.scope, job.job_id)),
     "counts": (Permission.READ, lambda session, job: session.counts(job.scope)),
     "counts_by_kind": (Permission.READ, lambda session, job: session.counts_by_kind(job.scope)),

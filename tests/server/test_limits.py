@@ -144,7 +144,7 @@ def downgrade(patch):
         return request
 
     unknown = ("Limits", "ListFiltered")
-    patch.setattr(dispatcher, "LIMITS_FEATURE", "other")
+    patch.setattr(dispatcher, "FEATURES", ["other"])
     patch.setattr(dispatcher, "decode_request", decode_without_groups)
     patch.setattr(service, "CALLS", {name: call for name, call in service.CALLS.items() if name not in unknown})
 

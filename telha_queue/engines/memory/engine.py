@@ -9,7 +9,8 @@ from __future__ import annotations
 import builtins
 import os
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from heapq import nlargest
 from itertools import islice
 from secrets import randbits
 from typing import Never
@@ -38,9 +39,18 @@ from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.memory.store import MemoryStore
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.limits import matches_kind
-from telha_queue.engines.rules.store import StoredJob, get
+from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.errors import UnsupportedByEngine
-from telha_queue.job import FINISHED_STATES, JobRecord, JobState, ReapReport
+from telha_queue.job import (
+    FINISHED_STATES,
+    ID_BYTES,
+    JobRecord,
+    JobState,
+    ReapReport,
+    id_range,
+    position_at,
+    position_of,
+)
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
 from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
@@ -205,6 +215,30 @@ class MemoryEngine:
             if group is not None:
                 jobs = (job for job in jobs if job.fields.group == group)
             return [self._store.record(job) for job in islice(jobs, limit)]
+
+    def list_newest(
+        self, scope: bytes | None, state: JobState, archived: bool, since_us: int, before: bytes, limit: int
+    ) -> JobRecords:
+        with self._monitor.locked():
+            keys = (self._rows.archive if archived else self._rows.live).keys(scope, state)
+            jobs = (self._store.record(self._rows.at(key)) for key in keys)
+            in_range = (job for job in jobs if position_at(since_us) <= position_of(job) < before)
+            return nlargest(limit, in_range, key=position_of)
+
+    def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
+        low, high = id_range(id_prefix, before)
+        with self._monitor.locked():
+            keys = (key for rows in (self._rows.live, self._rows.archive) for key in rows.keys(scope, None))
+            return self._highest((key[-ID_BYTES:] for key in keys if low <= key[-ID_BYTES:] < high), limit)
+
+    def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
+        with self._monitor.locked():
+            scopes = self._rows.scopes() if scope is None else [scope]
+            owners = (self._store.key_owner(JobKey(each, KeyType.IDEMPOTENCY, idempotency_key)) for each in scopes)
+            return self._highest((job_id for job_id in owners if job_id is not None and job_id < before), limit)
+
+    def _highest(self, job_ids: Iterable[bytes], limit: int) -> JobRecords:
+        return [self._store.record(get(self._store, None, job_id)) for job_id in nlargest(limit, job_ids)]
 
     def dependents(self, scope: bytes, job_id: bytes, limit: int, after: bytes | None) -> JobRecords:
         with self._monitor.locked():

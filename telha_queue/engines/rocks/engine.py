@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from heapq import nlargest
 
 from telha_queue._green import green_library, poll
 from telha_queue._rocks import Store, raise_if_forked
@@ -14,6 +15,7 @@ from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
+from telha_queue.job import JobRecords, id_range
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope, warn_if_lookalike
 
@@ -63,6 +65,14 @@ class RocksEngine(Store):
 
     def scope_of(self, scope: bytes) -> Scope:
         return self._scopes.get(scope, self)
+
+    def list_by_id_prefix(self, scope: bytes | None, id_prefix: str, before: bytes, limit: int) -> JobRecords:
+        return self.list_id_range(scope, *id_range(id_prefix, before), limit)
+
+    def list_by_key(self, scope: bytes | None, idempotency_key: str, before: bytes, limit: int) -> JobRecords:
+        scopes = [key for key, _ in self.scopes()] if scope is None else [scope]
+        owners = (job for each in scopes for job in self.list_key_owner(each, idempotency_key))
+        return nlargest(limit, (job for job in owners if job.job_id.bytes < before), key=lambda job: job.job_id)
 
     def paused(self) -> list[Pause]:
         return read_pauses(self, self.scope_of)

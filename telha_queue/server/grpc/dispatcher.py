@@ -21,7 +21,7 @@ from telha_queue.server.grpc.lease_stream import LeaseSupplier, lease_stream
 from telha_queue.server.grpc.reply_cache import ReplyCache
 from telha_queue.server.session import Session, SessionFactory
 from telha_queue.wire import headers, messages
-from telha_queue.wire.limits import LIMITS_FEATURE
+from telha_queue.wire.features import FEATURES
 from telha_queue.wire.messages import Call
 
 _log = logging.getLogger("telha_queue.server")
@@ -126,7 +126,7 @@ class Dispatcher:
             local_socket=self._local_socket,
             shared_socket=shared_socket,
             shared_instance=shared_instance,
-            features=[LIMITS_FEATURE],
+            features=FEATURES,
         )
 
 

@@ -15,6 +15,7 @@ from telha_queue.errors import InvalidArgument, JobError, NotEnded, StorageError
 from telha_queue.job import JobRecord, JobState, KindArgument
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope
+from telha_queue.search import JobFilter
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
@@ -188,6 +189,13 @@ def _result(caller: Caller, request: Any) -> Any:
     return messages.Blob(value=_find_job(caller, request).result)
 
 
+def _search(caller: Caller, request: Any) -> Any:
+    (scope,), fields = caller.arguments(request, "scope")
+    paging = {name: fields.pop(name) for name in ("limit", "after") if name in fields}
+    page = caller.session.search(JobFilter(scope, **fields), **paging)
+    return messages.SearchPage(jobs=jobs_message(page.jobs, caller.as_rows), after=page.after, scanned=page.scanned)
+
+
 def _why_waiting(caller: Caller, request: Any) -> Any:
     return reasons_message(caller.session.why_waiting(_find_job(caller, request)))
 
@@ -284,6 +292,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "Payload": _payload,
     "Result": _result,
     "ListFiltered": _derived_handler("list", "ListFiltered", ("scope",)),
+    "Search": _search,
     "WhyWaiting": _why_waiting,
     "Wait": _wait,
     "CountsByKind": _counts_by_kind,

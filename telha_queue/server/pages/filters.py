@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from telha_queue.causes import headline
 from telha_queue.render import limits, pauses, scopes, waiting
-from telha_queue.render.describe import age_of, error_line, headline, state_of, status_note
+from telha_queue.render.describe import age_of, error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 
 

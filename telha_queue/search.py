@@ -1,0 +1,227 @@
+"""Job filters, and the newest-first search that evaluates them.
+
+Engines return candidates from an index: by time, by id prefix or by idempotency key. The rest of a filter is evaluated
+here, so that it means the same on every engine, in a search and in a bulk action.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from heapq import merge
+from operator import itemgetter
+from typing import NamedTuple
+
+from telha_queue import _arguments as check
+from telha_queue._clock import MAX_TIME_US
+from telha_queue._facade import scope_key
+from telha_queue.causes import cause_of
+from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES
+from telha_queue.engines.interface import Engine
+from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.errors import InvalidArgument, InvalidType, short_repr
+from telha_queue.job import (
+    FINISHED_STATES,
+    ID_BYTES,
+    LAST_ID,
+    JobRecord,
+    JobRecords,
+    JobState,
+    KindArgument,
+    has_error,
+    position_at,
+    position_of,
+    time_of,
+)
+from telha_queue.scope import Scope, exact_text
+
+__all__ = ["MAX_SCANNED_JOBS", "JobFilter", "SearchPage"]
+
+MAX_SCANNED_JOBS = 10_000
+"""The number of jobs that one call of `Queue.search` examines at most."""
+_STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
+_LAST_POSITION = position_at(MAX_TIME_US, LAST_ID)
+_CURSOR = re.compile(r"[0-7][0-9a-f]{47}", re.ASCII)
+
+Candidates = Iterator[tuple[bytes, JobRecord]]
+"""Jobs with their positions, in descending order."""
+
+
+class JobFilter(NamedTuple):
+    """Selects the jobs that satisfy every field that is set. An empty filter matches all live jobs."""
+
+    scope: Scope | None = None
+    state: JobState | None = None
+    """None matches every state, or in a bulk action every state that the action applies to."""
+    kinds: KindArgument = None
+    """As in `lease_next`: a plain string is a prefix, and `Exact("embed")` is an exact match."""
+    older_than_secs: float | None = None
+    """Enqueued at least this long ago."""
+    before: int | None = None
+    """Enqueued before this timestamp, in microseconds."""
+    error: str | None = None
+    """A substring of the last error, the `dead_reason`, or that reason's label, such as "out of attempts"."""
+    archived: bool = False
+    """Select only archived jobs. Otherwise they are found only by `id_prefix` and `idempotency_key`."""
+    group: str | None = None
+    """The `group` that the jobs were enqueued with."""
+    since: int | None = None
+    """Finished at or after this timestamp, in microseconds. For an unfinished job, `created_at` counts instead."""
+    until: int | None = None
+    """Finished, or if unfinished enqueued, before this timestamp."""
+    worker: str | None = None
+    """A substring of the id of any worker that has leased the job, as far as its event trail shows."""
+    header: str | None = None
+    """"NAME" matches jobs that have the header, and "NAME=VALUE" those in which it has exactly this value."""
+    cause: str | None = None
+    """The whole failure cause, as returned by `telha_queue.causes.cause_of`."""
+    id_prefix: str | None = None
+    """At least the first eight hexadecimal digits of the id. Case and hyphens are ignored."""
+    idempotency_key: str | None = None
+    """Matches the last job that was enqueued with this key in each scope, even if the key has expired."""
+
+
+class SearchPage(NamedTuple):
+    """The result of `Queue.search`."""
+
+    jobs: JobRecords
+    after: str | None
+    """The cursor of the next page, or None if every job has been examined. It may be set although `jobs` is empty."""
+    scanned: int
+    """The number of jobs that this call examined."""
+
+
+class Selection:
+    """A validated `JobFilter`. Raises InvalidArgument for an invalid one."""
+
+    def __init__(self, which: JobFilter, now_us: int, states: Sequence[JobState] = _STATES) -> None:
+        if type(which) is not JobFilter:
+            raise InvalidType(f"the filter must be a JobFilter, not {type(which).__name__}")
+        self.scope = None if which.scope is None else scope_key(which.scope)
+        self.states = [state for state in states if check.state(which.state) in (None, state)]
+        self.kinds = check.kind_filter(which.kinds)
+        self.archived = check.flag("archived", which.archived)
+        self.created_before_us = _created_before_us(which, now_us)
+        self._group = check.group_name(which.group)
+        self._since_us = 0 if which.since is None else check.integer("since", which.since, 0, MAX_TIME_US)
+        self._until_us = MAX_TIME_US + 1 if which.until is None else check.integer("until", which.until, 0, MAX_TIME_US)
+        if self._since_us > self._until_us:
+            raise InvalidArgument("since is later than until; swap them")
+        self._error, self._worker, self._header, self._cause = (
+            None if (text := getattr(which, name)) is None else check.text_filter(name, text)
+            for name in ("error", "worker", "header", "cause")
+        )
+        self._id_prefix = None if which.id_prefix is None else check.id_prefix(which.id_prefix)
+        key = which.idempotency_key
+        self._key = None if key is None else check.name("idempotency_key", key, MAX_IDEMPOTENCY_KEY_BYTES)
+
+    @property
+    def is_indexed(self) -> bool:
+        """Whether `candidates` can skip jobs that a scan in key order would have to read."""
+        return self._since_us > 0 or self._id_prefix is not None or self._key is not None
+
+    def matches(self, job: JobRecord) -> bool:
+        """Evaluate the filter for a job from `candidates`, or from a listing of this scope if not `is_indexed`."""
+        return (
+            job.state in self.states
+            and (job.is_archived or not self.archived)
+            and (self.created_before_us is None or job.created_at < self.created_before_us)
+            and self._since_us <= time_of(job) < self._until_us
+            and (self.kinds is None or matches_kind(job.kind, self.kinds))
+            and (self._group is None or job.group == self._group)
+            and (self._id_prefix is None or job.job_id.hex.startswith(self._id_prefix))
+            and (self._header is None or _has_header(job, self._header))
+            and (self._worker is None or _was_leased_by(job, self._worker))
+            and (self._error is None or has_error(job, self._error))
+            and (self._cause is None or cause_of(job) == self._cause)
+        )
+
+    def candidates(self, engine: Engine, before: bytes | None, page_jobs: int) -> Candidates:
+        """Yield the jobs that may match, newest first, below the position `before`. Reads `page_jobs` at first."""
+        if self._key is not None:
+            return _by_id(partial(engine.list_by_key, self.scope, self._key), before, page_jobs)
+        if self._id_prefix is not None:
+            return _by_id(partial(engine.list_by_id_prefix, self.scope, self._id_prefix), before, page_jobs)
+        start = min(before or _LAST_POSITION, position_at(self._until_us))
+        streams = [
+            _pages(partial(engine.list_newest, self.scope, state, self.archived, self._since_us), start, page_jobs)
+            for state in self.states
+            if state in (FINISHED_STATES if self.archived else _STATES)
+        ]
+        return _distinct(merge(*streams, key=itemgetter(0), reverse=True))
+
+    def page(self, engine: Engine, limit: int, before: bytes | None, max_scanned: float) -> SearchPage:
+        """Collect up to `limit` matches among at most `max_scanned` candidates."""
+        jobs: JobRecords = []
+        scanned, last = 0, b""
+        for position, job in self.candidates(engine, before, limit + 1):
+            if len(jobs) == limit or scanned == max_scanned:
+                return SearchPage(jobs, last.hex(), scanned)
+            scanned, last = scanned + 1, position
+            if self.matches(job):
+                jobs.append(job)
+        return SearchPage(jobs, None, scanned)
+
+
+def read_cursor(after: str | None) -> bytes | None:
+    """Return the position that `SearchPage.after` stands for. Raises InvalidArgument."""
+    if after is None:
+        return None
+    if not _CURSOR.fullmatch(exact_text(after) or ""):
+        raise InvalidArgument(f"after must be the cursor of the previous page of this search, not {short_repr(after)}")
+    return bytes.fromhex(after)
+
+
+def _created_before_us(which: JobFilter, now_us: int) -> int | None:
+    if which.before is not None and which.older_than_secs is not None:
+        raise InvalidArgument("specify before or older_than_secs, not both")
+    if which.older_than_secs is not None:
+        return max(now_us - check.duration_us("older_than_secs", which.older_than_secs) + 1, 0)
+    return None if which.before is None else check.integer("before", which.before, 0, MAX_TIME_US)
+
+
+def _has_header(job: JobRecord, wanted: str) -> bool:
+    return any(wanted in (name, f"{name}={value}") for name, value in job.headers.items())
+
+
+def _was_leased_by(job: JobRecord, part: str) -> bool:
+    holders = [job.worker_id, *(event.detail for event in job.events if event.transition == "leased")]
+    return any(part in holder for holder in holders if holder)
+
+
+def _pages(
+    read: Callable[[bytes, int], JobRecords],
+    before: bytes,
+    page_jobs: int,
+    position: Callable[[JobRecord], bytes] = position_of,
+) -> Candidates:
+    """Chain the results of `read(before, limit)`. Pages grow, because a filter that needs a second one is selective."""
+    while True:
+        page_jobs = min(page_jobs, MAX_BATCH_JOBS)
+        page = read(before, page_jobs)
+        for job in page:
+            before = position(job)
+            yield before, job
+        if len(page) < page_jobs:
+            return
+        page_jobs *= 4
+
+
+def _by_id(read: Callable[[bytes, int], JobRecords], before: bytes | None, page_jobs: int) -> Candidates:
+    """Like `_pages`, for a lookup in id order. Its positions have the time 0."""
+    return _pages(
+        lambda position, limit: read(position[-ID_BYTES:], limit),
+        before or position_at(0, LAST_ID),
+        page_jobs,
+        lambda job: position_at(0, job.key[-ID_BYTES:]),
+    )
+
+
+def _distinct(candidates: Candidates) -> Candidates:
+    """Drop the second copy of a job that was leased or released between the reads of two states."""
+    last = None
+    for position, job in candidates:
+        if position != last:
+            yield position, job
+        last = position
