@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable
-from datetime import datetime
 from typing import TypeVar
 
 import click
@@ -17,7 +16,6 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.job import UNTIL
 from telha_queue.render import parse
 from telha_queue.render.scopes import key_form
-from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
 
 _Value = TypeVar("_Value")
@@ -38,6 +36,7 @@ def _click_type(parser: Callable[[str], _Value]) -> Callable[[str], _Value]:
 
 _scope = _click_type(parse.scope_of)
 job_id = _click_type(parse.job_id_of)
+timestamp = _click_type(parse.timestamp_of)
 
 
 def scope(text: str) -> Scope:
@@ -117,11 +116,3 @@ def unique_until(text: str) -> str | float:
         return parse_duration(text)
     except ValueError:
         raise CommandError(f"--unique-until must be {', '.join(UNTIL)} or a number of seconds, got {text!r}") from None
-
-
-def timestamp(text: str) -> int:
-    """Parse an ISO 8601 timestamp (UTC if it has no offset) into microseconds since the epoch."""
-    try:
-        return microseconds(datetime.fromisoformat(text.strip()))
-    except ValueError:
-        raise CommandError(f"invalid timestamp {text!r}; use ISO 8601, such as 2026-12-01T08:30:00Z") from None

@@ -13,9 +13,8 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import actor_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import PermissionDenied
-from telha_queue.job import Exact
-from telha_queue.render.pauses import as_json_of, label
-from telha_queue.render.text import duration, timestamp
+from telha_queue.render.pauses import as_json_of, label, unmatched_warning
+from telha_queue.render.text import duration, printable, timestamp
 from telha_queue.reports import Pause
 
 if TYPE_CHECKING:
@@ -40,13 +39,13 @@ def pause(path: str | None, as_json: bool, scope: Scope | None, kind: str | None
     """
     with open_queue(path) as queue:
         queue.pause(scope, kind, actor=actor)
-        record, has_jobs = Pause(scope, kind, queue.now_us(), actor), True
+        record = Pause(scope, kind, queue.now_us(), actor)
         with suppress(PermissionDenied):  # a token may allow pausing but not reading
             record = next(entry for entry in queue.paused() if (entry.scope, entry.kind) == (scope, kind))
-            has_jobs = any(queue.counts(scope, None if kind is None else Exact(kind)).values())
+        warning = unmatched_warning(queue, scope, kind)
     click.echo(json.dumps(as_json_of(record)) if as_json else f"paused: {label(record)}")
-    if not has_jobs:
-        click.echo(f"this {'scope' if kind is None else 'kind'} has no jobs yet", err=True)
+    if warning:
+        click.echo(f"warning: {printable(warning)}", err=True)
 
 
 @click.command()

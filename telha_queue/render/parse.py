@@ -1,12 +1,16 @@
-"""Parse scopes, job IDs and state names from user input."""
+"""Parse scopes, job IDs, state names and times from user input."""
 
 from __future__ import annotations
 
 import re
+from contextlib import suppress
+from datetime import datetime
 from uuid import UUID
 
-from telha_queue.errors import InvalidArgument, InvalidScope
+from telha_queue._text import parse_duration
+from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
 from telha_queue.job import JobState
+from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
 
 STATUSES = {
@@ -44,3 +48,30 @@ def job_id_of(text: str) -> UUID:
     if not _UUID.fullmatch(bare):
         raise InvalidArgument(f"{text!r} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab")
     return UUID(bare)
+
+
+def timestamp_of(text: str) -> int:
+    """Parse ISO 8601, in UTC if it has no offset, into microseconds since the epoch. Raises InvalidArgument."""
+    try:
+        return microseconds(datetime.fromisoformat(text.strip().upper()))
+    except ValueError:
+        raise InvalidArgument(
+            f"invalid timestamp {short_repr(text)}; use ISO 8601, such as 2026-12-01T08:30:00Z"
+        ) from None
+
+
+def time_of(text: str, now_us: int) -> int:
+    """Parse a duration before `now_us`, such as 90s or 1h30m, or an ISO 8601 timestamp. Raises InvalidArgument.
+
+    Returns microseconds since the epoch, or 0 for an earlier time. A number without a unit is ambiguous, and rejected.
+    """
+    if re.fullmatch(r"[0-9].*[a-z]", text.strip()):  # parse_duration also accepts bare numbers, "inf" and "nan"
+        with suppress(ValueError):
+            return now_us - round(min(parse_duration(text) * 1_000_000, now_us))
+    try:
+        return max(timestamp_of(text), 0)
+    except InvalidArgument:
+        raise InvalidArgument(
+            f"invalid time {short_repr(text)}; use a duration before now, such as 90s, 5m, 1h or 7d, "
+            "or ISO 8601, such as 2026-12-01T08:30:00Z"
+        ) from None

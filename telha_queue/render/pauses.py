@@ -1,11 +1,24 @@
-"""Render a pause as text or JSON."""
+"""Render a pause as text or JSON, and warn about one that matches no job."""
 
 from __future__ import annotations
 
-from typing import Any
+from difflib import get_close_matches
+from typing import Any, Protocol
 
+from telha_queue.errors import PermissionDenied
+from telha_queue.job import JobState
 from telha_queue.render import scopes
 from telha_queue.reports import Pause
+from telha_queue.scope import Scope
+
+_MAX_SUGGESTIONS = 3
+
+
+class Pausable(Protocol):
+    """The methods of a queue or a server session that show what a pause could match."""
+
+    def counts_by_kind(self, scope: Scope | None, /) -> dict[str, dict[JobState, int]]: ...
+    def scopes(self) -> list[Scope]: ...
 
 
 def label(pause: Pause) -> str:
@@ -17,3 +30,31 @@ def label(pause: Pause) -> str:
 def as_json_of(pause: Pause) -> dict[str, Any]:
     """Return a pause as a JSON object. A null scope or kind matches all scopes or kinds."""
     return {**scopes.as_json(pause.scope), "kind": pause.kind, "at": pause.at, "actor": pause.actor}
+
+
+def unmatched_warning(queue: Pausable, scope: Scope | None, kind: str | None) -> str | None:
+    """Return a warning if a pause matches no live job in any state, with similar names if there are any.
+
+    Reads only counts. Returns None if the pause matches a job, or if the caller may not read the counts.
+    """
+    try:
+        kinds = queue.counts_by_kind(scope)
+        if kinds and (kind is None or kind in kinds):
+            return None
+        if kinds and kind is not None:
+            advice = _suggestion("a pause needs the exact kind", kind, list(kinds))
+        elif scope is not None and scope.name is not None:
+            advice = _suggestion("the scope is empty", scope.name, [scopes.label(known) for known in queue.scopes()])
+        else:
+            advice = ""
+    except PermissionDenied:
+        return None
+    return f"no job matches the pause of {label(Pause(scope, kind, 0))} yet{advice}"
+
+
+def _suggestion(reason: str, name: str, known: list[str]) -> str:
+    """Suggest the known names that start with `name`, ignoring case and wildcards, or else similar spellings."""
+    stem = name.strip().rstrip("*").casefold()
+    similar = sorted((other for other in known if stem and other.casefold().startswith(stem)), key=len)
+    similar = similar[:_MAX_SUGGESTIONS] or get_close_matches(name, known, _MAX_SUGGESTIONS, cutoff=0.75)
+    return f"; {reason}: did you mean {' or '.join(similar)}?" if similar else ""

@@ -53,6 +53,15 @@ def timestamp(at_us: int) -> str:
     return when.replace(tzinfo=None).isoformat(timespec="milliseconds") + "Z"
 
 
+def iso_time(at_us: int) -> str:
+    """Format a timestamp for programs, as ISO 8601 in UTC: 2026-11-30T22:19:04.125000Z.
+
+    Times before 1970 or after 9999 are clamped, so that every parser accepts the result.
+    """
+    when = _EPOCH + timedelta(microseconds=min(max(at_us, 0), _MAX_DATETIME_US))
+    return when.replace(tzinfo=None).isoformat(timespec="microseconds") + "Z"
+
+
 def microseconds(when: datetime) -> int:
     """Convert to microseconds since the epoch, treating a naive datetime as UTC."""
     aware = when if when.tzinfo is not None else when.replace(tzinfo=UTC)

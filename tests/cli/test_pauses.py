@@ -13,6 +13,7 @@ from telha_queue.scope import Scope
 
 Telha = Callable[..., Result]
 ACME = Scope.named("acme")
+EXACT_KIND = "; a pause needs the exact kind: did you mean ingest:md?"
 
 
 @pytest.fixture(autouse=True)
@@ -61,12 +62,27 @@ def test_pause_and_resume_json(telha: Telha) -> None:
         assert json.loads(telha("resume", "--kind", "x", "--json").stdout) == {"resumed": resumed}
 
 
-def test_pause_without_matching_jobs_warns(telha: Telha) -> None:
-    for args, target in ((("--kind", "ingest"), "kind"), (("--scope", "acne"), "scope")):
-        result = telha("pause", *args)
-        assert (result.exit_code, result.stderr) == (0, f"this {target} has no jobs yet\n")
-    assert telha("pause", "--kind", "ingest:md", "--scope", "acme").stderr == ""
-    assert len(json.loads(telha("paused", "--json").stdout)["paused"]) == 3
+@pytest.mark.parametrize(
+    ("args", "target", "advice"),
+    [
+        (("--kind", "ingest"), "kind ingest in every scope", EXACT_KIND),
+        (("--kind", "ingest:*"), "kind ingest:* in every scope", EXACT_KIND),
+        (("--kind", "Ingest:MD", "--scope", "acme"), "kind Ingest:MD in scope acme", EXACT_KIND),
+        (("--kind", "injest:md"), "kind injest:md in every scope", EXACT_KIND),
+        (("--kind", "mail"), "kind mail in every scope", ""),
+        (("--scope", "acne"), "scope acne", "; the scope is empty: did you mean acme?"),
+        (("--scope", "system", "--kind", "ingest:md"), "kind ingest:md in scope system", ""),
+    ],
+)
+def test_pause_without_matching_jobs_warns(telha: Telha, args: tuple[str, ...], target: str, advice: str) -> None:
+    result = telha("pause", *args)
+    assert (result.exit_code, result.stderr) == (0, f"warning: no job matches the pause of {target} yet{advice}\n")
+    assert len(json.loads(telha("paused", "--json").stdout)["paused"]) == 1
+
+
+def test_pause_with_matching_jobs_does_not_warn(telha: Telha) -> None:
+    for args in (("--kind", "ingest:md"), ("--scope", "acme"), ("--kind", "ingest:md", "--scope", "acme")):
+        assert telha("pause", *args).stderr == ""
 
 
 def test_resume_without_pause_warns_and_target_is_required(telha: Telha) -> None:
