@@ -1,8 +1,12 @@
 """The hot statements read a bounded number of rows, whatever else is in the table."""
 
+from itertools import product
+
 import pytest
 
 from telha_queue.engines.postgres.scan_bounds import HEAD, LIFETIME_US, SAMPLE_JOBS, SAMPLE_US, ScanBounds
+from telha_queue.job import JobState, position_at
+from telha_queue.model.transitions import Operation
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
 
 WORK = """
@@ -47,6 +51,22 @@ def test_a_backlog_is_not_read(postgres_url, statistics):
         if statistics == "current":
             engine.database.write("ANALYZE {schema}.job")
         assert 0 < rows_read(engine, run_jobs) < 250
+
+
+@pytest.mark.parametrize("analyzes", [False, True])
+def test_newest_first_reads_only_its_page(postgres_url, analyzes):
+    with open_engine(postgres_url) as engine:
+        for at, scope in enumerate((SCOPE, OTHER_SCOPE), NOW):
+            enqueue(engine, 900, scope=scope)
+            engine.complete_many([token_of(job) for job in lease(engine, 300, scope=scope)], False, True, at)
+            engine.operate_many(lease(engine, 300, scope=scope), Operation.CANCEL, None, at + 2)
+        engine.database.write(f"VACUUM (ANALYZE {analyzes}) {{schema}}.job")  # dead index entries would count as reads
+
+        def list_pages():
+            for scope, state in product((None, SCOPE), (JobState.PENDING, JobState.COMPLETED, JobState.DEAD)):
+                assert len(engine.list_newest(scope, state, False, 0, position_at(2 * NOW), 5)) == 5
+
+        assert rows_read(engine, list_pages) < 100
 
 
 def test_a_paused_backlog_is_not_read(postgres_url):

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
+from itertools import product
 from typing import TypeVar
 
 from telha_queue.engines.postgres.attempts import Attempts
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, WorkingSet
 from telha_queue.engines.rules import retention, updates
-from telha_queue.job import DeadJob, ReapReport
+from telha_queue.job import FINISHED_STATES, DeadJob, JobState, ReapReport
 
 T = TypeVar("T")
 
@@ -25,7 +26,7 @@ _MAY_BE_AWAITED = """(state = 4 AND EXISTS (
         SELECT state = 0 AND NOT ready AND not_before IS NULL FROM {schema}.job other WHERE other.id = dependent
     ) OFFSET 0
 ))"""
-_FINISHED = "state >= 2 AND moved_at <= $1 AND archived = $3"
+_FINISHED = "state >= 2 AND moved_at <= $1 AND archived = $3 AND state = $4"
 _OVERDUE = _CANDIDATES.format("state = 1 AND deadline <= $1", "scope, place")
 _EXPIRED = _CANDIDATES.format("expires_at <= $1", "expires_at")
 _ARCHIVABLE = _CANDIDATES.format(_FINISHED, "moved_at")
@@ -74,13 +75,15 @@ class Reaping(Attempts):
     def _retention_candidates(self, now_us: int) -> Iterator[list[bytes]]:
         archive_cutoff_us, purge_cutoff_us = retention.cutoffs_us(self._config, now_us)
         if purge_cutoff_us >= 0:
-            for is_archived in (True, False):
-                job_ids = self._select_ids(_PURGEABLE, purge_cutoff_us, SCAN_JOBS, is_archived)
+            for is_archived, state in product((True, False), FINISHED_STATES):
+                job_ids = self._select_ids(_PURGEABLE, purge_cutoff_us, SCAN_JOBS, is_archived, int(state))
                 yield job_ids
-                if len(job_ids) < SCAN_JOBS:  # sampling reads every due row, so it waits until the backlog is gone
-                    yield self._select_ids(_AWAITED, purge_cutoff_us, AWAITED_SAMPLE_JOBS, is_archived)
+                # Sampling reads every due row, so it waits until the backlog is gone.
+                if state == JobState.DEAD and len(job_ids) < SCAN_JOBS:
+                    yield self._select_ids(_AWAITED, purge_cutoff_us, AWAITED_SAMPLE_JOBS, is_archived, int(state))
         if archive_cutoff_us >= 0:
-            yield self._select_ids(_ARCHIVABLE, archive_cutoff_us, SCAN_JOBS, False)
+            for state in FINISHED_STATES:
+                yield self._select_ids(_ARCHIVABLE, archive_cutoff_us, SCAN_JOBS, False, int(state))
 
     def _scan(self, query: str, cutoff_us: int) -> Iterator[list[bytes]]:
         """Yield batches of candidates, which the caller removes from the query's result by updating them."""
