@@ -106,6 +106,12 @@ bench-limits: rocksdb build ## Benchmark leases under limits on both engines (3 
 	@$(SYSTEM) bundled postgresql
 	@$(PY) -m bench.limits $(ARGS)
 
+.PHONY: bench-dashboard
+bench-dashboard: export TELHA_ROCKSDB = bundled
+bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (5 minutes): make bench-dashboard [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench.dashboard $(ARGS)
+
 .venv/.bench: .venv/.installed
 	@$(INSTALL) ".[bench]"
 	@touch $@

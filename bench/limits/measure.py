@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Iterator
-from random import Random
+from collections.abc import Iterator
 from statistics import mean, median
 from typing import NamedTuple
 
+from bench.both_engines import alternate, open_queue
 from bench.limits.scenarios import CONFIG, Scenario
 from bench.load import BATCH, Measurement, format_secs, memory_bytes, time_call, wait_until_idle
-from telha_queue import Queue, QueueConfig, connect
-from telha_queue._postgres_url import is_postgres_url
 
 LEASES = {"lease of 1": 1, f"lease of {BATCH}": BATCH, "empty poll": 0}
 MAX_EXTRA_MB = 100
@@ -27,7 +25,7 @@ class Footprint(NamedTuple):
 
 def build(location: str, scenario: Scenario, size: int) -> None:
     """Create a queue with the scenario's limit, and fill it unless `size` is 0."""
-    with _open(location, scenario.config) as queue:
+    with open_queue(location, scenario.config) as queue:
         scenario.set_limit(queue)
         if size:
             scenario.fill(queue, size)
@@ -36,11 +34,11 @@ def build(location: str, scenario: Scenario, size: int) -> None:
 def footprint(location: str, scenario: Scenario, is_filled: bool) -> Footprint:
     """Open a queue, run up to 1,000 jobs and count the ready ones. Call it in a new process."""
     started = time.perf_counter()
-    with _open(location, scenario.config) as queue:
+    with open_queue(location, scenario.config) as queue:
         lease = scenario.timer(queue, 1, is_filled=is_filled)
         lease()
         first_lease_secs = time.perf_counter() - started
-        _alternate([lease], 0.5, 1000)
+        alternate([lease], 0.5, 1000)
         return Footprint(first_lease_secs, time_call(queue.ready_count), memory_bytes("VmHWM") / 1e6)
 
 
@@ -54,38 +52,19 @@ def compare_footprints(large: Footprint, empty: Footprint) -> Iterator[Measureme
 def compare_leases(scenario: Scenario, large: str, empty: str, unlimited: str, secs: float) -> Iterator[Measurement]:
     """Time each type of lease in the three queues for `secs`. The ratio of means includes rare slow calls."""
     with (
-        _open(large, scenario.config) as subject,
-        _open(empty, scenario.config) as base,
-        _open(unlimited, CONFIG) as plain,
+        open_queue(large, scenario.config) as subject,
+        open_queue(empty, scenario.config) as base,
+        open_queue(unlimited, CONFIG) as plain,
     ):
         wait_until_idle()
         for name, jobs in LEASES.items():
             if not jobs and not scenario.is_saturated:
                 continue
             timers = [scenario.timer(queue, jobs, is_filled=queue is subject) for queue in (subject, base, plain)]
-            _alternate(timers, secs / 10, 100)  # `footprint` reports the first lease
-            ours, theirs, without = _alternate(timers, secs, 50_000)
+            alternate(timers, secs / 10, 100)  # `footprint` reports the first lease
+            ours, theirs, without = alternate(timers, secs, 50_000)
             detail = (
                 f"{format_secs(mean(ours))} vs {format_secs(mean(theirs))} over {len(ours):,} leases; "
                 f"ratio of medians {median(ours) / median(theirs):.2f}; {mean(ours) / mean(without):.2f} x unlimited"
             )
             yield Measurement(name, mean(ours) / mean(theirs), scenario.max_ratio, detail=detail)
-
-
-def _alternate(timers: list[Callable[[], float]], secs: float, max_rounds: int) -> list[list[float]]:
-    """Return the samples of each timer. The order varies, because a call warms the CPU's caches for the next."""
-    samples: list[list[float]] = [[] for _ in timers]
-    order, random, deadline = list(range(len(timers))), Random(0), time.monotonic() + secs
-    for _ in range(max_rounds):
-        random.shuffle(order)
-        for index in order:
-            samples[index].append(timers[index]())
-        if time.monotonic() > deadline:
-            break
-    return samples
-
-
-def _open(location: str, config: QueueConfig) -> Queue:
-    if is_postgres_url(location):
-        return connect(location, config=config, patience_secs=300)
-    return Queue.open(location, config)

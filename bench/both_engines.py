@@ -1,0 +1,90 @@
+"""Runs a benchmark on RocksDB and PostgreSQL. A location is a directory or a PostgreSQL URL."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from pathlib import Path
+from random import Random
+
+from bench import report
+from bench.load import Measurement, Options
+from bench.peers.server import stop_on_sigterm
+from bench.postgres.databases import database
+from bench.postgres.lease_cost import SETTINGS
+from telha_queue import Queue, QueueConfig, build_info, connect
+from telha_queue._postgres_url import is_postgres_url
+from tests.postgres.servers import Server
+
+ENGINES = ("rocks", "postgres")
+
+Benchmark = Callable[[str, Callable[[], str], Options], Iterator[Measurement]]
+"""Takes the engine's name, a function that returns the location for a new queue, and the options."""
+
+
+def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
+    """Add the common options and parse the command line."""
+    parser.add_argument("--engine", choices=ENGINES, help="measure one engine; do not update the docs")
+    parser.add_argument("--quick", action="store_true", help="use a twentieth of the sizes; do not update the docs")
+    parser.add_argument("--folder", type=Path, default=tempfile.gettempdir(), help="directory for the queues")
+    arguments = parser.parse_args()
+    if not arguments.folder.is_dir():
+        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
+    return arguments
+
+
+def run(benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None) -> int:
+    """Print the results and, after a full run, write them to `page`. Returns 1 if a target is missed, otherwise 0."""
+    stop_on_sigterm()
+    options = Options(arguments.quick, arguments.folder.resolve())
+    lines, versions, met = [], [], []
+    for engine in [arguments.engine] if arguments.engine else ENGINES:
+        started, results = time.perf_counter(), []
+        with ExitStack() as stack:
+            version, new_location = _start(engine, options.folder, stack)
+            print(version, flush=True)
+            for result in benchmark(engine, new_location, options):
+                results.append(result)
+                print(report.format_line(result), flush=True)
+        print(f"    {engine}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
+        versions.append(version)
+        lines += [f"### {version.split()[0]}", "", *report.table(results), ""]
+        met += [result.passes for result in results if result.target is not None]
+    summary = f"{sum(met)} of {len(met)} targets met; {report.describe_run(', '.join(versions))}."
+    print(summary)
+    if page is not None and not (arguments.quick or arguments.engine):
+        report.replace_section(page, "\n".join([*lines, summary, ""]))
+    return 0 if all(met) else 1
+
+
+def open_queue(location: str, config: QueueConfig) -> Queue:
+    if is_postgres_url(location):
+        return connect(location, config=config, patience_secs=300)
+    return Queue.open(location, config)
+
+
+def alternate(timers: list[Callable[[], float]], secs: float, max_rounds: int) -> list[list[float]]:
+    """Return the samples of each timer. The order varies, because a call warms the CPU's caches for the next."""
+    samples: list[list[float]] = [[] for _ in timers]
+    order, random, deadline = list(range(len(timers))), Random(0), time.monotonic() + secs
+    for _ in range(max_rounds):
+        random.shuffle(order)
+        for index in order:
+            samples[index].append(timers[index]())
+        if time.monotonic() > deadline:
+            break
+    return samples
+
+
+def _start(engine: str, folder: Path, stack: ExitStack) -> tuple[str, Callable[[], str]]:
+    """Return the engine's version, and a function that returns the location for a new queue."""
+    if engine == "rocks":
+        version = "RocksDB {rocksdb} {rocksdb_mode}".format_map(build_info())
+        return version, lambda: stack.enter_context(tempfile.TemporaryDirectory(prefix="telha-bench-", dir=folder))
+    server = stack.enter_context(Server(SETTINGS, parent=folder))
+    version = server.execute("SHOW server_version")[0][0].split()[0]
+    return f"PostgreSQL {version}", lambda: stack.enter_context(database(server))
