@@ -151,6 +151,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
 
 @click.group(
     cls=RootGroup,
+    context_settings={"help_option_names": ["--help", "-h"]},
     import_paths={
         "jobs": "telha_queue.cli.app:jobs",
         "worker": "telha_queue.cli.worker:worker",
@@ -240,7 +241,7 @@ def limits(ctx: click.Context) -> None:
     cls=LazyGroup,
     import_paths={
         "enqueue": "telha_queue.cli.jobs:enqueue",
-        "list": "telha_queue.cli.jobs:list_jobs",
+        "list": "telha_queue.cli.listing:list_jobs",
         "show": "telha_queue.cli.jobs:show",
         "graph": "telha_queue.cli.graph:graph",
         "result": "telha_queue.cli.follow:result",

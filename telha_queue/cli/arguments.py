@@ -116,3 +116,12 @@ def unique_until(text: str) -> str | float:
         return parse_duration(text)
     except ValueError:
         raise CommandError(f"--unique-until must be {', '.join(UNTIL)} or a number of seconds, got {text!r}") from None
+
+
+def time_bound(text: str) -> str:
+    """Validate one end of a time range. It stays text, because a relative time depends on the queue's clock."""
+    try:
+        parse.time_of(text, 0)
+    except InvalidArgument as error:
+        raise click.BadParameter(str(error)) from None
+    return text

@@ -9,55 +9,34 @@ from uuid import UUID
 
 import click
 
-from telha_queue.bulk import BulkReport, JobFilter
-from telha_queue.cli import arguments, tables
+from telha_queue.bulk import BulkReport
+from telha_queue.cli import arguments, filters, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import CommandError
-from telha_queue.cli.hints import next_page_hint
-from telha_queue.cli.options import FALLBACK_ACTOR, Command, actor_option, queue_options
+from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobError
-from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe, parse, scopes
+from telha_queue.job import JobRecord
+from telha_queue.render import describe, scopes
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
     from telha_queue.scope import Scope
 
 _PAST_TENSE = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
-_FILTER_PARAMS = ("every", "scope", "state", "kinds", "group", "older_secs", "error", "archived")
+_FILTER_PARAMS = ("every", *filters.FILTER_PARAMS, "older_secs")
 _EXECUTION_PARAMS = ("dry_run", "limit", "per_second", "after")
-_FLAG_NAMES = {"every": "all", "kinds": "kind"}
 
-
-_OPTIONS = (
+_bulk_options = filters.combine(
     click.option("--all", "every", is_flag=True, help="Select every eligible job."),
-    click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Select jobs in this scope."),
-    click.option(
-        "--state",
-        metavar="STATE",
-        type=click.Choice(list(parse.STATES), case_sensitive=False),
-        help="Select jobs in this state.",
-    ),
-    click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Select kinds with this prefix; repeatable."),
-    click.option("--group", metavar="GROUP", help="Select jobs in this group."),
-    click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Select jobs enqueued at least SECS ago."),
-    click.option("--error", metavar="TEXT", help="Select jobs whose last error or dead reason contains TEXT."),
+    filters.filter_options,
+    click.option("--older-secs", type=arguments.secs, metavar="SECS", help="Only jobs enqueued at least SECS ago."),
     click.option("--dry-run", is_flag=True, help="Show the matching jobs without changing them."),
     click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Process at most N jobs."),
     click.option("--per-second", type=float, metavar="N", help="Process at most N jobs per second."),
     click.option("--after", metavar="CURSOR", help="Resume from the cursor printed by a run with --limit."),
 )
-
-
-_archived_option = click.option("--archived", is_flag=True, help="Match archived jobs instead of live jobs.")
-
-
-def _bulk_options(command: Command) -> Command:
-    for option in reversed(_OPTIONS):
-        command = option(command)
-    return command
 
 
 @dataclass(frozen=True)
@@ -69,43 +48,27 @@ class BulkRequest:
 
     def uses_filter(self, job_ids: tuple[UUID, ...]) -> bool:
         """Return True for a selection by filter and False for one by ID. Raises CommandError for both or neither."""
-        present = [name for name in (*_FILTER_PARAMS, *_EXECUTION_PARAMS) if _is_set(self.options.get(name))]
+        names = (*_FILTER_PARAMS, "archived", *_EXECUTION_PARAMS)
+        present = [name for name in names if _is_set(self.options.get(name))]
         if job_ids and present:
-            raise CommandError(f"pass job IDs or --{_flag_name(present[0])}, not both")
-        if not job_ids and not any(name in _FILTER_PARAMS and name != "archived" for name in present):
-            raise CommandError(
-                "no jobs selected; pass IDs, --all, --scope, --state, --kind, --group, --older-secs or --error"
-            )
+            raise CommandError(f"pass job IDs or {filters.flag_of(present[0])}, not both")
+        if not job_ids and not any(name in _FILTER_PARAMS for name in present):
+            raise CommandError("no jobs selected; pass IDs, --all, or a filter such as --kind, --error or --since")
         return not job_ids
 
     def run(self, path: str | None, as_json: bool, actor: str, reason: str = "") -> None:
         """Apply the action to the matching jobs and print the report."""
         execution = {name: self.options[name] for name in _EXECUTION_PARAMS}
         with open_queue(path, is_brief=execution["per_second"] is None) as queue:
-            report = queue.bulk(self.action, self._filter(), actor=actor, reason=reason, **execution)
+            which = filters.job_filter(self.options, queue.now_us())
+            report = queue.bulk(self.action, which, actor=actor, reason=reason, **execution)
             names = scopes.ScopeNames.of(queue)
         if as_json:
             click.echo(json.dumps(self._as_json(report, names)))
         else:
             self._print(report, names)
         if report.after is not None:
-            click.echo(f"more: {next_page_hint(report.after)}", err=True)
-
-    def _filter(self) -> JobFilter:
-        state: JobState | None = parse.STATES[self.options["state"].lower()] if self.options["state"] else None
-        scope: Scope | None = self.options["scope"]
-        kinds = self.options["kinds"] or None
-        archived: bool = self.options.get("archived", False)
-        return JobFilter(
-            scope,
-            state,
-            kinds,
-            self.options["older_secs"],
-            None,
-            self.options["error"],
-            archived,
-            self.options["group"],
-        )
+            filters.print_next_page(which, report.after)
 
     def _print(self, report: BulkReport, names: scopes.ScopeNames) -> None:
         if self.options["dry_run"]:
@@ -134,10 +97,6 @@ def _is_set(value: object) -> bool:
     return value is not None and value is not False and value != ()
 
 
-def _flag_name(name: str) -> str:
-    return _FLAG_NAMES.get(name, name).replace("_", "-")
-
-
 def _groups_table(report: BulkReport, names: scopes.ScopeNames) -> tables.Table:
     rows = [
         tables.Row((str(count), kind, scopes.label(names[scope]))) for (scope, kind), count in report.groups.items()
@@ -160,7 +119,7 @@ def _first_matches_table(report: BulkReport) -> tables.Table:
 @queue_options
 @click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
 @_bulk_options
-@_archived_option
+@filters.archived_option
 @actor_option
 @click.pass_context
 def retry(
@@ -245,15 +204,16 @@ def archive(
 @click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
 @click.option("--yes", is_flag=True, help="Confirm permanent deletion.")
 @_bulk_options
-@_archived_option
+@filters.archived_option
 @click.pass_context
 def purge(
     ctx: click.Context, /, path: str | None, as_json: bool, job_ids: tuple[UUID, ...], yes: bool, **options: Any
 ) -> None:
     """Permanently delete completed and dead jobs, with their payloads, results and idempotency keys.
 
-    Give IDs of live or archived jobs, or filter options. Filters match live jobs unless --archived is given. An ID of
-    an unfinished job is reported on stderr and sets exit code 1; the remaining IDs are still processed.
+    Give IDs of live or archived jobs, or filter options. Filters other than --id and --idempotency-key match live jobs
+    unless --archived is given. An ID of an unfinished job is reported on stderr and sets exit code 1; the remaining IDs
+    are still processed.
     """
 
     def purge_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:

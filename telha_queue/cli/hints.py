@@ -20,13 +20,13 @@ def command_hint(*args: object) -> str:
     return shlex.join(["telha", *map(str, args), *_explicit_options(lambda name: name in _QUEUE_PARAMS)])
 
 
-def next_page_hint(after: object) -> str:
-    """Return the current command line with --after set to the next cursor."""
+def next_page_hint(after: object, **replaced: str) -> str:
+    """Return the current command line with --after set to the next cursor, and the `replaced` values of options."""
     args = click.get_current_context().command_path.split()
-    return shlex.join([*args, *_explicit_options(lambda name: name != "after"), "--after", str(after)])
+    return shlex.join([*args, *_explicit_options(lambda name: name != "after", **replaced), "--after", str(after)])
 
 
-def _explicit_options(include: Callable[[str], bool]) -> Iterator[str]:
+def _explicit_options(include: Callable[[str], bool], **replaced: str) -> Iterator[str]:
     """Yield the options that were passed on the command line, as arguments."""
     ctx = click.get_current_context()
     for option in ctx.command.params:
@@ -34,7 +34,7 @@ def _explicit_options(include: Callable[[str], bool]) -> Iterator[str]:
         is_explicit = ctx.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE
         if not isinstance(option, click.Option) or not is_explicit or not include(name):
             continue
-        value = ctx.meta[SERVER_KEY] if name == "server" else ctx.params[name]
+        value = ctx.meta[SERVER_KEY] if name == "server" else replaced.get(name, ctx.params[name])
         if name == "server" and is_postgres_url(value):
             value = redact(value)
         for item in value if isinstance(value, tuple) else (value,):

@@ -1,4 +1,4 @@
-"""`telha jobs`: enqueue, list, show, reschedule, reap."""
+"""`telha jobs`: enqueue, show, reschedule, reap."""
 
 from __future__ import annotations
 
@@ -6,32 +6,24 @@ import json
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from itertools import groupby, islice
-from typing import IO, TYPE_CHECKING, Any
+from typing import IO, Any
 from uuid import UUID
 
 import click
 
-from telha_queue._arguments import MAX_ATTEMPTS, text_filter
+from telha_queue._arguments import MAX_ATTEMPTS
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.graph import count_dead_dependencies
-from telha_queue.cli.hints import command_hint, next_page_hint
+from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import create_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.errors import JobNotFound
-from telha_queue.job import CONFLICTS, POLICIES, JobRecord, Unique, has_error
-from telha_queue.render import describe, parse, scopes, waiting
+from telha_queue.job import CONFLICTS, POLICIES, Unique
+from telha_queue.render import describe, scopes, waiting
 from telha_queue.scope import Scope
-
-if TYPE_CHECKING:
-    from telha_queue.queue import Queue
-
-_PAGE_JOBS = 1000
-_STATE_HELP = "pending, leased, completed or dead (aliases: runnable, running, done, failed)."
-_LIST_HEADER = ("ID", "STATE", "PRI", "FAILS", "AGE", "KIND")
 
 _delay_option = click.option(
     "--delay-secs",
@@ -163,105 +155,6 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
         hint = "" if is_explicit else "; pass --scope"
         message = f"no job {error.job_id} in scope {scopes.label(scope)}{hint}"
         raise exits.CommandError(message, exits.REJECTED) from None
-
-
-@click.command("list")
-@queue_options
-@click.option(
-    "--scope",
-    metavar="SCOPE",
-    type=arguments.scope,
-    help="List only this scope: system, a tenant UUID, UUID/UUID or a name.",
-)
-@click.option("--state", metavar="STATE", type=click.Choice(list(parse.STATES), case_sensitive=False), help=_STATE_HELP)
-@click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="List only kinds with this prefix; repeatable.")
-@click.option("--group", metavar="GROUP", help="List only jobs in this group.")
-@click.option("--ready", is_flag=True, help="List only jobs that could be leased now.")
-@click.option(
-    "--limit",
-    metavar="N",
-    type=arguments.integer("--limit", 1),
-    default=50,
-    show_default=True,
-    help="Maximum number of jobs.",
-)
-@click.option(
-    "--after", metavar="ID", type=arguments.job_id, help="Start after this job, the last of the previous page."
-)
-@click.option("--error", metavar="TEXT", help="List only jobs whose last error or dead reason contains TEXT.")
-@click.option("--archived", is_flag=True, help="List archived jobs instead of live jobs.")
-def list_jobs(
-    path: str | None,
-    as_json: bool,
-    scope: Scope | None,
-    state: str | None,
-    kinds: tuple[str, ...],
-    group: str | None,
-    ready: bool,
-    limit: int,
-    after: UUID | None,
-    error: str | None,
-    archived: bool,
-) -> None:
-    """List jobs, ordered by scope, state, priority and age.
-
-    --json prints one object per line.
-    """
-    with open_queue(path) as queue:
-        last = None if after is None else queue.find(after)
-        state_filter = None if state is None else parse.STATES[state]
-        matches = _iter_jobs(
-            queue, scope, last, state=state_filter, kinds=kinds or None, archived=archived, group=group, ready=ready
-        )
-        if error is not None:
-            part = text_filter("error", error)
-            matches = (job for job in matches if has_error(job, part))
-        jobs = list(islice(matches, limit))
-        has_more = next(matches, None) is not None
-        dead = {} if as_json else count_dead_dependencies(queue, jobs)
-        waits = {} if as_json else waiting.notes(queue, jobs)
-        names = scopes.ScopeNames.of(queue)
-    if as_json:
-        for job in jobs:
-            click.echo(json.dumps(describe.as_json(job, names[job.scope])))
-    elif jobs:
-        tables.show(_table(jobs, names, dead, waits, now_us()))
-    if scope is not None and scope not in names:
-        exits.warn_empty_scope(scope)
-    elif not jobs:
-        click.echo("no jobs match", err=True)
-    if has_more:
-        click.echo(f"more: {next_page_hint(jobs[-1].job_id)}", err=True)
-
-
-def _iter_jobs(queue: Queue, scope: Scope | None, after: JobRecord | None, **filters: Any) -> Iterator[JobRecord]:
-    while True:
-        page = queue.list(scope, limit=_PAGE_JOBS, after=after, **filters)
-        yield from page
-        if len(page) < _PAGE_JOBS:
-            return
-        after = page[-1]
-
-
-def _table(
-    jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int], waits: dict[UUID, str], now: int
-) -> tables.Table:
-    """Build the job table: scope headings and note lines on a terminal, one greppable line per job in a pipe."""
-    rows = []
-    headings = tables.on_terminal()
-    for scope, scope_jobs in groupby(jobs, key=lambda job: job.scope):
-        label = scopes.label(names[scope])
-        if headings:
-            rows.append(tables.Row((), f"scope {label}"))
-        for job in scope_jobs:
-            status = describe.status_note(job, now, dead.get(job.job_id, 0))
-            parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
-            note = "; ".join(filter(None, parts))
-            numbers = str(job.priority), str(job.attempts), describe.age_of(job, now)
-            cells = str(job.job_id), describe.state_of(job), *numbers, job.kind
-            rows.append(tables.Row(cells, note) if headings else tables.Row((*cells, label, note)))
-    header = _LIST_HEADER if headings else (*_LIST_HEADER, "SCOPE", "NOTE")
-    return tables.Table(header, rows, right=(2, 3, 4), state=1)
 
 
 @click.command()

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import click
 import pytest
+from click.testing import CliRunner
 
 from telha_queue.cli import exits
 from telha_queue.cli.app import telha
@@ -53,3 +54,10 @@ def test_every_state_name_and_json_field_is_documented(page: str) -> None:
         fields = describe.as_json(queue.enqueue(Scope.SYSTEM, "x"), Scope.SYSTEM, b"")
     for word in [*STATES, *fields]:
         assert f"`{word}`" in page
+
+
+def test_short_help_option_works_everywhere() -> None:
+    groups = ["telha", "telha jobs", "telha token", "telha limits"]
+    for command_path in [*groups, *(command_path for command_path, _ in commands(telha, "telha"))]:
+        short, long = (CliRunner().invoke(telha, [*command_path.split()[1:], flag]) for flag in ("-h", "--help"))
+        assert (short.exit_code, short.stdout) == (0, long.stdout)

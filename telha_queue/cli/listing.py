@@ -1,0 +1,145 @@
+"""`telha jobs list`: jobs in queue order, or a newest-first search."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from itertools import groupby, islice
+from typing import TYPE_CHECKING, Any
+from uuid import UUID
+
+import click
+
+from telha_queue.cli import arguments, exits, filters, tables
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.graph import count_dead_dependencies
+from telha_queue.cli.options import queue_options
+from telha_queue.cli.tables import now_us
+from telha_queue.job import JobRecord
+from telha_queue.render import describe, scopes, waiting
+from telha_queue.render.text import age
+from telha_queue.search import JobFilter, SearchPage, Selection
+
+if TYPE_CHECKING:
+    from telha_queue.queue import Queue
+
+PAGE_JOBS = 1000
+
+
+@click.command("list")
+@queue_options
+@filters.filter_options
+@filters.ready_option
+@filters.archived_option
+@click.option("--newest", is_flag=True, help="List the jobs that ended or were enqueued last, first.")
+@click.option(
+    "--limit",
+    metavar="N",
+    type=arguments.integer("--limit", 1),
+    default=50,
+    show_default=True,
+    help="Maximum number of jobs.",
+)
+@click.option("--after", metavar="ID|CURSOR", help="Start after this job, or at the cursor that a search printed.")
+def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, ready: bool, **options: Any) -> None:
+    """List jobs, ordered by scope, state, priority and age, or search for them.
+
+    --newest, --since, --until, --id, --worker, --header and --idempotency-key start a search, which lists the newest
+    jobs first. It stops after examining 10,000 jobs and prints the command that continues it.
+
+    --json prints one object per line.
+    """
+    is_search = uses_search(options, ready, filters.SEARCH_PARAMS)
+    after_id = None if after is None or is_search else arguments.job_id(after)
+    with open_queue(path) as queue:
+        which = filters.job_filter(options, queue.now_us())
+        page = _search(queue, which, limit, after) if is_search else _list(queue, which, ready, limit, after_id)
+        dead = {} if as_json else count_dead_dependencies(queue, page.jobs)
+        waits = {} if as_json else waiting.notes(queue, page.jobs)
+        names = scopes.ScopeNames.of(queue)
+    if as_json:
+        for job in page.jobs:
+            click.echo(json.dumps(describe.as_json(job, names[job.scope])))
+    elif page.jobs:
+        tables.show(_table(page.jobs, names, dead, waits, is_search))
+    if page.after is not None and len(page.jobs) < limit:
+        advice = "continue, or narrow the search with --scope, --state, --since or --until"
+        click.echo(f"stopped after examining {page.scanned:,} jobs; older jobs may match, so {advice}", err=True)
+    elif not page.jobs and which.scope is not None and which.scope not in names:
+        exits.warn_empty_scope(which.scope)
+    elif not page.jobs:
+        click.echo("no jobs match", err=True)
+    if page.after is not None:
+        filters.print_next_page(which, page.after)
+
+
+def uses_search(options: filters.Options, ready: bool, search_params: tuple[str, ...]) -> bool:
+    """Return whether --newest or one of `search_params` is set. Raises CommandError if --ready is set too."""
+    used = ["newest"] if options["newest"] else [name for name in search_params if options[name] is not None]
+    if used and ready:
+        raise exits.CommandError(f"pass --ready or {filters.flag_of(used[0])}, not both")
+    return bool(used)
+
+
+def in_queue_order(queue: Queue, which: JobFilter, ready: bool, after: bytes | None = None) -> Iterator[JobRecord]:
+    """Return the matching jobs by scope, state, priority and age. The filter must not have an ID or idempotency key."""
+    selection = Selection(which, queue.now_us())
+    indexed: dict[str, Any] = {name: getattr(which, name) for name in ("state", "kinds", "archived", "group")}
+
+    def read(after: bytes | None) -> Iterator[JobRecord]:
+        while True:
+            page = queue.list(which.scope, limit=PAGE_JOBS, after=after, ready=ready, **indexed)
+            after = page[-1].key if len(page) == PAGE_JOBS else None
+            yield from drain(page)
+            if after is None:
+                return
+
+    return filter(selection.matches, read(after))
+
+
+def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
+    """Yield the jobs and remove them from the list, because a record keeps its payload once that has been read."""
+    page.reverse()
+    while page:
+        yield page.pop()
+
+
+def _list(queue: Queue, which: JobFilter, ready: bool, limit: int, after: UUID | None) -> SearchPage:
+    matches = in_queue_order(queue, which, ready, None if after is None else queue.find(after).key)
+    jobs = list(islice(matches, limit))
+    return SearchPage(jobs, None if next(matches, None) is None else str(jobs[-1].job_id), len(jobs))
+
+
+def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> SearchPage:
+    """Collect up to `limit` matches, stopping at the first call that reaches the bound on examined jobs."""
+    jobs: list[JobRecord] = []
+    scanned = 0
+    while True:
+        page = queue.search(which, limit=min(limit - len(jobs), PAGE_JOBS), after=after)
+        jobs += page.jobs
+        after, scanned = page.after, scanned + page.scanned
+        if after is None or len(jobs) == limit or len(page.jobs) < PAGE_JOBS:
+            return SearchPage(jobs, after, scanned)
+
+
+def _table(
+    jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int], waits: dict[UUID, str], is_search: bool
+) -> tables.Table:
+    """Build the job table: scope headings and note lines on a terminal, one greppable line per job in a pipe."""
+    rows = []
+    headings, now = tables.on_terminal(), now_us()
+    for scope, scope_jobs in groupby(jobs, key=lambda job: job.scope):
+        label = scopes.label(names[scope])
+        if headings:
+            rows.append(tables.Row((), f"scope {label}"))
+        for job in scope_jobs:
+            status = describe.status_note(job, now, dead.get(job.job_id, 0))
+            parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
+            note = "; ".join(filter(None, parts))
+            common = str(job.attempts), describe.age_of(job, now)
+            ended = "-" if job.ended_at is None else age(now - job.ended_at)
+            numbers = (*common, ended) if is_search else (str(job.priority), *common)
+            cells = str(job.job_id), describe.state_of(job), *numbers, job.kind
+            rows.append(tables.Row(cells, note) if headings else tables.Row((*cells, label, note)))
+    header = ("ID", "STATE", *(("FAILS", "AGE", "ENDED") if is_search else ("PRI", "FAILS", "AGE")), "KIND")
+    return tables.Table(header if headings else (*header, "SCOPE", "NOTE"), rows, right=(2, 3, 4), state=1)
