@@ -11,6 +11,7 @@ import pytest
 
 from telha_queue import JobState, Queue
 from telha_queue.render import describe
+from telha_queue.server.access import Permission
 from telha_queue.server.http.models import Event, WholeWorkItem, WorkItem
 from telha_queue.testing import ManualClock
 from tests.server.conftest import ACME, GLOBEX, HttpClientFactory
@@ -122,6 +123,9 @@ def test_enqueue_with_base64_payload_and_unique_key(jobs: Queue, http_client: Ht
         {"kind": "x", "priority": "5"},
         {"kind": "x", "priority": True},
         {"kind": "x", "payload": "a", "payload_base64": "YQ=="},
+        {"kind": "x", "payload": {}, "payload_json": {}},
+        {"kind": "x", "payload_json": 0, "payload_base64": ""},
+        {"kind": "x", "payload": {"n": float("nan")}},
         {"kind": "x", "payload_base64": "?"},
         {"kind": "x", "scope": "0" * 30},
         {"kind": "x", "colour": "red"},
@@ -190,8 +194,25 @@ def test_pause_and_resume(jobs: Queue, http_client: HttpClientFactory) -> None:
     assert http_client().post("/v1/pause", json={}).status_code == 422
 
 
+def test_pause_warns_if_it_matches_nothing(jobs, http_client):
+    jobs.enqueue(ACME, "ingest:pdf")
+    assert "warning" not in http_client().post("/v1/pause", json={"kind": "ingest:pdf"}).json()
+    response = http_client().post("/v1/pause", json={"kind": "ingest:"}).json()
+    assert "did you mean ingest:pdf?" in response["warning"]
+    assert len(response["paused"]) == len(jobs.paused()) == 2
+
+
+def test_pause_warning_reveals_only_readable_jobs(jobs, http_client, make_token):
+    jobs.enqueue(ACME, "ingest:pdf")
+    tenant = http_client(make_token("tenant", GLOBEX, permissions=[Permission.READ, Permission.WRITE]))
+    assert "pdf" not in tenant.post("/v1/pause", json={"kind": "ingest:"}).json()["warning"]
+    writer = http_client(make_token("writer", ACME, permissions=[Permission.WRITE]))
+    assert writer.post("/v1/pause", json={"kind": "ingest:"}).json() == {"paused": []}
+    assert {pause.scope for pause in jobs.paused()} == {ACME, GLOBEX}
+
+
 def test_unknown_job_and_route_return_404(http_client: HttpClientFactory) -> None:
-    for method, path in [("GET", ""), ("POST", "/retry"), ("POST", "/cancel")]:
+    for method, path in [("GET", ""), ("GET", "/dependents"), ("POST", "/retry"), ("POST", "/cancel")]:
         response = http_client().request(method, f"{ITEMS}/{uuid4()}{path}")
         assert (response.status_code, response.json()["error"]) == (404, "JobNotFound")
     assert http_client().get("/v1/nothing").status_code == 404

@@ -17,10 +17,11 @@ from starlette.routing import Route
 from telha_queue import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
-from telha_queue.server.http import health, limits, queue, work_items
+from telha_queue.server.http import bulk, enqueue, health, limits, queue, work_items
 from telha_queue.server.http.auth import Authenticator, check_route_parameters
 from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
+from telha_queue.server.http.models import violations_text
 from telha_queue.server.http.proxy import prefix_of
 from telha_queue.server.pages.site import Site
 from telha_queue.server.session import SessionFactory
@@ -47,12 +48,12 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     )
     app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
-    for module in (work_items, queue, limits):
+    for module in (work_items, enqueue, bulk, queue, limits):
         app.include_router(module.router, dependencies=[Depends(check_route_parameters)])
     app.include_router(health.router)
     app.router.routes.append(Route("/openapi.json", _openapi))
     if mcp_endpoint is not None:
-        app.router.routes.append(Route("/mcp", mcp_endpoint, methods=["POST"]))
+        app.router.routes.extend(Route(path, mcp_endpoint, methods=["POST"]) for path in ("/mcp", "/mcp/full"))
     app.router.routes.extend(site.routes())
     app.add_middleware(MethodMiddleware)
     app.add_exception_handler(HTTPStatus.METHOD_NOT_ALLOWED, on_unrouted_method)
@@ -98,10 +99,11 @@ async def _on_job_error(request: Request, error: Any) -> JSONResponse:
 
 
 async def _on_validation_error(request: Request, error: Any) -> JSONResponse:
-    """Report schema violations without echoing the input, which may be large or secret."""
-    message = "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in error.errors()[:5])
+    message = violations_text(error.errors())
     if isinstance(error.body, bytes):  # FastAPI parses a body only if its content type is JSON.
         message = "a request body requires the header Content-Type: application/json"
+    elif isinstance(error.body, list) and request.scope["route"].endpoint is enqueue.enqueue:
+        message = "the body must be one job; send a list of jobs to /v1/bulk/enqueue"
     return error_response(422, "InvalidArgument", message)
 
 

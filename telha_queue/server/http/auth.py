@@ -67,4 +67,7 @@ def check_parameters(names: Iterable[str], allowed: Collection[str]) -> None:
 
 async def check_route_parameters(request: Request, session: CurrentSession) -> None:
     """Validate an API route's query parameters. Depends on `session` so that authentication runs first."""
-    check_parameters(request.query_params, [field.alias for field in request.scope["route"].dependant.query_params])
+    allowed: list[str] = []
+    for field in request.scope["route"].dependant.query_params:
+        allowed += getattr(field.field_info.annotation, "model_fields", [field.alias])  # a model stands for its fields
+    check_parameters(request.query_params, allowed)

@@ -5,7 +5,8 @@ Class names become schema names in /openapi.json, so renaming a model breaks gen
 
 from __future__ import annotations
 
-from typing import Literal
+from collections.abc import Mapping, Sequence
+from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -19,11 +20,17 @@ from telha_queue.config import (
 )
 from telha_queue.job import MAX_DEPENDENCIES
 from telha_queue.limits import MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
+from telha_queue.server.http.errors import Refusal
 
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
 AnyStatus = Literal["runnable", "running", "done", "failed", "pending", "leased", "completed", "dead"]
 _TIME = "Microseconds since the Unix epoch."
+
+
+def violations_text(details: Sequence[Mapping[str, Any]]) -> str:
+    """Describe the first of pydantic's validation errors without echoing the input, which may be large or secret."""
+    return "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in details[:5])
 
 
 class Event(BaseModel):
@@ -48,6 +55,7 @@ class WorkItem(BaseModel):
     status: Status = Field(description="`state` under its work-item name.")
     priority: int = Field(description="0 to 255; lower is leased sooner.")
     created_at: int
+    ended_at: int | None = Field(description="When the job completed or died; null while it is unfinished.")
     attempts: int = Field(description="Failed attempts since the job was enqueued or manually retried.")
     crashes: int
     max_attempts: int | None
@@ -82,18 +90,49 @@ class WholeWorkItem(WorkItem):
     events_dropped: int = Field(description="Number of events omitted after the first event.")
 
 
+class ListedWorkItem(WorkItem):
+    """A job in a list."""
+
+    cause: str | None = Field(description="The last error without ids and numbers, as the `cause` filter matches it.")
+
+
 class WorkItems(BaseModel):
     """One page of jobs."""
 
-    items: list[WorkItem]
+    items: list[ListedWorkItem]
     next: str | None = Field(description="Cursor to pass as `after` for the next page; null on the last page.")
+    scanned: int | None = Field(None, description="Only in a search: the number of jobs that this request examined.")
 
 
-class _RequestBody(BaseModel):
+class BulkGroup(BaseModel):
+    """The number of matches with one scope and kind."""
+
+    scope: str
+    scope_name: str | None
+    kind: str
+    matched: int
+
+
+class BulkResult(BaseModel):
+    """The result of one request for a bulk action."""
+
+    dry_run: bool
+    matched: int = Field(description="Jobs that matched the filter, at most `limit`.")
+    done: int = Field(description="Jobs that were changed; 0 in a dry run.")
+    skipped: int = Field(description="Matches that were not changed, typically because their state changed first.")
+    as_of: int = Field(description=f"Jobs that ended, or if unfinished were enqueued, later are excluded. {_TIME}")
+    next: str | None = Field(description="Cursor to pass as `after` if `limit` was reached; null when finished.")
+    groups: list[BulkGroup] = Field(description="The matches by scope and kind, for the first 1,000 such pairs.")
+    sample: list[WorkItem] = Field(description="The first 10 matches, as they were before the action.")
+
+
+class RequestBody(BaseModel):
+    """A JSON request body. Unknown fields and values of another type are rejected."""
+
     model_config = ConfigDict(strict=True, extra="forbid")
 
 
-class UniqueKey(_RequestBody):
+class UniqueKey(RequestBody):
     """A key that at most one job in a scope can hold at a time."""
 
     key: str = Field(min_length=1, max_length=MAX_UNIQUE_KEY_BYTES)
@@ -103,13 +142,16 @@ class UniqueKey(_RequestBody):
     )
 
 
-class NewWorkItem(_RequestBody):
+class NewWorkItem(RequestBody):
     """A job to enqueue."""
 
     kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES, examples=["ingest:pdf"])
     scope: str | None = Field(None, description="Defaults to the token's only scope, or to `system` if unrestricted.")
-    payload: str | None = Field(None, description="Text payload, stored as UTF-8.")
-    payload_base64: str | None = Field(None, description="Binary payload. Mutually exclusive with `payload`.")
+    payload: str | dict[str, Any] | list[Any] | bool | int | float | None = Field(
+        None, description="A string is stored as UTF-8 text, and any other value except null as JSON."
+    )
+    payload_json: Any = Field(None, description="Any value, including a string or null, stored as JSON.")
+    payload_base64: str | None = Field(None, description="Binary payload. Pass at most one of the three payloads.")
     priority: int = Field(128, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS)
     idempotency_key: str | None = Field(None, min_length=1, max_length=MAX_IDEMPOTENCY_KEY_BYTES)
@@ -128,20 +170,38 @@ class Stored(WorkItem):
     is_new: bool = Field(description="True if this request created the job.")
 
 
-class Cancellation(_RequestBody):
+class EnqueueOutcome(BaseModel):
+    """What happened to one item of a list. Either `job` or `error` is set."""
+
+    index: int = Field(description="The item's position in the request, from 0.")
+    status: int = Field(description="The HTTP status that the item would have got in a request of its own.")
+    job: Stored | None
+    error: Refusal | None
+
+
+class EnqueueOutcomes(BaseModel):
+    """The result of enqueueing a list of jobs."""
+
+    created: int
+    existing: int = Field(description="Items whose idempotency key or unique key matched an existing job.")
+    failed: int
+    outcomes: list[EnqueueOutcome]
+
+
+class Cancellation(RequestBody):
     """The reason for cancelling a job."""
 
     reason: str = Field("", max_length=1000)
 
 
-class Rescheduling(_RequestBody):
+class Rescheduling(RequestBody):
     """A new priority or delay for a pending job. At least one is required."""
 
     priority: int | None = Field(None, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS, description="0 makes it due now.")
 
 
-class What(_RequestBody):
+class What(RequestBody):
     """The target of a pause: a scope, a kind in all scopes, or a kind in one scope."""
 
     scope: str | None = None
@@ -162,6 +222,7 @@ class Pauses(BaseModel):
     """The active pauses visible to the caller."""
 
     paused: list[Paused]
+    warning: str | None = Field(None, description="Only in the response to a new pause that matches no job.")
 
 
 class Resumed(BaseModel):
@@ -224,21 +285,21 @@ class WaitReasons(BaseModel):
     waiting: list[WaitReason]
 
 
-class KindFilter(_RequestBody):
+class KindFilter(RequestBody):
     """A kind prefix, or one kind if `exact` is set."""
 
     kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES)
     exact: bool = False
 
 
-class Rate(_RequestBody):
+class Rate(RequestBody):
     """At most `starts` leases in any `secs` seconds."""
 
     starts: int = Field(ge=1, le=MAX_RATE_COUNT)
     secs: float = Field(gt=0, le=MAX_SECS)
 
 
-class LimitName(_RequestBody):
+class LimitName(RequestBody):
     """Identifies a limit."""
 
     name: str = Field(min_length=1, max_length=MAX_LIMIT_NAME_BYTES)
@@ -292,7 +353,7 @@ class LimitUsage(BaseModel):
     keys: list[KeyUsage]
 
 
-class NewWeight(_RequestBody):
+class NewWeight(RequestBody):
     """A fairness weight to store. The default is 1."""
 
     scope: str

@@ -8,12 +8,18 @@ from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
 from telha_queue.render import counts, pauses
+from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.work_items import KindPrefixes, ScopeName, scope_of
+from telha_queue.server.http.filters import KindPrefix, scope_of
 
 router = APIRouter(prefix="/v1", tags=["queue"])
+
+KindPrefixes = Annotated[list[KindPrefix], Query(description="Kind prefix; may be repeated.")]
+ScopeName = Annotated[
+    str | None, Query(description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible.")
+]
 
 
 @router.get("/counts", response_model=models.Counts, responses=openapi_errors())
@@ -54,10 +60,14 @@ def paused(session: CurrentSession) -> JSONResponse:
 def pause(session: CurrentSession, body: models.What) -> JSONResponse:
     """Pause leasing for a scope, a kind, or a kind in one scope.
 
-    Jobs that are already leased keep running.
+    Jobs that are already leased keep running. A pause that matches no job is stored too, and the response warns of it.
     """
-    session.pause(scope_of(session, body.scope), body.kind, actor=session.principal.name)
-    return paused(session)
+    scope = scope_of(session, body.scope)
+    session.pause(scope, body.kind, actor=session.principal.name)
+    visible = session.paused() if session.principal.has_permission(Permission.READ) else []
+    warning = pauses.unmatched_warning(session, scope, body.kind)
+    document = {"paused": [pauses.as_json_of(pause) for pause in visible]}
+    return JSONResponse(document if warning is None else {**document, "warning": warning})
 
 
 @router.post("/resume", response_model=models.Resumed, responses=openapi_errors())

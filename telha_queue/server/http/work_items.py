@@ -1,18 +1,16 @@
-"""/v1/work-items routes: list, enqueue, show, retry, cancel and reschedule jobs."""
+"""/v1/work-items routes: list, search, show, retry, cancel and reschedule jobs."""
 
 from __future__ import annotations
 
-import base64
-import binascii
 from typing import Annotated, Any
 from uuid import UUID
 
 from fastapi import APIRouter, Path, Query
+from pydantic import Field
 from starlette.responses import JSONResponse, Response
 
-from telha_queue.config import MAX_KIND_BYTES
-from telha_queue.errors import InvalidArgument
-from telha_queue.job import JobRecord, Unique
+from telha_queue.causes import cause_of
+from telha_queue.job import JobRecord
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, parse, waiting
 from telha_queue.scope import Scope
@@ -20,93 +18,33 @@ from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
+from telha_queue.server.http.filters import KindPrefix, Listing, Page, StateAlias, key_of, keyed_page
 from telha_queue.server.session import Session
 
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
 
 JobId = Annotated[str, Path(description="A job's UUID, bare or as `work_item:UUID`.")]
-KindPrefixes = Annotated[
-    list[Annotated[str, Query(min_length=1, max_length=MAX_KIND_BYTES)]],
-    Query(description="Kind prefix; may be repeated."),
-]
-ScopeName = Annotated[
-    str | None, Query(description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible.")
-]
-
-
-def scope_of(session: Session, text: str | None) -> Scope | None:
-    """Parse a request's scope, or use the caller's default. None means all scopes."""
-    return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
-
-
 _OCTET_STREAM = "application/octet-stream"
 _BINARY_RESPONSE: dict[str, Any] = {"content": {_OCTET_STREAM: {"schema": {"type": "string", "format": "binary"}}}}
 _EMPTY_RESPONSE: dict[str, Any] = {"description": "The job has no result."}
-_DUPLICATE_RESPONSE: dict[str, Any] = {"model": models.Stored, "description": "A job with the same key already exists."}
+
+
+class ListQuery(Listing, StateAlias):
+    """The query parameters of a job list."""
+
+    kind: list[KindPrefix] = Field([], description="Kind prefix; may be repeated.")
+    limit: int = Field(100, ge=1, le=MAX_LIST)
 
 
 @router.get("", response_model=models.WorkItems, responses=openapi_errors())
-def list_work_items(
-    session: CurrentSession,
-    status: Annotated[models.AnyStatus | None, Query(description="A job state or work-item status.")] = None,
-    state: Annotated[models.AnyStatus | None, Query(description="Alias of `status`; pass only one.")] = None,
-    scope: ScopeName = None,
-    kind: KindPrefixes = [],  # noqa: B006  # FastAPI copies it
-    limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
-    after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
-    archived: Annotated[bool, Query(description="List only archived jobs.")] = False,
-    group: Annotated[str | None, Query(description="List only the jobs of this group.")] = None,
-    ready: Annotated[bool, Query(description="List only the jobs that could be leased now.")] = False,
-) -> JSONResponse:
-    """List jobs, ordered by scope, state, priority and age.
+def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()]) -> JSONResponse:
+    """List jobs, ordered by scope, state, priority and age, or search them newest first.
 
-    A job that changes state between two pages may appear twice or be missed.
+    `newest`, and each parameter that implies it, makes the request a search. A search examines at most 10,000 jobs per
+    request, so a page can be short or empty while `next` is set. A job that changes state between two pages may appear
+    twice or be missed.
     """
-    if status is not None and state is not None:
-        raise InvalidArgument("specify status or state, not both")
-    scope_filter, state_name = scope_of(session, scope), status or state
-    page = session.list(
-        scope_filter,
-        state=None if state_name is None else parse.STATES[state_name],
-        kinds=kind or None,
-        limit=limit,
-        after=None if after is None else _key_of(after),
-        archived=archived,
-        group=group,
-        ready=ready,
-    )
-    items = [describe.as_json(job, job.scope) for job in page]
-    return JSONResponse({"items": items, "next": _cursor_of(page[-1]) if len(page) == limit else None})
-
-
-@router.post(
-    "",
-    response_model=models.Stored,
-    status_code=201,
-    responses=openapi_errors(409, 413, 429) | {200: _DUPLICATE_RESPONSE},
-)
-def enqueue(session: CurrentSession, body: models.NewWorkItem) -> JSONResponse:
-    """Enqueue a job.
-
-    Returns 201 for a new job, or 200 with the existing job that has the same idempotency key or unique key.
-    """
-    unique = None if body.unique is None else Unique(body.unique.key, body.unique.until, body.unique.on_conflict)
-    job = session.enqueue(
-        scope_of(session, body.scope) or Scope.SYSTEM,
-        body.kind,
-        _payload_of(body),
-        priority=body.priority,
-        delay_secs=body.delay_secs,
-        idempotency_key=body.idempotency_key,
-        max_attempts=body.max_attempts,
-        expires_secs=body.expires_secs,
-        headers=body.headers,
-        unique=unique,
-        depends_on=[parse.job_id_of(job_id) for job_id in body.depends_on],
-        dependency_policy=body.dependency_policy,
-        group=body.group,
-    )
-    return JSONResponse(describe.as_json(job, job.scope) | {"is_new": job.is_new}, 201 if job.is_new else 200)
+    return _page_response(query.page(session, query.kind or None, query.limit))
 
 
 @router.get("/{job_id}", response_model=models.WholeWorkItem, responses=openapi_errors(404))
@@ -134,6 +72,20 @@ def why_waiting(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """List the reasons why a job cannot be leased now."""
     reasons = session.why_waiting(session.find(parse.job_id_of(job_id)))
     return JSONResponse({"waiting": [waiting.as_json_of(reason) for reason in reasons]})
+
+
+@router.get("/{job_id}/dependents", response_model=models.WorkItems, responses=openapi_errors(404))
+def dependents(
+    session: CurrentSession,
+    job_id: JobId,
+    limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
+    after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
+) -> JSONResponse:
+    """List the jobs that have this job in their `depends_on`, ordered by id."""
+    job = session.find(parse.job_id_of(job_id))
+    return _page_response(
+        keyed_page(session.dependents(job.scope, job.job_id, limit=limit, after=key_of(after)), limit)
+    )
 
 
 @router.post("/{job_id}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
@@ -167,25 +119,7 @@ def _job_response(job: JobRecord) -> JSONResponse:
     return JSONResponse(describe.as_json(job, job.scope))
 
 
-def _payload_of(body: models.NewWorkItem) -> bytes:
-    if body.payload is not None and body.payload_base64 is not None:
-        raise InvalidArgument("specify payload or payload_base64, not both")
-    try:
-        if body.payload_base64 is None:
-            return (body.payload or "").encode()
-        return base64.b64decode(body.payload_base64, validate=True)
-    except UnicodeEncodeError:
-        raise InvalidArgument("payload contains a lone surrogate; use payload_base64 for non-UTF-8 data") from None
-    except (binascii.Error, ValueError):
-        raise InvalidArgument("payload_base64 is not valid base64") from None
-
-
-def _cursor_of(job: JobRecord) -> str:
-    return base64.urlsafe_b64encode(job.key).decode()
-
-
-def _key_of(cursor: str) -> bytes:
-    try:
-        return base64.b64decode(cursor.encode(), altchars=b"-_", validate=True)
-    except (binascii.Error, ValueError):
-        raise InvalidArgument("'after' is not a valid cursor; pass the 'next' value of the previous page") from None
+def _page_response(page: Page) -> JSONResponse:
+    items = [describe.as_json(job, job.scope) | {"cause": cause_of(job) or None} for job in page.jobs]
+    document = {"items": items, "next": page.next}
+    return JSONResponse(document if page.scanned is None else {**document, "scanned": page.scanned})

@@ -20,6 +20,7 @@ from starlette.types import Receive, Scope, Send
 from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
 from telha_queue.server.http.auth import authenticate, session_of
+from telha_queue.server.http.models import violations_text
 from telha_queue.server.mcp.tools import INSTRUCTIONS, Tool, allowed_tools
 from telha_queue.server.session import Session
 
@@ -56,7 +57,7 @@ def make_service(session_of_call: Callable[[Context], Session]) -> Server[Any]:
 
 
 class McpEndpoint:
-    """Stateless ASGI application for /mcp, with JSON responses."""
+    """Stateless ASGI application for /mcp and /mcp/full, with JSON responses."""
 
     def __init__(self) -> None:
         service = make_service(_http_session)
@@ -93,8 +94,7 @@ def _run(session: Session, name: str, arguments: dict[str, Any]) -> dict[str, An
     try:
         args = tool.input_model.model_validate(arguments)
     except ValidationError as error:
-        message = "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in error.errors()[:5])
-        raise InvalidArgument(message) from None
+        raise InvalidArgument(violations_text(error.errors())) from None
     return tool.run(session, args)
 
 

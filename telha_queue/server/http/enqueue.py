@@ -1,0 +1,168 @@
+"""Routes that enqueue one job or a list of jobs."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Iterator
+from typing import Annotated, Any
+
+from fastapi import APIRouter, Body
+from pydantic import SkipValidation, ValidationError
+from starlette.responses import JSONResponse
+
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
+from telha_queue.errors import InvalidArgument, JobError
+from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.render import describe, parse
+from telha_queue.scope import Scope
+from telha_queue.server.access import Permission
+from telha_queue.server.denial_log import DENIAL_LOG
+from telha_queue.server.http import models
+from telha_queue.server.http.auth import CurrentSession
+from telha_queue.server.http.errors import openapi_errors, status_of
+from telha_queue.server.http.filters import scope_of
+from telha_queue.server.session import Session
+from telha_queue.worker.codecs import JSON
+
+router = APIRouter(prefix="/v1", tags=["work items"])
+
+Items = Annotated[
+    list[SkipValidation[models.NewWorkItem] | Any],
+    Body(max_length=MAX_BATCH_JOBS, description="The jobs. An item that is not a valid job gets an error outcome."),
+]
+Outcome = JobRecord | JobError
+Batch = dict[int, JobSpec]
+"""Jobs of one scope, by their index in the request."""
+_DUPLICATE_RESPONSE: dict[str, Any] = {"model": models.Stored, "description": "A job with the same key already exists."}
+
+
+@router.post(
+    "/work-items",
+    response_model=models.Stored,
+    status_code=201,
+    responses=openapi_errors(404, 409, 413, 429) | {200: _DUPLICATE_RESPONSE},
+)
+def enqueue(session: CurrentSession, body: models.NewWorkItem) -> JSONResponse:
+    """Enqueue a job.
+
+    Returns 201 for a new job, or 200 with the existing job that has the same idempotency key or unique key.
+    """
+    job = session.enqueue(_target_scope(session, body), **_spec_of(body)._asdict())
+    return JSONResponse(_stored_json(job), _success_status(job))
+
+
+@router.post("/bulk/enqueue", response_model=models.EnqueueOutcomes, responses=openapi_errors(413))
+def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
+    """Enqueue up to 1,000 jobs, and return one outcome for each, in order.
+
+    A rejected item does not affect the others, and the status is 200 nevertheless: check `failed`.
+    """
+    session.principal.require(Permission.ENQUEUE)
+    outcomes: dict[int, Outcome] = {}
+    by_scope: dict[Scope, Batch] = {}
+    for index, item in enumerate(items):
+        try:
+            body = _validated(item)
+            scope, spec = _target_scope(session, body), _spec_of(body)
+        except JobError as error:
+            outcomes[index] = error
+        else:
+            by_scope.setdefault(scope, {})[index] = spec
+    for scope, specs in by_scope.items():
+        for batch in _split_by_size(specs):
+            outcomes.update(zip(batch, _enqueue_batch(session, scope, batch), strict=True))
+    entries = [_outcome_json(index, outcomes[index]) for index in range(len(items))]
+    statuses = [entry["status"] for entry in entries]
+    created, existing = statuses.count(201), statuses.count(200)
+    return JSONResponse(
+        {"created": created, "existing": existing, "failed": len(entries) - created - existing, "outcomes": entries}
+    )
+
+
+def _validated(item: object) -> models.NewWorkItem:
+    if not isinstance(item, dict):
+        raise InvalidArgument('a job must be a JSON object, such as {"kind": "mail"}')
+    try:
+        return models.NewWorkItem.model_validate(item)
+    except ValidationError as error:
+        raise InvalidArgument(models.violations_text(error.errors())) from None
+
+
+def _target_scope(session: Session, body: models.NewWorkItem) -> Scope:
+    return scope_of(session, body.scope) or Scope.SYSTEM
+
+
+def _spec_of(body: models.NewWorkItem) -> JobSpec:
+    return JobSpec(
+        body.kind,
+        _payload_of(body),
+        priority=body.priority,
+        delay_secs=body.delay_secs,
+        idempotency_key=body.idempotency_key,
+        max_attempts=body.max_attempts,
+        expires_secs=body.expires_secs,
+        headers=body.headers,
+        unique=None if body.unique is None else Unique(body.unique.key, body.unique.until, body.unique.on_conflict),
+        depends_on=[parse.job_id_of(job_id) for job_id in body.depends_on],
+        dependency_policy=body.dependency_policy,
+        group=body.group,
+    )
+
+
+def _payload_of(body: models.NewWorkItem) -> bytes:
+    given = [name for name in ("payload", "payload_json", "payload_base64") if getattr(body, name) is not None]
+    if len(given) > 1:
+        raise InvalidArgument(f"specify {given[0]} or {given[1]}, not both")
+    try:
+        if body.payload_base64 is not None:
+            return base64.b64decode(body.payload_base64, validate=True)
+        if isinstance(body.payload, str):
+            return body.payload.encode()
+    except UnicodeEncodeError:
+        raise InvalidArgument("payload contains a lone surrogate; use payload_base64 for non-UTF-8 data") from None
+    except ValueError:
+        raise InvalidArgument("payload_base64 is not valid base64") from None
+    if body.payload is not None:
+        return JSON.encode_result(body.payload)
+    return JSON.encode_result(body.payload_json) if "payload_json" in body.model_fields_set else b""
+
+
+def _split_by_size(specs: Batch) -> Iterator[Batch]:
+    """Yield batches that fit in one write. A server can be configured to accept larger requests."""
+    batch: Batch = {}
+    size_bytes = 0
+    for index, spec in specs.items():
+        if batch and size_bytes + len(spec.payload) > MAX_BATCH_BYTES:
+            yield batch
+            batch, size_bytes = {}, 0
+        batch[index] = spec
+        size_bytes += len(spec.payload)
+    yield batch
+
+
+def _enqueue_batch(session: Session, scope: Scope, batch: Batch) -> list[Outcome]:
+    """Return an outcome for each job, even if the write fails: other batches may be stored already."""
+    try:
+        outcomes: list[Outcome] = [*session.enqueue_many(scope, [*batch.values()])]
+    except JobError as error:
+        DENIAL_LOG.record(error)
+        return [error] * len(batch)
+    for position, outcome in enumerate(outcomes):
+        if isinstance(outcome, InvalidArgument):  # Its position in this batch would be mistaken for its index.
+            outcome.args = (str(outcome).removeprefix(f"job {position}: "),)
+    return outcomes
+
+
+def _outcome_json(index: int, outcome: Outcome) -> dict[str, Any]:
+    if isinstance(outcome, JobRecord):
+        return {"index": index, "status": _success_status(outcome), "job": _stored_json(outcome), "error": None}
+    error = {"error": type(outcome).__name__, "message": str(outcome), "outcome": getattr(outcome, "outcome", "none")}
+    return {"index": index, "status": status_of(outcome), "job": None, "error": error}
+
+
+def _success_status(job: JobRecord) -> int:
+    return 201 if job.is_new else 200
+
+
+def _stored_json(job: JobRecord) -> dict[str, Any]:
+    return describe.as_json(job, job.scope) | {"is_new": job.is_new}

@@ -1,0 +1,154 @@
+"""The job filters that HTTP lists, bulk actions and MCP tools have in common."""
+
+from __future__ import annotations
+
+import base64
+import re
+from contextlib import suppress
+from typing import Annotated, NamedTuple
+
+from pydantic import BaseModel, Field
+
+from telha_queue.config import MAX_KIND_BYTES
+from telha_queue.errors import InvalidArgument
+from telha_queue.job import KEY_BYTES, JobRecords, JobState, KindArgument
+from telha_queue.render import parse
+from telha_queue.scope import Scope
+from telha_queue.search import JobFilter
+from telha_queue.server.http.models import AnyStatus
+from telha_queue.server.session import Session
+
+KindPrefix = Annotated[str, Field(min_length=1, max_length=MAX_KIND_BYTES)]
+Text = Annotated[str, Field(min_length=1)]
+_TIME = "A duration before now (`5m`, `1h`, `7d`), ISO 8601, or microseconds since the Unix epoch."
+_SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key")
+
+
+class Page(NamedTuple):
+    """One page of a list or a search."""
+
+    jobs: JobRecords
+    next: str | None
+    scanned: int | None = None
+    """The number of jobs that a search examined; None for a plain list."""
+
+
+class Filter(BaseModel):
+    """The fields of a `JobFilter` as a request spells them. Subclasses add `kind`, whose type differs."""
+
+    status: AnyStatus | None = Field(None, description="failed, runnable, running or done, or a job state.")
+    scope: str | None = Field(
+        None, description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible."
+    )
+    group: str | None = Field(None, description="The group that the jobs were enqueued with.")
+    archived: bool = Field(False, description="Only archived jobs.")
+    since: int | str | None = Field(None, description=f"Ended, or if unfinished enqueued, at or after this. {_TIME}")
+    until: int | str | None = Field(None, description=f"Ended, or if unfinished enqueued, before this. {_TIME}")
+    id_prefix: str | None = Field(None, description="At least the first 8 digits of the id. Covers archived jobs.")
+    error: Text | None = Field(None, description="A case-sensitive substring of the last error or the dead reason.")
+    cause: Text | None = Field(None, description="The whole `cause` of a listed job, to find others that failed alike.")
+    worker: Text | None = Field(None, description="A substring of the id of a worker that has leased the job.")
+    header: Text | None = Field(None, description="`NAME`, or `NAME=VALUE` to require exactly this value.")
+    idempotency_key: Text | None = Field(
+        None, description="The last job enqueued with this key in each scope. Covers archived jobs."
+    )
+
+    def job_state(self) -> JobState | None:
+        """Return the selected state, or None for all."""
+        return None if self.status is None else parse.STATES[self.status]
+
+    def job_filter(self, session: Session, kinds: KindArgument, now_us: int) -> JobFilter:
+        """Resolve the default scope and relative times. Raises InvalidArgument."""
+        return JobFilter(
+            scope_of(session, self.scope),
+            self.job_state(),
+            kinds,
+            error=self.error,
+            archived=self.archived,
+            group=self.group,
+            since=_time_of("since", self.since, now_us),
+            until=_time_of("until", self.until, now_us),
+            worker=self.worker,
+            header=self.header,
+            cause=self.cause,
+            id_prefix=self.id_prefix,
+            idempotency_key=self.idempotency_key,
+        )
+
+
+class StateAlias(Filter):
+    """A filter that also accepts `state` for `status`."""
+
+    state: AnyStatus | None = Field(None, description="Alias of `status`; pass only one.")
+
+    def job_state(self) -> JobState | None:
+        if self.status is not None and self.state is not None:
+            raise InvalidArgument("specify status or state, not both")
+        return super().job_state() if self.state is None else parse.STATES[self.state]
+
+
+class Listing(Filter):
+    """A filter with an order and a position."""
+
+    ready: bool = Field(False, description="Only jobs that could be leased now; `runnable` also includes blocked ones.")
+    newest: bool = Field(
+        False, description=f"Latest first, by end time or else enqueue time. Implied by {', '.join(_SEARCH_FIELDS)}."
+    )
+    after: str | None = Field(None, description="The `next` cursor of the previous page, with the same filters.")
+
+    def page(self, session: Session, kinds: KindArgument, limit: int) -> Page:
+        """Search if `newest` or a field that only a search evaluates is set. Otherwise list in key order."""
+        which = self.job_filter(session, kinds, session.now_us())
+        searched = [name for name in _SEARCH_FIELDS if getattr(self, name) is not None]
+        if self.newest or searched:
+            if self.ready:
+                raise InvalidArgument(f"ready cannot be combined with {' or '.join(searched) or 'newest'}")
+            return Page(*session.search(which, limit=limit, after=self.after))
+        jobs = session.list(
+            which.scope,
+            state=which.state,
+            kinds=kinds,
+            limit=limit,
+            after=key_of(self.after),
+            archived=self.archived,
+            group=self.group,
+            ready=self.ready,
+        )
+        return keyed_page(jobs, limit)
+
+
+def scope_of(session: Session, text: str | None) -> Scope | None:
+    """Parse a request's scope, or use the caller's default. None means all scopes."""
+    return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
+
+
+def keyed_page(jobs: JobRecords, limit: int) -> Page:
+    """Return a page whose cursor is the key of its last job."""
+    return Page(jobs, base64.urlsafe_b64encode(jobs[-1].key).decode() if len(jobs) == limit else None)
+
+
+def key_of(cursor: str | None) -> bytes | None:
+    """Decode the cursor of a `keyed_page`. Raises InvalidArgument."""
+    if cursor is None:
+        return None
+    with suppress(ValueError):
+        key = base64.b64decode(cursor.encode(), altchars=b"-_", validate=True)
+        if len(key) == KEY_BYTES:
+            return key
+    raise InvalidArgument("'after' is not a valid cursor; pass the 'next' value of the previous page")
+
+
+def _time_of(name: str, value: int | str | None, now_us: int) -> int | None:
+    if value is None:
+        return None
+    if isinstance(value, str) and not re.fullmatch(r"[0-9]{1,19}", value.strip()):
+        try:
+            return parse.time_of(value, now_us)
+        except InvalidArgument as error:
+            raise InvalidArgument(f"{name}: {error}") from None
+    at_us = int(value)
+    if 0 < at_us < now_us // 100:  # Seconds or milliseconds would mean 1970, and silently match every job or none.
+        raise InvalidArgument(
+            f"{name}: {at_us} is too small for microseconds since the Unix epoch; use a unit, such as 5m, or ISO 8601"
+        )
+    return at_us
