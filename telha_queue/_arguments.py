@@ -31,7 +31,7 @@ from telha_queue.config import (
     TRACE_HEADERS,
     QueueConfig,
 )
-from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, LimitSpec, NewJob
+from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, LimitSpec, NewJob, kind_patterns
 from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     BATCH_REFERENCE_PREFIX,
@@ -55,7 +55,7 @@ from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES,
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_ATTEMPTS as MAX_ATTEMPTS
 from telha_queue.model.transitions import MAX_GENERATION
-from telha_queue.reports import MAX_ACTOR_BYTES
+from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
 from telha_queue.scope import Scope, exact_text, uuid_as_bytes
 
 T = TypeVar("T")
@@ -402,6 +402,52 @@ def _rate(rate: tuple[int, float]) -> tuple[int, int]:
     if window_us == 0:
         raise InvalidArgument(f"a rate's window must be at least a microsecond, not {rate[1]} seconds")
     return count, window_us
+
+
+# Workers
+
+
+def worker_info(
+    scope: Scope | None,
+    kinds: KindArgument,
+    worker_id: str,
+    started_at: int,
+    concurrency: int,
+    running: int,
+    schedules: Iterable[WorkerSchedule],
+) -> WorkerInfo:
+    """Validate the arguments of `Queue.announce_worker`, which bounds their size. The engine sets `seen_at`."""
+    if scope is not None:
+        scope_key(scope)
+    filters = kind_filter(kinds)
+    return WorkerInfo(
+        worker(worker_id),
+        scope,
+        kind_patterns(filters and tuple(sorted(set(filters)))),
+        integer("concurrency", concurrency, 1, MAX_LIMIT_JOBS),
+        integer("running", running, 0, MAX_LIMIT_JOBS),
+        integer("started_at", started_at, 0, MAX_TIME_US),
+        0,
+        worker_schedules(schedules),
+    )
+
+
+def worker_schedules(schedules: Iterable[WorkerSchedule]) -> tuple[WorkerSchedule, ...]:
+    """Validate up to 64 periodic tasks."""
+    return tuple(map(_worker_schedule, bounded_list("schedules", schedules, MAX_KINDS)))
+
+
+def _worker_schedule(value: WorkerSchedule) -> WorkerSchedule:
+    if type(value) is not WorkerSchedule:
+        raise InvalidType(f"each schedule must be a WorkerSchedule, not {type(value).__name__}")
+    scope_key(value.scope)
+    ticks = bounded_list("ticks", value.ticks, MAX_SCHEDULE_TICKS)
+    return WorkerSchedule(
+        name("kind", value.kind, MAX_KIND_BYTES),
+        value.scope,
+        name("schedule", value.schedule, MAX_SCHEDULE_BYTES),
+        tuple(integer("a tick", tick, 0, MAX_TIME_US) for tick in ticks),
+    )
 
 
 # New jobs

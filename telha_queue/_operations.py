@@ -26,13 +26,13 @@ class Permission(StrEnum):
     """A right that a principal holds in each scope it can access."""
 
     READ = "read:work_item"
-    """Read jobs, payloads, results, counts, changes, pauses, limits and weights."""
+    """Read jobs, payloads, results, counts, changes, pauses, limits, weights and workers."""
     WRITE = "write:work_item"
     """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
     ENQUEUE = "enqueue"
     """Enqueue jobs."""
     LEASE = "lease"
-    """Lease jobs and use those leases."""
+    """Lease jobs, use those leases, and announce workers."""
     ADMIN = "admin"
     """All of the above, plus queue-wide maintenance such as limits, snapshots, fsck and change feed retention."""
 
@@ -151,6 +151,13 @@ class Operations:
     limit_usage = Declaration(Queue.limit_usage, Permission.READ, Check.CUSTOM, "LimitUsage", ("name",))
     weights = Declaration(Queue.weights, Permission.READ, Check.CUSTOM, "Weights")
     why_waiting = Declaration(Queue.why_waiting, Permission.READ, Check.CUSTOM, "WhyWaiting")
+
+    # The list of workers.
+    announce_worker = Declaration(Queue.announce_worker, Permission.LEASE, Check.CUSTOM, "AnnounceWorker")
+    withdraw_worker = Declaration(
+        Queue.withdraw_worker, Permission.LEASE, Check.CUSTOM, "WithdrawWorker", ("worker_id", "started_at")
+    )
+    workers = Declaration(Queue.workers, Permission.READ, Check.CUSTOM, "Workers", ("scope",))
 
     # Maintenance.
     keep_changes = Declaration(Queue.keep_changes, Permission.ADMIN, Check.ALL_SCOPES, "KeepChanges")

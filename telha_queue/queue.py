@@ -20,7 +20,7 @@ from uuid import UUID
 
 from telha_queue import _arguments as check
 from telha_queue._arguments import Failures
-from telha_queue._clock import Clock, ForkedClock, GuardedClock
+from telha_queue._clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._facade import QueueBase, new_jobs, scope_key, token, tokens, worker
 from telha_queue._process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
 from telha_queue._waiting import (
@@ -35,7 +35,7 @@ from telha_queue._waiting import (
 from telha_queue.bulk import Bulk, BulkReport, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
-from telha_queue.engines.interface import Engine, LeaseToken, LimitSpec, NewJob, TransactionResult
+from telha_queue.engines.interface import Engine, LeaseToken, LimitSpec, NewJob, TransactionResult, kind_patterns
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -43,12 +43,12 @@ from telha_queue.errors import (
     StorageError,
     StoreClosed,
     StoreLocked,
+    TooBusy,
     UnsupportedByEngine,
 )
 from telha_queue.job import (
     ID_BYTES,
     LAST_ID,
-    Exact,
     JobRecord,
     JobRecords,
     JobSpec,
@@ -63,7 +63,18 @@ from telha_queue.job import (
 from telha_queue.keeper import LeaseKeeper, create_backend
 from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitUsage, WaitReason
 from telha_queue.reaper import Reaper
-from telha_queue.reports import MAX_ACTOR_BYTES, MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
+from telha_queue.reports import (
+    MAX_ACTOR_BYTES,
+    MAX_PAUSES,
+    MAX_WORKERS,
+    MAX_WORKERS_PER_SCOPE,
+    Changes,
+    FsckReport,
+    Pause,
+    SnapshotReport,
+    WorkerInfo,
+    WorkerSchedule,
+)
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage, Selection, read_cursor
 from telha_queue.transaction import Transaction, WriteSet
@@ -885,6 +896,44 @@ class Queue(QueueBase):
         self._now_us()  # raises StoreForked in a forked child
         return {self._engine.scope_of(key): weight for key, weight in self._engine.weights()}
 
+    # Workers
+
+    def workers(self, scope: Scope | None = None) -> builtins.list[WorkerInfo]:
+        """Return the live workers, busy or idle, sorted by id. With a scope, return those that can lease from it.
+
+        A worker is listed until it withdraws, or for 30 seconds after its last announcement. A program that leases jobs
+        without `Worker` is listed only if it calls `announce_worker`. Reads no job. Raises UnsupportedByEngine if the
+        server or the owner of a shared queue is an older release.
+        """
+        workers = self._engine.workers(None if scope is None else scope_key(scope), self._now_us())
+        return sorted(workers, key=lambda each: (each.worker_id, each.started_at))
+
+    def announce_worker(
+        self,
+        scope: Scope | None,
+        kinds: KindArgument = None,
+        *,
+        worker_id: str,
+        started_at: int,
+        concurrency: int = 1,
+        running: int = 0,
+        schedules: Iterable[WorkerSchedule] = (),
+    ) -> None:
+        """Add a worker to `workers` for 30 seconds, or refresh its entry. `Worker` calls this every five seconds.
+
+        `scope` and `kinds` are those that it leases with. `started_at` is a timestamp that must be the same in every
+        call; it distinguishes workers that share an id. Announcing has no effect on leasing. Raises TooBusy if 10,000
+        other workers are listed, or 2,000 with this scope.
+        """
+        info = check.worker_info(scope, kinds, worker_id, started_at, concurrency, running, schedules)
+        if not self._engine.announce_worker(info, self._now_us()):
+            raise TooBusy(f"a queue lists at most {MAX_WORKERS} workers, and {MAX_WORKERS_PER_SCOPE} per scope")
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        """Remove a worker from `workers` at once. Does nothing if it is not listed. Its leases are unaffected."""
+        self._now_us()  # raises StoreForked in a forked child
+        self._engine.withdraw_worker(worker(worker_id), check.integer("started_at", started_at, 0, MAX_TIME_US))
+
     # Reaping and retention
 
     def start_reaper(self) -> Reaper:
@@ -1052,7 +1101,7 @@ class Queue(QueueBase):
 
     def _limit_of(self, spec: LimitSpec) -> Limit:
         scope = None if spec.scope is None else self._engine.scope_of(spec.scope)
-        kinds = None if spec.kinds is None else tuple(Exact(text) if exact else text for text, exact in spec.kinds)
+        kinds = kind_patterns(spec.kinds)
         rate = (spec.rate_count, spec.rate_us / 1_000_000) if spec.rate_count and spec.rate_us else None
         return Limit(spec.name, scope, kinds, spec.by, spec.running, rate, spec.ordered, spec.waiting)
 

@@ -1,4 +1,4 @@
-"""Result types of fsck, snapshot, restore, the change feed and the pause list."""
+"""Result types of fsck, snapshot, restore, the change feed, and the lists of pauses and workers."""
 
 from __future__ import annotations
 
@@ -7,12 +7,22 @@ from pathlib import Path
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue.job import JobState
+from telha_queue.job import Exact, JobState
 from telha_queue.scope import Scope
 
 MAX_PAUSES = 4096
 """Per queue. Must match ext/cache/pauses.hpp."""
 MAX_ACTOR_BYTES = 128
+WORKER_HEARTBEAT_SECS = 5
+"""How often a `Worker` announces itself."""
+WORKER_EXPIRY_SECS = 30
+"""How long a worker stays listed after its last announcement."""
+MAX_WORKERS = 10_000
+"""Listed workers per queue."""
+MAX_WORKERS_PER_SCOPE = 2_000
+"""Keeps one tenant from filling the list. The workers that lease from every scope count as one more scope."""
+MAX_SCHEDULE_BYTES = 255
+MAX_SCHEDULE_TICKS = 4
 
 
 class FindingKind(StrEnum):
@@ -178,3 +188,40 @@ class Pause(NamedTuple):
     """When the pause began, in microseconds since the Unix epoch, or 0 if the stored time is corrupt."""
     actor: str = ""
     """Who requested the pause, if specified."""
+
+
+class WorkerSchedule(NamedTuple):
+    """A periodic task, as its worker announces it."""
+
+    kind: str
+    scope: Scope
+    """The scope of its jobs."""
+    schedule: str
+    """The cron expression and its time zone, or the interval."""
+    ticks: tuple[int, ...] = ()
+    """Timestamps of up to four recent and upcoming runs, by which monitors look up their jobs."""
+
+
+class WorkerInfo(NamedTuple):
+    """A live worker, as of its last announcement. `worker_id` and `started_at` together identify it."""
+
+    worker_id: str
+    scope: Scope | None
+    """The scope that it leases from, or None for all scopes."""
+    kinds: tuple[str, ...] | None
+    """Sorted `Exact` kinds and prefixes, or None for all kinds."""
+    concurrency: int
+    """The number of jobs that it can run at once."""
+    running: int | None
+    """The number of running jobs, or None if that could include jobs that the caller's token cannot access."""
+    started_at: int
+    """In microseconds since the Unix epoch."""
+    seen_at: int
+    """The time of the announcement."""
+    schedules: tuple[WorkerSchedule, ...] = ()
+
+    def serves(self, kind: str) -> bool:
+        """Return whether the worker leases jobs of this kind, regardless of scope."""
+        return self.kinds is None or any(
+            kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in self.kinds
+        )

@@ -38,14 +38,15 @@ from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFou
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
-from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
+from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
-from telha_queue.wire.features import LIMITS_FEATURE, SEARCH_FEATURE
+from telha_queue.wire.features import LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of
 from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
+from telha_queue.wire.workers import worker_message, worker_of
 
 _PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
@@ -58,6 +59,7 @@ _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
 Limits = list[LimitSpec]
+Workers = list[WorkerInfo]
 Rows = list[tuple[bytes, bytes]]
 
 
@@ -412,6 +414,23 @@ class ServerEngine:
     def weights(self) -> Weights:
         reply = self._read_limits("Weights", messages.Nothing())
         return [(self._key_of(row.scope), row.weight) for row in reply.weights]
+
+    # Workers.
+
+    def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
+        self._call_workers("AnnounceWorker", worker_message(worker))
+        return True  # the server raises if there are too many
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        self._call_workers("WithdrawWorker", messages.WithdrawWorkerRequest(worker_id=worker_id, started_at=started_at))
+
+    def workers(self, scope: bytes | None, now_us: int) -> Workers:
+        reply = self._call_workers("Workers", messages.WorkersRequest(scope=_scope_message(scope)))
+        return [*map(worker_of, reply.workers)]
+
+    def _call_workers(self, name: str, request: Any) -> Any:
+        self._require("the list of workers", WORKERS_FEATURE)
+        return self.transport.call(name, request)
 
     # Application data.
 

@@ -19,11 +19,11 @@ from typing import NamedTuple, Protocol
 from telha_queue._facade import LeaseToken as LeaseToken
 from telha_queue._facade import NewJob as NewJob
 from telha_queue._keeper import Renewer
-from telha_queue.job import Cause, JobRecord, JobState, ReapReport, Recovered
+from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
 from telha_queue.model.transitions import Command
-from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport
+from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope
 
 Kinds = tuple[tuple[str, bool], ...] | None
@@ -36,6 +36,16 @@ LimitBlocks = list[tuple[str, str, int | None, bytes | None]]
 """(limit name, "running", "rate" or "ordered", when a rate allows the next start, id of the job that must go first)."""
 KeyUsages = list[tuple[bytes | None, str | None, int, int]]
 """(scope, group or kind, leased jobs, starts in the rate window). Parts that are not in the limit's key are None."""
+
+
+def kind_pairs(patterns: Sequence[str] | None) -> Kinds:
+    """Convert prefixes and `Exact` kinds, which are already valid, to a kind filter."""
+    return None if patterns is None else tuple((str(pattern), isinstance(pattern, Exact)) for pattern in patterns)
+
+
+def kind_patterns(kinds: Kinds) -> tuple[str, ...] | None:
+    """Reverse `kind_pairs`."""
+    return None if kinds is None else tuple(Exact(text) if is_exact else text for text, is_exact in kinds)
 
 
 class Capabilities(NamedTuple):
@@ -403,6 +413,20 @@ class Engine(Protocol):
 
     def weights(self) -> Weights:
         """Return the weights other than 1, in key order."""
+
+    # Workers. The list is not durable, and a snapshot or copy omits it.
+
+    def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
+        """List a worker with `now_us` as its `seen_at`, replacing the entry with the same id and start time.
+
+        Returns False if a new entry would exceed `MAX_WORKERS` or `MAX_WORKERS_PER_SCOPE`. Expired ones do not count.
+        """
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        """Remove a worker from the list, if it is there."""
+
+    def workers(self, scope: bytes | None, now_us: int) -> builtins.list[WorkerInfo]:
+        """Return the workers that can lease from a scope and were seen within `WORKER_EXPIRY_SECS`, in any order."""
 
     # Reaping and retention
 

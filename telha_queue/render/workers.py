@@ -1,12 +1,53 @@
-"""Summarize active workers from their leased jobs. Lane data is available only from the workers themselves."""
+"""Summarize workers from their announcements and leased jobs, and find the kinds that no worker serves."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import NamedTuple
+from typing import Any, NamedTuple, Protocol
 
-from telha_queue.job import JobRecord
+from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.render import scopes
+from telha_queue.reports import WORKER_HEARTBEAT_SECS, WorkerInfo
+from telha_queue.scope import Scope
+
+UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
+"""How long a ready job must wait, with no job of its kind completing, before the kind counts as unserved."""
+_SAMPLED_JOBS = 200
+
+
+class Observable(Protocol):
+    """The methods common to a queue and a server session from which workers and schedules are described."""
+
+    def now_us(self) -> int: ...
+    def workers(self, scope: Scope | None, /) -> list[WorkerInfo]: ...
+    def scopes(self) -> list[Scope]: ...
+    def counts_by_kind(self, scope: Scope | None, /) -> dict[str, dict[JobState, int]]: ...
+    def oldest_ready(self, scope: Scope | None, kinds: str, /) -> int | None: ...
+    def get_by_idempotency_key(self, scope: Scope, key: str, /) -> JobRecord | None: ...
+    def list(
+        self,
+        scope: Scope | None,
+        /,
+        *,
+        state: JobState,
+        limit: int,
+        kinds: str | None = None,
+        newest: bool = False,
+        since: int | None = None,
+    ) -> list[JobRecord]: ...
+
+
+class UnservedKind(NamedTuple):
+    """A kind that has waiting jobs and no worker."""
+
+    kind: str
+    scope: Scope | None
+    """The scope that lacks a worker, or None if the whole queue was examined and no scope has one."""
+    pending: int
+    """The kind's pending jobs in that scope, including any that are not ready yet."""
+    wait_us: int
+    """The longest wait of a ready job."""
 
 
 class LeaseHolder(NamedTuple):
@@ -42,3 +83,90 @@ def holders_of(leased: Iterable[JobRecord]) -> list[LeaseHolder]:
 def leased_at(job: JobRecord) -> int:
     """Return the start of the job's latest lease, in microseconds since the epoch."""
     return next((event.at for event in reversed(job.events) if event.transition == "leased"), job.created_at)
+
+
+def unserved_kinds(queue: Observable, scope: Scope | None = None) -> list[UnservedKind]:
+    """Return the kinds in a scope, or in all scopes, that have waiting jobs and no worker, longest wait first.
+
+    `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
+    ready job has waited for `UNSERVED_AFTER_SECS` (ten seconds). Paused, delayed and blocked jobs are not ready. An
+    unexpired lease or a completion in that period shows that the kind has a worker, even if none is listed.
+
+    The cost depends on the numbers of workers, kinds and scopes, not on the number of pending or finished jobs. Raises
+    UnsupportedByEngine if the server or the queue's owner is an older release.
+    """
+    now_us = queue.now_us()
+    by_scope: dict[Scope | None, list[WorkerInfo]] = {}
+    for worker in queue.workers(scope):
+        by_scope.setdefault(None if scope is not None else worker.scope, []).append(worker)
+    unrestricted = by_scope.pop(None, [])
+    unserved, partly_served = [], []
+    for kind, counts in queue.counts_by_kind(scope).items():
+        if not kind or not counts[JobState.PENDING] or _is_served(kind, unrestricted):
+            continue
+        if any(_is_served(kind, workers) for workers in by_scope.values()):
+            partly_served.append(kind)
+        else:
+            unserved.append((kind, scope, counts))
+    for each in queue.scopes() if partly_served else ():
+        if kinds := [kind for kind in partly_served if not _is_served(kind, by_scope.get(each, ()))]:
+            by_kind = queue.counts_by_kind(each)
+            unserved += [(kind, each, by_kind[kind]) for kind in kinds if kind in by_kind]
+    waiting = [found for entry in unserved if (found := _waiting(queue, *entry, now_us))]
+    if waiting:
+        since_us = max(now_us - UNSERVED_AFTER_SECS * 1_000_000, 0)
+        completed = queue.list(scope, state=JobState.COMPLETED, since=since_us, limit=_SAMPLED_JOBS)
+        active = {(job.kind, each) for job in completed for each in (None, job.scope)}
+        waiting = [entry for entry in waiting if (entry.kind, entry.scope) not in active]
+    return sorted(waiting, key=lambda entry: -entry.wait_us)
+
+
+def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:
+    return any(worker.serves(kind) for worker in workers)
+
+
+def _waiting(
+    queue: Observable, kind: str, scope: Scope | None, counts: dict[JobState, int], now_us: int
+) -> UnservedKind | None:
+    """Describe a kind that has no listed worker, unless no job has waited long enough or one is running."""
+    ready_at_us = queue.oldest_ready(scope, Exact(kind)) if counts[JobState.PENDING] else None
+    if ready_at_us is None or now_us - ready_at_us < UNSERVED_AFTER_SECS * 1_000_000:
+        return None
+    if counts[JobState.LEASED]:  # the leases of a dead worker remain until a reaper runs
+        leased = queue.list(scope, state=JobState.LEASED, kinds=Exact(kind), limit=_SAMPLED_JOBS)
+        if not leased or any((job.lease_deadline or 0) > now_us for job in leased):
+            return None
+    return UnservedKind(kind, scope, counts[JobState.PENDING], now_us - ready_at_us)
+
+
+def scope_label(scope: Scope | None) -> str:
+    """Name the scope of a worker or of an unserved kind."""
+    return "all" if scope is None else scopes.label(scope)
+
+
+def kinds_label(worker: WorkerInfo) -> str:
+    """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix."""
+    return ", ".join(kind if isinstance(kind, Exact) else f"{kind}*" for kind in worker.kinds or ("",))
+
+
+def load_label(worker: WorkerInfo) -> str:
+    """Describe how busy a worker is, such as "2 of 16"."""
+    return f"{'?' if worker.running is None else worker.running} of {worker.concurrency}"
+
+
+def worker_json(worker: WorkerInfo) -> dict[str, Any]:
+    """Return a worker as a JSON object. A null scope or kinds matches all."""
+    return {
+        "worker_id": worker.worker_id,
+        **scopes.as_json(worker.scope),
+        "kinds": worker.kinds and [{"kind": str(kind), "exact": isinstance(kind, Exact)} for kind in worker.kinds],
+        "concurrency": worker.concurrency,
+        "running": worker.running,
+        "started_at": worker.started_at,
+        "seen_at": worker.seen_at,
+    }
+
+
+def unserved_json(entry: UnservedKind) -> dict[str, Any]:
+    """Return an unserved kind as a JSON object."""
+    return entry._asdict() | scopes.as_json(entry.scope)

@@ -12,17 +12,17 @@ from typing import Any, Concatenate, ParamSpec
 from uuid import UUID
 
 from telha_queue import Outcomes
-from telha_queue._arguments import integer
+from telha_queue._arguments import integer, worker, worker_schedules
 from telha_queue._facade import LeaseToken
 from telha_queue._operations import OPERATIONS, Check, Operations
 from telha_queue._wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
 from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
-from telha_queue.job import Failure, JobRecord, KindArgument, Lease
+from telha_queue.job import Exact, Failure, JobRecord, KindArgument, Lease
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
-from telha_queue.reports import Changes, Pause, SnapshotReport
+from telha_queue.reports import Changes, Pause, SnapshotReport, WorkerInfo, WorkerSchedule
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.search import JobFilter, SearchPage
 from telha_queue.server.access import OWNER, Permission, Principal
@@ -41,6 +41,7 @@ Pauses = list[Pause]
 Limits = list[Limit]
 Usages = list[LimitUsage]
 Reasons = list[WaitReason]
+Workers = list[WorkerInfo]
 Rows = list[tuple[bytes, bytes]]
 
 _TICKET_TIME_SHIFT = 64
@@ -270,6 +271,56 @@ class Session(Operations):
             reason._replace(jobs=tuple(filter(self._is_visible, reason.jobs))) if reason.limit else reason
             for reason in self._target.why_waiting(job)
         ]
+
+    def announce_worker(
+        self,
+        scope: Scope | None,
+        kinds: KindArgument = None,
+        *,
+        worker_id: str,
+        started_at: int,
+        concurrency: int = 1,
+        running: int = 0,
+        schedules: Iterable[WorkerSchedule] = (),
+    ) -> None:
+        """Announce one of the caller's workers. Its scope, and those of its periodic tasks, must be accessible."""
+        self.principal.require_scope(scope)
+        schedules = worker_schedules(schedules)
+        for schedule in schedules:
+            self.principal.require_scope(schedule.scope)
+        self._target.announce_worker(
+            scope,
+            kinds,
+            worker_id=self.principal.worker_id(worker(worker_id)),
+            started_at=started_at,
+            concurrency=concurrency,
+            running=running,
+            schedules=schedules,
+        )
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        """Withdraw one of the caller's workers."""
+        self._target.withdraw_worker(self.principal.worker_id(worker(worker_id)), started_at)
+
+    def workers(self, scope: Scope | None = None) -> Workers:
+        """Return the workers that can lease from a scope. None requires all scopes.
+
+        A worker of all scopes also describes other tenants. A restricted caller therefore sees only those of its kinds
+        that have jobs in `scope`, and no running count. If no kind remains, the worker is omitted.
+        """
+        self.principal.require_scope(scope)
+        workers = self._target.workers(scope)
+        if self.principal.scopes is None:
+            return workers
+        own_kinds = [Exact(kind) for kind in self._target.counts_by_kind(scope) if kind]
+        visible = []
+        for each in workers:
+            schedules = tuple(schedule for schedule in each.schedules if schedule.scope == scope)
+            if each.scope is not None:
+                visible.append(each._replace(schedules=schedules))
+            elif kinds := tuple(filter(each.serves, own_kinds)):
+                visible.append(each._replace(kinds=kinds, running=None, schedules=schedules))
+        return visible
 
     def scopes(self) -> Scopes:
         """Return the accessible scopes that have jobs."""

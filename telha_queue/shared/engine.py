@@ -12,11 +12,11 @@ from telha_queue._clock import GuardedClock
 from telha_queue._keeper import Renewer
 from telha_queue._pool import forwarder
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities, JobRecords, Kinds
+from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, kind_pairs
 from telha_queue.engines.rocks.paths import validate_path
 from telha_queue.errors import JobError, path_error
 from telha_queue.job import JobState
-from telha_queue.reports import SnapshotReport
+from telha_queue.reports import SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.pool import ConnectionPool
@@ -89,6 +89,13 @@ class SharedEngine:
         args = scope, state, kinds, limit, after, archived, group, ready_at_us
         jobs: JobRecords = self._pool.call("list", args, source=self)
         return jobs
+
+    def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
+        """Send plain tuples. An older owner rejects an unknown method, but disconnects on an unknown type."""
+        counts, schedules = (worker.concurrency, worker.running), [*map(tuple, worker.schedules)]
+        fields = worker.scope, kind_pairs(worker.kinds), worker.worker_id, worker.started_at, *counts, schedules
+        is_listed: bool = self._pool.call("announce_worker", (fields, now_us))
+        return is_listed
 
     def ready_ticket(self, scope: bytes | None) -> int:
         return self._pool.ticket("ready_ticket", scope)

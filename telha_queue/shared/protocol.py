@@ -54,12 +54,13 @@ _INLINE_WRITES = {
 _INLINE_READS = {
     *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
     *("next_due_us", "wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows"),
+    *("announce_worker", "withdraw_worker"),  # they change only the owner's memory
 }
 _REPEATABLE = {
     *_INLINE_READS,
     *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
     *("wait_ready", "wait_finished", "archived_estimate", "list_newest", "list_by_id_prefix", "list_by_key"),
-    *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights"),
+    *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights", "workers"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }
 PROPERTIES = ("failure", "recovered", "corrupt_rows")

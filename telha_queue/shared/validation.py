@@ -24,7 +24,16 @@ from telha_queue.config import (
     MAX_UNIQUE_KEY_BYTES,
 )
 from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, Kinds, LimitSpec, NewJob
+from telha_queue.engines.interface import (
+    DataWrite,
+    FailureInfo,
+    JobGroup,
+    JobUpdate,
+    Kinds,
+    LimitSpec,
+    NewJob,
+    kind_patterns,
+)
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     CONFLICTS,
@@ -45,7 +54,7 @@ from telha_queue.limits import MAX_WEIGHT
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION, Command, Operation
 from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LEASE_BYTES, MAX_LIST, MIN_KEPT_CHANGES, Queue
-from telha_queue.reports import MAX_ACTOR_BYTES
+from telha_queue.reports import MAX_ACTOR_BYTES, WorkerInfo, WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.shared.protocol import METHODS
 
@@ -146,6 +155,8 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         **dict.fromkeys(("remove_limit.name", "limit_usage.name"), check.limit_name),
         "max_keys": _integer("max_keys", 1, MAX_LIST),
         "weight": _integer("weight", 1, MAX_WEIGHT),
+        "worker": _worker_info,
+        "started_at": _time,
     }
 
 
@@ -193,10 +204,18 @@ def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
 
 def _limit(spec: LimitSpec) -> LimitSpec:
     name, scope, kinds, by, running, rate_count, rate_us, ordered, waiting = spec
-    filters = check_optional(_kinds, kinds)
-    patterns = None if filters is None else [Exact(text) if is_exact else text for text, is_exact in filters]
     rate = None if rate_count is None else (rate_count, _duration(rate_us) / 1_000_000)
-    return check.limit_spec(name, check_optional(Scope, scope), patterns, by, running, rate, ordered, waiting)
+    return check.limit_spec(name, check_optional(Scope, scope), _patterns(kinds), by, running, rate, ordered, waiting)
+
+
+def _worker_info(fields: tuple[Any, ...]) -> WorkerInfo:
+    scope, kinds, worker_id, started_at, concurrency, running, schedules = fields
+    periodic_tasks = map(WorkerSchedule._make, schedules)
+    return check.worker_info(scope, _patterns(kinds), worker_id, started_at, concurrency, running, periodic_tasks)
+
+
+def _patterns(kinds: Kinds) -> tuple[str, ...] | None:
+    return kind_patterns(check_optional(_kinds, kinds))
 
 
 def _absolute_path(path: str) -> str:

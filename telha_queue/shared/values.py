@@ -10,19 +10,30 @@ from uuid import UUID
 
 from telha_queue import errors
 from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
-from telha_queue.job import Cause, DeadJob, JobState, ReapReport, Recovered
+from telha_queue.job import Cause, DeadJob, Exact, JobState, ReapReport, Recovered
 from telha_queue.model.transitions import Command, Operation
-from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport
+from telha_queue.reports import (
+    Changes,
+    Finding,
+    FindingKind,
+    FsckReport,
+    JobChange,
+    Pause,
+    SnapshotReport,
+    WorkerInfo,
+    WorkerSchedule,
+)
 from telha_queue.scope import Scope
 
 _NAMED_TUPLES = (
     *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec),
     *(Changes, DeadJob, Finding, FsckReport, JobChange, Pause, ReapReport, Recovered, SnapshotReport),
+    *(WorkerInfo, WorkerSchedule),
 )
 _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     **dict.fromkeys(_NAMED_TUPLES, tuple),
     **dict.fromkeys((Cause, FindingKind, JobState, Operation), lambda member: (member.value,)),
-    **dict.fromkeys((PosixPath, UUID), lambda value: (str(value),)),
+    **dict.fromkeys((Exact, PosixPath, UUID), lambda value: (str(value),)),
     Scope: attrgetter("key", "name"),
     NewJob: attrgetter(
         *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),

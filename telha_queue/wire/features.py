@@ -4,4 +4,6 @@ LIMITS_FEATURE = "limits"
 """Groups, limits, weights and ready counts."""
 SEARCH_FEATURE = "search"
 """The Search call."""
-FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE)
+WORKERS_FEATURE = "workers"
+"""The AnnounceWorker, WithdrawWorker and Workers calls."""
+FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE)

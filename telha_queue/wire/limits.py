@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from telha_queue.engines.interface import LimitSpec
+from telha_queue.engines.interface import LimitSpec, kind_pairs
 from telha_queue.job import Exact
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.scope import Scope
@@ -51,7 +51,7 @@ def limits_message(limits: list[Limit]) -> Any:
     """Encode the result of `Queue.limits`."""
     reply = messages.LimitList()
     for limit in limits:
-        kinds = None if limit.kinds is None else tuple((kind, isinstance(kind, Exact)) for kind in limit.kinds)
+        kinds = kind_pairs(limit.kinds)
         rate = limit.rate and messages.Rate(starts=limit.rate[0], window_us=round(limit.rate[1] * US_PER_SEC))
         reply.limits.add(
             **limit._asdict() | {"scope": _scope(limit.scope), "kinds": kinds_message(kinds), "rate": rate}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from itertools import takewhile
 from typing import Protocol
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
@@ -87,6 +88,16 @@ class Interval:
         while True:
             tick_us += self._interval_us
             yield tick_us
+
+
+def ticks_around(schedule: Schedule, at_us: int) -> tuple[int, int, int]:
+    """Return the latest tick up to `at_us`, or 0 if there is none since the epoch, and the two ticks after it."""
+    following = schedule.after(at_us)
+    previous_us, span_us = 0, 1_000_000
+    while not previous_us and span_us < 2 * at_us:  # searching forwards yields exactly the ticks that are enqueued
+        recent = takewhile(lambda tick_us: tick_us <= at_us, schedule.after(max(at_us - span_us, 0)))
+        previous_us, span_us = max(recent, default=0), 2 * span_us
+    return previous_us, next(following), next(following)
 
 
 class Recurrence:

@@ -18,13 +18,15 @@ from collections.abc import Callable
 from itertools import takewhile
 from typing import TypeVar
 
-from telha_queue.config import MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS
+from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, IdempotencyConflict, JobError
 from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import Queue
 from telha_queue.render.text import duration
+from telha_queue.reports import MAX_SCHEDULE_BYTES, WorkerSchedule
 from telha_queue.scope import Scope
-from telha_queue.worker.cron import Cron, Interval, Recurrence, Schedule
+from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
+from telha_queue.worker.cron import Cron, Interval, Recurrence, Schedule, ticks_around
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
@@ -38,7 +40,6 @@ MAX_MISSED = 1000
 """misfire="all" catches up on at most this many of the most recent ticks."""
 MAX_MISSED_US = 31 * 86_400 * 1_000_000
 """misfire="all" does not catch up on ticks older than this."""
-TICK_HEADER, SCHEDULE_HEADER = "telha-tick", "telha-schedule"
 _HANDOVER_SECS = 2
 _SCHEDULING_FAILED = "cannot enqueue the following ticks: "
 
@@ -80,13 +81,21 @@ class PeriodicScheduler:
     """Enqueues the ticks of a worker's periodic tasks. Thread-safe."""
 
     def __init__(
-        self, queue: Queue, tasks: list[AnyTask], scope: Scope | None, on_refusal: Callable[[], None] = lambda: None
+        self,
+        queue: Queue,
+        tasks: list[AnyTask],
+        scope: Scope | None,
+        on_refusal: Callable[[], None] = lambda: None,
+        on_tick: Callable[[], None] = lambda: None,
     ) -> None:
         self._queue = queue
         self._scope = scope
         self._recurring = {task.kind: (task, task.recurrence) for task in tasks if task.recurrence is not None}
         self._refused: dict[str, set[int]] = {kind: set() for kind in self._recurring}
         self._on_refusal = on_refusal
+        self._on_tick = on_tick
+        self._last_ticks_us: dict[str, int] = {}
+        self._nearby_ticks_us: dict[str, tuple[int, int, int]] = {}
 
     def __bool__(self) -> bool:
         return bool(self._recurring)
@@ -101,6 +110,20 @@ class PeriodicScheduler:
         for task, recurrence in self._recurring.values():
             next_us = next(recurrence.schedule.after(self._queue.now_us()))
             self._enqueue(task, recurrence, sorted(self._refused[task.kind] | {next_us}))
+
+    def schedules(self) -> list[WorkerSchedule]:
+        """Describe the tasks for `Queue.announce_worker`, with the ticks around now and the last one started here."""
+        now_us, schedules = self._queue.now_us(), []
+        for kind, (_, recurrence) in self._recurring.items():
+            text = recurrence.schedule.text
+            if len(text.encode()) > MAX_SCHEDULE_BYTES:
+                continue
+            nearby_us = self._nearby_ticks_us.get(kind)
+            if nearby_us is None or not nearby_us[0] <= now_us < nearby_us[1]:
+                nearby_us = self._nearby_ticks_us[kind] = ticks_around(recurrence.schedule, now_us)
+            ticks_us = sorted({*nearby_us, self._last_ticks_us.get(kind, nearby_us[0])})
+            schedules.append(WorkerSchedule(kind, self._scope_of(recurrence), text, tuple(ticks_us)))
+        return schedules
 
     def prepare(self, record: JobRecord) -> Outcome | None:
         """Enqueue the ticks that follow a job about to start. Returns an outcome if its handler must be skipped.
@@ -140,6 +163,8 @@ class PeriodicScheduler:
             missed.extend(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)))
         # A client's clock can trail the server's, and would then take this tick for the next one.
         self._enqueue(task, recurrence, [*missed, next(schedule.after(max(now_us, tick_us)))])
+        self._last_ticks_us[task.kind] = tick_us
+        self._on_tick()
         if is_rescheduled:
             return None
 
@@ -152,6 +177,9 @@ class PeriodicScheduler:
             return _skipped(f"job {job.job_id} runs it instead")
         return None
 
+    def _scope_of(self, recurrence: Recurrence) -> Scope:
+        return recurrence.scope or self._scope or Scope.SYSTEM
+
     def _key_can_expire(self, schedule: Schedule, tick_us: int) -> bool:
         """Whether an idempotency key created at the previous tick expires before this one."""
         lifetime_us = round(self._queue.config.idempotency_secs * 1_000_000)
@@ -159,7 +187,7 @@ class PeriodicScheduler:
 
     def _enqueue(self, task: AnyTask, recurrence: Recurrence, ticks_us: list[int]) -> None:
         """Enqueue ticks in order. Only the first refused one is remembered, since its job enqueues the later ones."""
-        scope = recurrence.scope or self._scope or Scope.SYSTEM
+        scope = self._scope_of(recurrence)
         refused = self._refused[task.kind]
         for tick_us in ticks_us:
             try:
@@ -177,8 +205,7 @@ class PeriodicScheduler:
 
 def _tick_task(task: AnyTask, schedule: Schedule, tick_us: int) -> AnyTask:
     """Return the task with the options of one tick."""
-    key = f"tick {tick_us} of {task.kind} {schedule.text}"[:250]
-    key = key.encode()[:MAX_IDEMPOTENCY_KEY_BYTES].decode(errors="ignore")
+    key = tick_key(task.kind, schedule.text, tick_us)
     return task.options(
         not_before=tick_us,
         idempotency_key=key,
@@ -197,4 +224,4 @@ def _is_retry(record: JobRecord) -> bool:
 
 
 def _skipped(reason: str) -> Failed:
-    return Failed(f"tick skipped: {reason}", retryable=False)
+    return Failed(SKIPPED_PREFIX + reason, retryable=False)

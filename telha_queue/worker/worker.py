@@ -7,7 +7,7 @@ A job passes through these components:
     OutcomeWriter   completes, fails or releases it
 
 Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
-to the executor.
+to the executor. `Announcer` keeps the worker in `Queue.workers`.
 """
 
 from __future__ import annotations
@@ -40,6 +40,7 @@ from telha_queue.errors import (
 from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.worker.announcer import Announcer
 from telha_queue.worker.counters import Counters
 from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
@@ -135,7 +136,19 @@ class Worker:
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
-        scheduler = PeriodicScheduler(queue, tasks, scope, lambda: self._poller.interrupt())
+        scheduler = PeriodicScheduler(
+            queue, tasks, scope, lambda: self._poller.interrupt(), lambda: self._announcer.refresh()
+        )
+        self._announcer: Announcer = Announcer(
+            queue,
+            self._slots,
+            scheduler,
+            scope=scope,
+            kinds=[task.kind for task in tasks],
+            worker_id=self.worker_id,
+            concurrency=concurrency,
+            is_healthy=lambda: self.is_healthy,
+        )
         reaps = self._reaper and queue.config.lease_grace_secs > 0
         # Leases from many threads overlap their network round trips, which batches from one poller do not.
         # A poll is also too expensive if it reaps.
@@ -207,7 +220,7 @@ class Worker:
                 self.queue.start_reaper()
             self.queue._before_close.add(self._on_queue_closing)
             _started_workers.add(self)
-            for component in (self._writer, self._monitor, self._poller):
+            for component in (self._writer, self._monitor, self._poller, self._announcer):
                 component.start()
             if self._health is not None:
                 self._health.start()
@@ -279,6 +292,7 @@ class Worker:
     def _close_components(self) -> None:
         self._keeper.close()
         self._executor.stop()
+        self._announcer.stop()
         if self._health is not None:
             self._health.stop()
 

@@ -54,6 +54,7 @@ OPERATIONS: dict[str, tuple[Permission, Operation]] = {
     "why_waiting": (Permission.READ, lambda session, job: session.why_waiting(job)),
     "limit_usage": (Permission.READ, lambda session, job: session.limit_usage("x")),
     "weights": (Permission.READ, lambda session, job: session.weights()),
+    "withdraw_worker": (Permission.LEASE, lambda session, job: session.withdraw_worker("w", 1)),
     "scopes": (Permission.READ, lambda session, job: session.scopes()),
     "paused": (Permission.READ, lambda session, job: session.paused()),
     "scope_of_job": (Permission.WRITE, lambda session, job: session.scope_of_job(job.job_id, Permission.WRITE)),
@@ -74,7 +75,7 @@ LEASE_OPERATIONS = (
     *("complete", "complete_many", "fail", "fail_many", "release"),
 )
 BY_ID = ("find", "extend_any", "scope_of_job")
-FILTERED = ("scopes", "paused", "limit_usage", "weights")
+FILTERED = ("scopes", "paused", "limit_usage", "weights", "withdraw_worker")
 
 
 def session_of(queue: Queue, scopes: Any, *permissions: Permission) -> Session:

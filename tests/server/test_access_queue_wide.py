@@ -25,6 +25,11 @@ SCOPE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session, Scope], Any]]] 
     "next_due": (Permission.LEASE, lambda session, scope: session.next_due(scope, None, 0)),
     "wait_ready": (Permission.LEASE, lambda session, scope: session.wait_ready(scope, None, 0, 0)),
     "changes": (Permission.READ, lambda session, scope: session.changes(scope=scope)),
+    "workers": (Permission.READ, lambda session, scope: session.workers(scope)),
+    "announce_worker": (
+        Permission.LEASE,
+        lambda session, scope: session.announce_worker(scope, worker_id="w", started_at=1),
+    ),
 }
 QUEUE_OPERATIONS: dict[str, tuple[Permission, Callable[[Session], Any]]] = {
     "data_get": (Permission.READ, lambda session: session.data_get("notes", b"a")),

@@ -40,6 +40,7 @@ from telha_queue.engines.memory.store import MemoryStore
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
+from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import (
     FINISHED_STATES,
@@ -53,7 +54,7 @@ from telha_queue.job import (
 )
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
-from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport
+from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 
@@ -75,6 +76,7 @@ class MemoryEngine:
         self._limits = self._store.limits
         self._round_robin = RoundRobin()
         self._pauses: dict[tuple[bytes | None, str | None], tuple[int, str]] = {}
+        self._workers = WorkerRegistry()
 
     # Enqueueing and leasing
 
@@ -385,6 +387,20 @@ class MemoryEngine:
     def weights(self) -> Weights:
         with self._monitor.locked():
             return sorted((scope, weight) for scope, weight in self._round_robin.weights.items() if weight != 1)
+
+    # Workers
+
+    def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
+        with self._monitor.locked():
+            return self._workers.announce(worker, now_us)
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        with self._monitor.locked():
+            self._workers.withdraw(worker_id, started_at)
+
+    def workers(self, scope: bytes | None, now_us: int) -> builtins.list[WorkerInfo]:
+        with self._monitor.locked():
+            return self._workers.list(scope, now_us)
 
     # Reaping and retention
 

@@ -14,10 +14,11 @@ from telha_queue.engines.postgres.reads import Reads
 from telha_queue.engines.postgres.scope_names import Scopes
 from telha_queue.engines.postgres.statistics import Statistics
 from telha_queue.engines.postgres.waits import Waits
+from telha_queue.engines.postgres.workers import Workers
 from telha_queue.errors import UnsupportedByEngine
 
 
-class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, ChangeFeed, Fsck, Waits):
+class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, ChangeFeed, Fsck, Waits):
     """Stores jobs in one PostgreSQL schema, which any number of engines may share. See `Engine` for the contract."""
 
     capabilities = Capabilities(durable=True, single_owner=False, networked=True)

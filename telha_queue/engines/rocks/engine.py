@@ -15,8 +15,9 @@ from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
+from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.job import JobRecords, id_range
-from telha_queue.reports import FsckReport, Pause, SnapshotReport
+from telha_queue.reports import FsckReport, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 
@@ -28,6 +29,7 @@ class RocksEngine(Store):
     def __init__(self, path: bytes, config: QueueConfig, recovers: bool = False) -> None:
         super().__init__(path, config, recovers)
         self._scopes = ScopeCache()
+        self._workers = WorkerRegistry()
 
     @classmethod
     def open(
@@ -88,6 +90,19 @@ class RocksEngine(Store):
 
     def weights(self) -> Weights:
         return read_weights(self)
+
+    def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
+        return self._open_registry().announce(worker, now_us)
+
+    def withdraw_worker(self, worker_id: str, started_at: int) -> None:
+        self._open_registry().withdraw(worker_id, started_at)
+
+    def workers(self, scope: bytes | None, now_us: int) -> list[WorkerInfo]:
+        return self._open_registry().list(scope, now_us)
+
+    def _open_registry(self) -> WorkerRegistry:
+        self.ready_ticket(None)  # raises StoreClosed or StoreForked
+        return self._workers
 
     def fsck(self, repair: bool) -> FsckReport:
         return check_meta_rows(self, repair, self.check_rows(repair))

@@ -25,6 +25,7 @@ from telha_queue.wire.limits import limits_message, reasons_message, usage_messa
 from telha_queue.wire.messages import CALLS
 from telha_queue.wire.status_codes import utf8_safe
 from telha_queue.wire.values import job_id_of, scope_message, scope_of, secs_of
+from telha_queue.wire.workers import worker_message
 
 Handler = Callable[[Caller, Any], Any]
 """Executes a request and returns the reply message."""
@@ -89,6 +90,7 @@ _ENCODERS: dict[str, Callable[[Any, bool], Any]] = {
     "LimitList": lambda limits, _: limits_message(limits),
     "KeyUsages": lambda usages, _: usage_message(usages),
     "WeightList": lambda weights, _: weights_message(weights),
+    "WorkerList": lambda workers, _: messages.WorkerList(workers=map(worker_message, workers)),
     "FsckReport": lambda report, _: _fsck_report(report),
     "SnapshotReport": lambda report, _: _snapshot_report(report),
 }
@@ -200,6 +202,13 @@ def _why_waiting(caller: Caller, request: Any) -> Any:
     return reasons_message(caller.session.why_waiting(_find_job(caller, request)))
 
 
+def _announce_worker(caller: Caller, request: Any) -> Any:
+    (scope, worker_id, started_at), kwargs = caller.arguments(request, "scope", "worker_id", "started_at")
+    kwargs.pop("seen_at", None)
+    caller.session.announce_worker(scope, worker_id=worker_id, started_at=started_at, **kwargs)
+    return messages.Nothing()
+
+
 def _wait(caller: Caller, request: Any) -> Any:
     (scope, job_id, wait_secs), _ = caller.arguments(request, "scope", "job_id", "wait_secs")
     job_scope = caller.session.scope_of_job(job_id, Permission.READ) if scope is None else scope
@@ -294,6 +303,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "ListFiltered": _derived_handler("list", "ListFiltered", ("scope",)),
     "Search": _search,
     "WhyWaiting": _why_waiting,
+    "AnnounceWorker": _announce_worker,
     "Wait": _wait,
     "CountsByKind": _counts_by_kind,
     "KnownScope": _known_scope,

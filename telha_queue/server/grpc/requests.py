@@ -15,6 +15,7 @@ from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.wire.jobs import spec_of, specs_of
 from telha_queue.wire.limits import rate_of
 from telha_queue.wire.values import job_id_of, kinds_of, lease_of, scope_of, secs_of
+from telha_queue.wire.workers import schedules_of
 
 _US = "_us"
 _SECS = "_secs"
@@ -92,4 +93,5 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "job_ids": lambda ids: [*map(job_id_of, ids)],
     "state": _state_of,
     "rate": rate_of,
+    "schedules": schedules_of,
 }

@@ -1,0 +1,40 @@
+"""Conversion of worker announcements to and from messages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from telha_queue.engines.interface import kind_pairs
+from telha_queue.reports import WorkerInfo, WorkerSchedule
+from telha_queue.wire import messages
+from telha_queue.wire.values import kinds_message, kinds_of, scope_message, scope_of
+
+
+def worker_message(worker: WorkerInfo) -> Any:
+    """Encode a worker."""
+    kinds = kinds_message(kind_pairs(worker.kinds))
+    schedules = [each._asdict() | {"scope": scope_message(each.scope)} for each in worker.schedules]
+    scope = None if worker.scope is None else scope_message(worker.scope)
+    return messages.Worker(**worker._asdict() | {"scope": scope, "kinds": kinds, "schedules": schedules})
+
+
+def worker_of(message: Any) -> WorkerInfo:
+    """Decode a worker that a server has listed."""
+    return WorkerInfo(
+        message.worker_id,
+        scope_of(message.scope) if message.HasField("scope") else None,
+        tuple(sorted(kinds_of(message.kinds) or ())) or None,
+        message.concurrency,
+        message.running if message.HasField("running") else None,
+        message.started_at,
+        message.seen_at,
+        schedules_of(message.schedules),
+    )
+
+
+def schedules_of(schedules: Iterable[Any]) -> tuple[WorkerSchedule, ...]:
+    """Decode a worker's periodic tasks. Raises InvalidScope."""
+    return tuple(
+        WorkerSchedule(each.kind, scope_of(each.scope), each.schedule, tuple(each.ticks)) for each in schedules
+    )
