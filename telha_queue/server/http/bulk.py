@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from typing import Annotated
 
 from fastapi import APIRouter
 from pydantic import Field
@@ -27,7 +28,9 @@ router = APIRouter(prefix="/v1/bulk", tags=["bulk actions"], responses=openapi_e
 class BulkFilter(StateAlias, models.RequestBody):
     """Selects the jobs that satisfy every field that is set."""
 
-    kind: KindPrefix | list[KindPrefix] | None = Field(None, description="A kind prefix, or a list of them.")
+    kind: KindPrefix | Annotated[list[KindPrefix], Field(min_length=1)] | None = Field(
+        None, description="A kind prefix, or a list of them."
+    )
 
 
 class BulkRequest(models.RequestBody):

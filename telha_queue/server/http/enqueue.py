@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Body
-from pydantic import SkipValidation, ValidationError
+from pydantic import Field, ValidationError
 from starlette.responses import JSONResponse
 
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
@@ -27,7 +27,7 @@ from telha_queue.worker.codecs import JSON
 router = APIRouter(prefix="/v1", tags=["work items"])
 
 Items = Annotated[
-    list[SkipValidation[models.NewWorkItem] | Any],
+    list[Annotated[models.NewWorkItem | Any, Field(union_mode="left_to_right")]],
     Body(max_length=MAX_BATCH_JOBS, description="The jobs. An item that is not a valid job gets an error outcome."),
 ]
 Outcome = JobRecord | JobError
@@ -80,7 +80,8 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
 
 
 def _validated(item: object) -> models.NewWorkItem:
-    if not isinstance(item, dict):
+    """Return a valid item, or raise the errors that the union in `Items` discarded."""
+    if not isinstance(item, (dict, models.NewWorkItem)):
         raise InvalidArgument('a job must be a JSON object, such as {"kind": "mail"}')
     try:
         return models.NewWorkItem.model_validate(item)
