@@ -14,7 +14,7 @@ from fastapi.routing import APIRoute
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import bulk, enqueue, errors, limits, queue, work_items
+from telha_queue.server.http import bulk, enqueue, errors, limits, queue, work_items, workers
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -56,7 +56,7 @@ def test_settings_table() -> None:
 
 def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    parts = work_items, enqueue, bulk, queue, limits
+    parts = work_items, enqueue, bulk, queue, limits, workers
     routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
     assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
