@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from html import unescape
 
 import httpx2
 
@@ -14,3 +15,26 @@ class DashboardClient(httpx2.Client):
         """POST `fields` to `path` with the CSRF token found on `page`."""
         match = re.search(r'name="form_token" value="(\w+)"', self.get(page).text)
         return self.post(path, data={"form_token": match[1] if match else "", **fields})
+
+    def text_of(self, page: str) -> str:
+        """Return the text of a page without its markup."""
+        return " ".join(unescape(re.sub(r"<[^>]*>", " ", self.get(page).raise_for_status().text)).split())
+
+    def link(self, page: str, label: str) -> str | None:
+        """Return the target of the first link on `page` whose text is `label`."""
+        match = re.search(rf'href="([^"]*)"[^>]*>{re.escape(label)}</a>', self.get(page).raise_for_status().text)
+        return match and unescape(match[1])
+
+    def job_ids(self, page: str) -> list[str]:
+        """Return the ids of the jobs that `page` lists, in order."""
+        return re.findall(r'data-key="([0-9a-f-]{36})"', self.get(page).raise_for_status().text)
+
+    def preview(self, page: str) -> tuple[str, str]:
+        """Return the label and the target of the button that confirms a bulk action."""
+        text = self.get(page).raise_for_status().text
+        match = re.search(r'(?s)method="post" action="(/bulk/[^"]*)".*?<button class="main">([^<]*)', text)
+        return match[2], unescape(match[1])
+
+    def confirm(self, target: str, **fields: str) -> str:
+        """Confirm a bulk action, and return the URL of the next page."""
+        return self.submit_form("/pauses", target, **fields).headers["location"]

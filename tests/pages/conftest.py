@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue.job import JobRecord
+from telha_queue.job import Exact, Failure, JobRecord, JobSpec
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server.serve import Server
@@ -54,5 +54,21 @@ def make_dead_job(queue: Queue) -> Callable[..., JobRecord]:
         lease = queue.lease_next(scope, worker_id="host-a:1")
         assert lease is not None
         return queue.fail(lease, error, retryable=False)
+
+    return dead
+
+
+@pytest.fixture
+def make_dead_jobs(queue: Queue) -> Callable[..., list[JobRecord]]:
+    """Factory for jobs that die at the same time: `make_dead_jobs(500, "mail", "mailbox {} is full")`."""
+
+    def dead(count: int, kind: str = "mail", error: str = "mailbox {} is full") -> list[JobRecord]:
+        jobs: list[JobRecord] = []
+        while size := min(count - len(jobs), 1000):
+            queue.enqueue_many(ACME, [JobSpec(kind)] * size, atomic=True)
+            leases = queue.lease_many(ACME, size, Exact(kind), worker_id="host-a:1")
+            failures = [Failure(lease, error.format(number), retryable=False) for number, lease in enumerate(leases)]
+            jobs += queue.fail_many(failures, atomic=True)
+        return jobs
 
     return dead

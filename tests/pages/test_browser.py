@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable, Iterator
+from pathlib import Path
+from uuid import UUID
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Browser, ConsoleMessage, Page, expect, sync_playwright
 
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.server.serve import Server
+from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock
 from tests.pages.browsers import chromium
 
@@ -20,6 +24,9 @@ TIMEOUT_MS = 20_000
 ERROR = """Traceback (most recent call last):
   File "parser.py", line 84, in parse
 TimeoutError: no answer from the parser within 300 s"""
+LONG_ERROR = ERROR.replace("parse\n", "parse\n" + "    return parse(page)\n" * 60)
+HEBREW = "\u05d3\u05d5\u05d0\u05e8"
+VIEWPORTS = {"desktop": {"width": 1280, "height": 720}, "phone": {"width": 390, "height": 664}}
 
 expect.set_options(timeout=TIMEOUT_MS)
 
@@ -119,55 +126,140 @@ def test_live_refresh_keeps_details_expanded_or_collapsed(
     expect(page.get_by_role("link", name="mail")).to_have_count(2)
 
 
-def test_bulk_retry_shows_preview(
-    open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
+@pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
+@pytest.mark.matrix(keep=["phone"])
+def test_operator_retries_a_new_incident_among_old_dead_jobs(
+    viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_jobs
 ) -> None:
-    for number in range(3):
-        make_dead_job("mail", f"mailbox {number} is full")
-    page = open_page("/dead")
-    page.get_by_role("link", name="Retry 3").click()
+    for error in ("disk", "quota", "schema", "network", "parser"):
+        make_dead_jobs(220, "index", f"{error} error")
+    clock.advance(secs=30 * 86400)
+    make_dead_jobs(103, "mail", "SMTPError: mailbox {} is full")
+    clock.advance(secs=240)
+    page = open_page("/", viewport=viewport)
+    row = page.get_by_role("row").filter(has_text="SMTPError: mailbox … is full")
+    expect(row).to_be_in_viewport(ratio=1)
+    row.get_by_role("link", name="Retry 103").click()
     expect(page.get_by_text("Nothing has been changed yet")).to_be_visible()
-    assert queue.counts()[JobState.DEAD] == 3
-    page.get_by_role("button", name="Retry 3 jobs").click()
-    expect(page.get_by_role("status")).to_contain_text("3 jobs requeued")
-    assert queue.counts()[JobState.PENDING] == 3
+    assert queue.counts()[JobState.DEAD] == 1203
+    page.get_by_role("button", name="Retry 103 jobs").click()
+    expect(page.get_by_role("status")).to_contain_text("103 jobs requeued")
+    expect(page.get_by_role("link", name="Pending 103")).to_be_visible()
+    queue.complete_many(queue.lease_many(ACME, 1000, worker_id="host-b:7"))
+    expect(page.get_by_role("link", name="Completed 103")).to_be_visible()
+    expect(page.get_by_role("link", name="Dead 1,100")).to_be_visible()
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-@pytest.mark.matrix(keep=["light"])
-def test_no_accessibility_violations(
-    scheme: str,
-    open_page: Callable[..., Page],
-    queue: Queue,
-    clock: ManualClock,
-    make_dead_job: Callable[..., JobRecord],
+def test_focused_button_stays_with_its_job(
+    open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]
 ) -> None:
-    job = make_dead_job("ingest:pdf", ERROR, payload=b'{"path": "q3.pdf"}')
-    make_dead_job("ingest:pdf", ERROR)
+    gone, kept = (make_dead_job("mail", "mailbox is full") for _ in range(2))
+    page = open_page("/dead")
+    page.get_by_role("button", name=str(gone.job_id)).focus()
+    queue.purge(ACME, [gone.job_id])
+    make_dead_job("mail", "mailbox is full")
+    expect(page.get_by_text(str(gone.job_id))).to_have_count(0)
+    expect(page.locator("button:focus")).to_have_count(0)
+
+    button = page.get_by_role("button", name=str(kept.job_id))
+    button.focus()
+    clock.advance(secs=1)
+    for error in ("mailbox is full", *["disk is full"] * 4):  # Both the row and its cause move down.
+        make_dead_job("mail", error)
+    expect(page.get_by_role("heading", level=2)).to_have_text(["disk is full", "mailbox is full"])
+    for _ in range(2):  # The cause moves up again.
+        make_dead_job("mail", "mailbox is full")
+    expect(page.get_by_role("heading", level=2)).to_have_text(["mailbox is full", "disk is full"])
+    expect(button).to_be_focused()
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("heading", level=1)).to_contain_text("mail pending")
+    assert [job.job_id for job in queue.list(state=JobState.PENDING)] == [kept.job_id]
+
+
+def test_lost_connection_is_announced_until_the_server_returns(browser: Browser, queue: Queue, directory: Path) -> None:
+    with browser.new_context() as context:
+        page = context.new_page()
+        with Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")) as server:
+            address = server.listeners[0].address
+            page.goto(address)
+            expect(page.get_by_role("button", name="Live")).to_be_visible()
+        expect(page.get_by_role("alert")).to_contain_text("Connection lost")
+        queue.enqueue(ACME, "mail")
+        with Server(queue, directory, ServerSettings(grpc=None, http=address.removeprefix("http://"))):
+            expect(page.get_by_role("link", name="Pending 1")).to_be_visible()
+            expect(page.get_by_text("Connection lost")).to_have_count(0)
+
+
+def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queue: Queue) -> None:
+    page = open_page("/login")
+    for payload in (b"\na\r\nb\rc\n ", "\ufeffé\x85\u2028</textarea>&amp;".encode(), bytes(range(256)), b""):
+        job = queue.enqueue(ACME, "mail", payload, headers={" a=b": "c "})
+        page.goto(f"/jobs/{job.job_id}")
+        page.get_by_role("link", name="Edit a copy").click()
+        page.get_by_label("Kind", exact=True).fill("sms")
+        page.get_by_role("button", name="Enqueue the copy").click()
+        expect(page.get_by_role("heading", level=1)).to_contain_text("sms pending")
+        (copy,) = queue.list(newest=True, limit=1)
+        assert (copy.kind, copy.payload, copy.headers) == ("sms", payload, job.headers)
+
+
+def test_long_error_scrolls_with_the_keyboard(
+    open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]
+) -> None:
+    page = open_page(f"/jobs/{make_dead_job(error=LONG_ERROR).job_id}")
+    page.get_by_role("link", name="Edit a copy").focus()
+    page.keyboard.press("Tab")
+    error = page.get_by_label("Error message")
+    expect(error).to_be_focused()
+    page.keyboard.press("End")
+    expect(error).not_to_have_js_property("scrollTop", 0)
+
+
+def test_right_to_left_name_does_not_reorder_its_count(open_page: Callable[..., Page], make_dead_job) -> None:
+    make_dead_job(HEBREW)
+    chip = open_page("/dead").locator(".chip").first
+    name, whole = chip.get_by_text(HEBREW, exact=True).bounding_box(), chip.bounding_box()
+    assert name["x"] - whole["x"] < whole["x"] + whole["width"] - name["x"] - name["width"]
+
+
+@pytest.fixture
+def all_pages(queue: Queue, make_dead_job: Callable[..., JobRecord]) -> list[str]:
+    """The path of every page, with contents that exercise its optional parts and its layout."""
+    long_name = "billing.invoices.generate_monthly_statement_for_customer"
+    job = make_dead_job("ingest:pdf", LONG_ERROR, payload=b'{"path": "q3.pdf"}')
+    make_dead_job("ingest:pdf", LONG_ERROR)
+    make_dead_job(long_name, "E" * 300, Scope.tenant(UUID(int=7), UUID(int=9)))
+    make_dead_job(HEBREW, HEBREW)
     for _ in range(2):
         blocked = queue.enqueue(ACME, "mail", group="customer-7")
-    queue.lease_next(ACME, worker_id="host-a:1")
+    queue.lease_next(ACME, worker_id=long_name)
+    delayed = queue.enqueue(ACME, "index", delay_secs=60, depends_on=[job], unique=Unique("a"), idempotency_key="b")
+    queue.enqueue_many(ACME, [JobSpec(f"report:{letter}") for letter in "abcdefghijkl"])
     queue.set_limit("smtp", by="group", running=1)
     queue.set_weight(ACME, 3)
     queue.pause(kind="mail")
-    page = open_page("/", color_scheme=scheme)
-    paths = [
-        "/",
-        "/?scope=acme",
-        "/jobs",
-        f"/jobs/{job.job_id}",
-        "/dead",
-        "/dead/retry",
-        "/pauses",
-        "/limits",
-        f"/jobs/{blocked.job_id}",
-        "/login",
-        "/jobs/x",
+    queue.pause(kind="ingest")
+    return [
+        *("/", "/?scope=acme&retried=2", "/jobs", "/jobs?kind=i", "/dead", "/find?q=in", "/bulk/retry"),
+        *(f"/jobs/{each.job_id}" for each in (job, blocked, delayed)),
+        *(f"/jobs/{delayed.job_id}/copy", "/pauses", "/limits", "/login", "/jobs/x", "/unknown"),
     ]
-    for path in paths:
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
+@pytest.mark.matrix(keep=["phone-light"])
+def test_pages_are_accessible_and_fit_the_screen(
+    scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], all_pages: list[str]
+) -> None:
+    page = open_page("/", color_scheme=scheme, viewport=viewport)
+    for path in all_pages:
         page.goto(path)
-        found = Axe().run(page, options={} if scheme == "light" else {"runOnly": ["color-contrast"]})
+        page.locator("details").evaluate_all("all => all.forEach((details) => (details.open = true))")
+        found = Axe().run(page)
         assert found.violations_count == 0, f"{path}: {found.generate_report()}"
+        too_wide = "all => all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.innerText)"
+        assert page.locator("html, .card").evaluate_all(too_wide) == [], path
 
 
 def test_skip_link_focuses_content(open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]) -> None:

@@ -1,21 +1,23 @@
-"""Grouping of dead jobs by normalized error."""
+"""Grouping of dead jobs by normalized error, and the samples that the groups come from."""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
-from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
-from telha_queue.bulk import JobFilter
-from telha_queue.job import JobRecord, JobState
+from telha_queue.causes import cause_of
+from telha_queue.job import JobRecord, JobSpec, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.server.pages.causes import MAX_EXAMPLES, causes_of, normalize_error
+from telha_queue.server.pages import dead
+from telha_queue.server.pages.causes import causes_of
+from tests.pages.client import DashboardClient
 
 ACME = Scope.named("acme")
 ID = "01a22e7d-ef30-7162-a5ba-c150abd4a25c"
+DAY_SECS = 86400
 
 
 @pytest.mark.parametrize(
@@ -49,10 +51,8 @@ ID = "01a22e7d-ef30-7162-a5ba-c150abd4a25c"
         ("", "not_retryable"),
     ],
 )
-def test_normalize_error_masks_variable_parts(
-    error: str, expected: str, make_dead_job: Callable[..., JobRecord]
-) -> None:
-    assert normalize_error(make_dead_job(error=error)) == expected
+def test_cause_masks_variable_parts(error: str, expected: str, make_dead_job: Callable[..., JobRecord]) -> None:
+    assert cause_of(make_dead_job(error=error)) == expected
 
 
 def test_expired_leases_form_one_cause(make_queue: Callable[..., Queue], clock) -> None:
@@ -62,32 +62,99 @@ def test_expired_leases_form_one_cause(make_queue: Callable[..., Queue], clock) 
         queue.lease_next(ACME, worker_id=worker)
     clock.advance(secs=queue.config.lease_ttl_secs + 1)
     assert queue.reap_expired().dead == 2
-    (cause,) = causes_of(queue.list(state=JobState.DEAD)).groups
-    assert (cause.text, cause.jobs, cause.search_text) == ("lease of … expired", 2, "lease of")
+    (cause,) = causes_of(queue.list(state=JobState.DEAD, newest=True), queue.now_us())
+    assert (cause.text, cause.jobs) == ("lease of … expired", 2)
 
 
-def test_search_text_matches_all_jobs_of_cause(queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
-    for number in range(MAX_EXAMPLES + 2):
-        make_dead_job("ingest:pdf", f"page {number} of 90 is damaged")
-    make_dead_job("mail", "mailbox is full")
-    causes = causes_of(queue.list(state=JobState.DEAD))
-    assert [(cause.jobs, cause.search_text) for cause in causes.groups] == [
-        (MAX_EXAMPLES + 2, "is damaged"),
-        (1, "mailbox is full"),
+def dead_ids(queue: Queue) -> set[object]:
+    return {job.job_id for job in queue.list(state=JobState.DEAD, limit=1000)}
+
+
+@pytest.mark.parametrize("page", ["/", "/dead"])
+def test_recent_causes_come_first(client: DashboardClient, clock, make_dead_jobs, page: str) -> None:
+    for count, error, secs in ((40, "yesterday", 7200), (20, "earlier", 1200), (2, "rare", 10), (3, "common", 10)):
+        make_dead_jobs(count, error=f"{error} fault")
+        clock.advance(secs=secs)
+    assert list(dict.fromkeys(re.findall(r"(\w+) fault", client.text_of(page)))) == [
+        "common",
+        "rare",
+        "earlier",
+        "yesterday",
     ]
-    assert len(causes.groups[0].examples) == MAX_EXAMPLES
-    report = queue.bulk("retry", JobFilter(error=causes.groups[0].search_text), actor="a", dry_run=True)
-    assert report.matched == MAX_EXAMPLES + 2
 
 
-@pytest.mark.parametrize("error", ["", " \n", "a\tb"])
-def test_blank_errors_can_be_retried(queue: Queue, make_dead_job: Callable[..., JobRecord], error: str) -> None:
-    [cause] = causes_of([make_dead_job(error=error), make_dead_job(error=error)]).groups
-    assert queue.bulk("retry", JobFilter(error=cause.search_text), actor="ann").done == 2
+def test_overview_omits_old_jobs_if_there_are_recent_ones(
+    client: DashboardClient, queue: Queue, clock, make_dead_jobs
+) -> None:
+    old = make_dead_jobs(7)
+    clock.advance(secs=30 * DAY_SECS)
+    assert client.link("/", "Retry 7…")
+    make_dead_jobs(3)
+    assert "Covers the last 24 hours: 3 of 10 dead jobs" in client.text_of("/")
+    assert "10 jobs, 3 in the last 5 minutes" in client.text_of("/dead")
+    assert client.link(client.link("/dead", "5 minutes"), "Retry 3…")
+    assert client.confirm(client.preview(client.link("/", "Retry 3…"))[1]) == "/?retried=3"
+    assert dead_ids(queue) == {job.job_id for job in old}
 
 
-def test_cause_without_error_or_reason_offers_no_filter(make_dead_job: Callable[..., JobRecord]) -> None:
-    events = make_dead_job(error="").events
-    job: Any = SimpleNamespace(kind="mail", scope=ACME, state=JobState.DEAD, events=events, dead_reason=None)
-    [cause] = causes_of([job, job]).groups
-    assert (cause.text, cause.search_text) == ("no reason was given", "")
+def test_samples_are_labelled(client: DashboardClient, make_dead_jobs) -> None:
+    make_dead_jobs(500)
+    assert "sample" not in client.text_of("/") + client.text_of("/dead")
+    make_dead_jobs(501)
+    assert "sample: the newest 500 of 1,001 dead jobs" in client.text_of("/")
+    assert "sample: the newest 1,000 of 1,001 dead jobs" in client.text_of("/dead")
+    assert "sample: the next 1 of 1,001 dead jobs" in client.text_of(client.link("/dead", "Older dead jobs"))
+
+
+@pytest.mark.parametrize(
+    ("error", "similar"),
+    [
+        ("mailbox {} is full", "mailbox 7 is full again"),
+        ("{} " + "x" * 300, "y" + "x" * 300),
+        ("a\tb \nmore", "a\tb"),
+        ("", "no"),
+        (" \n", "no"),
+        ("50% & more + less #a", "50% "),
+    ],
+)
+def test_retry_changes_only_the_jobs_of_its_cause(
+    client: DashboardClient, queue: Queue, clock, make_dead_jobs, error: str, similar: str
+) -> None:
+    make_dead_jobs(12, error=error)
+    others = make_dead_jobs(2, error=similar)
+    link = client.link("/dead", "Retry 12…")
+    clock.advance(secs=1)
+    others += make_dead_jobs(1, error=error)
+    label, target = client.preview(link)
+    assert (label, client.confirm(target)) == ("Retry 12 jobs", "/dead?retried=12")
+    assert dead_ids(queue) == {job.job_id for job in others}
+
+
+def test_retry_keeps_to_its_page_among_jobs_that_died_at_once(
+    client: DashboardClient, queue: Queue, clock, make_dead_jobs, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(dead, "PAGE_JOBS", 4)
+    queue.enqueue_many(ACME, [JobSpec("mail")] * 11)
+    clock.advance(secs=1)
+    jobs = queue.fail_many([(job, "no") for job in queue.lease_many(ACME, 11, worker_id="w")], retryable=False)
+    assert len({job.ended_at for job in jobs}) == 1
+    page = client.link("/dead", "Older dead jobs")
+    shown, link = client.job_ids(page), client.link(page, "Retry 4…")
+    assert client.preview(client.link(link, "Include all older and newer jobs with this cause"))[0] == "Retry 11 jobs"
+    client.confirm(client.preview(link)[1])
+    assert [str(job.job_id) for job in queue.list(state=JobState.PENDING, newest=True)] == shown
+    assert shown == [str(job.job_id) for job in reversed(jobs[3:7])]
+
+
+def test_retry_keeps_the_filter_of_its_page(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
+    make_dead_jobs(2, "mail")
+    others = make_dead_jobs(3, "index")
+    assert client.confirm(client.preview(client.link("/dead?kind=ma", "Retry 2…"))[1]) == "/dead?kind=ma&retried=2"
+    assert dead_ids(queue) == {job.job_id for job in others}
+
+
+def test_every_cause_can_be_reached(client: DashboardClient, make_dead_job, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(dead, "PAGE_CAUSES", 2)
+    jobs = [str(make_dead_job(error=error).job_id) for error in "xyz"]
+    assert sorted(client.job_ids("/dead") + client.job_ids(client.link("/dead", "More causes"))) == jobs
+    assert client.job_ids(f"/dead?after={jobs[1]}") == jobs[:1]

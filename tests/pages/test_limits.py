@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
@@ -25,13 +24,9 @@ def jobs(queue: Queue) -> list[JobRecord]:
     return jobs
 
 
-def text_of(client: DashboardClient, path: str) -> str:
-    return " ".join(re.sub(r"<[^>]*>", " ", client.get(path).raise_for_status().text).split())
-
-
 def test_limits_page_shows_usage_and_weights(client: DashboardClient, queue: Queue) -> None:
     queue.set_weight(ACME, 3)
-    text = text_of(client, "/limits")
+    text = client.text_of("/limits")
     assert "crm 1 running per group, for sync:*" in text
     assert "group ann in scope acme full 1 of 1" in text
     assert "Weight acme 3" in text
@@ -39,17 +34,17 @@ def test_limits_page_shows_usage_and_weights(client: DashboardClient, queue: Que
 
 
 def test_job_pages_explain_waits(client: DashboardClient, jobs: list[JobRecord]) -> None:
-    running, blocked, ready = (text_of(client, f"/jobs/{job.job_id}") for job in jobs)
+    running, blocked, ready = (client.text_of(f"/jobs/{job.job_id}") for job in jobs)
     assert "Waiting" not in running
     assert "Waiting for a free slot of limit crm." in blocked
     assert "Group ann" in blocked
     assert "Waiting for a worker" in ready
-    assert text_of(client, "/jobs").count("at limit crm") == 1
+    assert client.text_of("/jobs").count("at limit crm") == 1
 
 
 def test_list_filters(client: DashboardClient, jobs: list[JobRecord]) -> None:
     for query, expected in (("group=ann", jobs[:2]), ("state=ready", jobs[2:]), ("state=ready&group=ann", [])):
-        text = text_of(client, f"/jobs?{query}")
+        text = client.text_of(f"/jobs?{query}")
         assert [job for job in jobs if str(job.job_id) in text] == expected
 
 
@@ -58,7 +53,7 @@ def test_overview_counts_ready_jobs_of_small_backlogs(
     client: DashboardClient, monkeypatch: pytest.MonkeyPatch, max_jobs: int
 ) -> None:
     monkeypatch.setattr(counts, "MAX_READY_SCAN_JOBS", max_jobs)
-    assert ("Pending 2 1 ready" in text_of(client, "/?scope=acme")) == (max_jobs == 2)
+    assert ("Pending 2 1 ready" in client.text_of("/?scope=acme")) == (max_jobs == 2)
 
 
 def test_tenant_sees_no_other_tenant(client: DashboardClient, queue: Queue, directory: Path) -> None:
@@ -66,5 +61,5 @@ def test_tenant_sees_no_other_tenant(client: DashboardClient, queue: Queue, dire
     queue.set_limit("quota", scope=GLOBEX, running=5)
     queue.set_weight(ACME, 3)
     client.submit_form("/login", "/login", token=Tokens(directory).create("ci", [GLOBEX], [Permission.READ]))
-    words = set(text_of(client, "/limits").split())
+    words = set(client.text_of("/limits").split())
     assert words & {"quota", "private", "acme", "ann"} == {"quota"}

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable
 from html import unescape
 from pathlib import Path
+from urllib.parse import parse_qsl
 from uuid import uuid4
 
 import pytest
@@ -14,6 +15,7 @@ from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
+from telha_queue.server.pages.site import POST_VIEWS
 from telha_queue.server.tokens import Tokens
 from tests.pages.client import DashboardClient
 
@@ -33,9 +35,11 @@ def sign_in(client: DashboardClient, directory: Path) -> Callable[..., object]:
     return enter
 
 
-@pytest.mark.parametrize(
-    "path", ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses", "/limits"]
-)
+PAGES = ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses", "/limits"]
+PAGES += ["/bulk/cancel", "/find?q=</pre>", "/jobs?header=<script>alert(1)"]
+
+
+@pytest.mark.parametrize("path", PAGES)
 def test_job_content_is_escaped(
     path: str, client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -45,7 +49,7 @@ def test_job_content_is_escaped(
     blocked = queue.enqueue(ACME, MARKUP, group=MARKUP)
     queue.lease_next(ACME, worker_id=MARKUP)
     queue.pause(ACME, MARKUP, actor=MARKUP)
-    for page in (client.get(path), client.get(f"/jobs/{job.job_id}"), client.get(f"/jobs/{blocked.job_id}")):
+    for page in map(client.get, (path, f"/jobs/{job.job_id}", f"/jobs/{blocked.job_id}", f"/jobs/{job.job_id}/copy")):
         assert page.status_code == 200
         assert "&lt;script&gt;alert(1)" in page.text
         assert "<script>alert" not in page.text
@@ -69,7 +73,7 @@ def test_payload_downloads_as_attachment(client: DashboardClient, make_dead_job:
     assert client.get(f"/jobs/{job.job_id}/contents?what=key").status_code == 404
 
 
-FORMS = ["/jobs/{}/retry", "/jobs/{}/cancel", "/dead/retry", "/pauses", "/pauses/resume", "/logout"]
+FORMS = [path.format(job_id="{}", action="retry") for path in (*POST_VIEWS, "/logout")]
 
 
 @pytest.mark.parametrize("form", FORMS)
@@ -96,46 +100,6 @@ def test_retry_and_cancel_forms(client: DashboardClient, queue: Queue, make_dead
     assert last_error(queue.find(job.job_id)) == "by dashboard: the customer has left"
 
 
-def test_bulk_retry_preview_and_submit(
-    client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
-) -> None:
-    for number in range(3):
-        make_dead_job("mail", f"mailbox {number} is full")
-    other = make_dead_job("index", "disk is full")
-    page = "/dead/retry?error=is+full&kind=mail"
-    assert "Retry 3 jobs" in client.get(page).text
-    assert queue.counts()[JobState.DEAD] == 4
-    assert (
-        client.submit_form(page, "/dead/retry", error="is full", kind="mail").headers["location"] == "/dead?retried=3"
-    )
-    assert [job.job_id for job in queue.list(state=JobState.DEAD)] == [other.job_id]
-    assert "3 jobs requeued" in client.get("/dead?retried=3").text
-
-
-def test_blocked_job_links_to_dependencies(client: DashboardClient, queue: Queue) -> None:
-    first = queue.enqueue(ACME, "ingest")
-    blocked = queue.enqueue(ACME, "index", depends_on=[first])
-    assert f'href="/jobs/{first.job_id}"' in client.get(f"/jobs/{blocked.job_id}").text
-
-
-def test_search_by_id_or_kind_prefix(client: DashboardClient, make_dead_job: Callable[..., JobRecord]) -> None:
-    job = make_dead_job()
-    assert client.get(f"/find?q=+work_item:{job.job_id}").headers["location"] == f"/jobs/{job.job_id}"
-    assert client.get("/find?q=ingest:&scope=acme").headers["location"] == "/jobs?scope=acme&kind=ingest%3A"
-    assert client.get(f"/find?q={uuid4()}").status_code == 404
-
-
-def test_pagination_covers_all_jobs(client: DashboardClient, queue: Queue) -> None:
-    job_ids = {str(queue.enqueue(ACME, "mail").job_id) for _ in range(120)}
-    path, seen, pages = "/jobs?kind=mail", set(), 0
-    while path:
-        text = client.get(path).text
-        seen |= {job_id for job_id in job_ids if f"/jobs/{job_id}" in text}
-        path = text.partition('rel="next"')[0].rpartition('<a href="')[2].partition('"')[0].replace("&amp;", "&")
-        path, pages = (path if 'rel="next"' in text else ""), pages + 1
-    assert (seen, pages) == (job_ids, 3)
-
-
 def test_filters_are_applied_or_rejected(
     client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -155,13 +119,14 @@ def test_no_broken_links(client: DashboardClient, queue: Queue, make_dead_job: C
     to_visit, seen = ["/", "/?scope=acme"], set()
     while to_visit:
         path = to_visit.pop()
-        page = re.sub("[0-9a-f-]{36}", "ID", path)
-        if page not in seen:
-            seen.add(page)
+        page, _, query = re.sub("/[0-9a-f-]{36}", "/ID", path).partition("?")
+        names = {(page, name) for name, _ in parse_qsl(query)} | {(page, "")}
+        if not names <= seen:
+            seen |= names
             response = client.get(path)
             assert response.status_code in (200, 303), path
             to_visit += map(unescape, re.findall(r'href="(/[^"]*)"', response.text))
-    assert {"/jobs?state=dead&after=ID", "/jobs/ID?scope=acme", "/jobs/ID/contents?what=payload"} <= seen
+    assert {("/jobs", "after"), ("/jobs/ID", "scope"), ("/jobs/ID/contents", "what"), ("/bulk/retry", "cause")} <= seen
 
 
 def test_pause_and_resume_forms(client: DashboardClient, queue: Queue) -> None:
@@ -170,6 +135,46 @@ def test_pause_and_resume_forms(client: DashboardClient, queue: Queue) -> None:
     assert "kind mail in scope acme" in client.get("/").text
     client.submit_form("/pauses", "/pauses/resume", paused_scope="acme", kind="mail")
     assert queue.paused() == []
+
+
+def test_pause_that_matches_nothing_warns(client: DashboardClient, queue: Queue) -> None:
+    queue.enqueue(ACME, "mail:send")
+    client.submit_form("/pauses", "/pauses", kind="mail:send")
+    assert "Warning" not in client.text_of("/pauses")
+    client.submit_form("/pauses", "/pauses", kind="mail")
+    assert re.search(r"Warning: no job matches the pause of kind mail in .*mail:send", client.text_of("/pauses"))
+
+
+def test_unknown_url_is_html_only_for_browsers(client: DashboardClient) -> None:
+    browser = {"Accept": "text/html,*/*;q=0.8"}
+    for path in ("/nope", "/jobs/a/b/", "/<b>"):
+        page = client.get(path, headers=browser, follow_redirects=True)
+        assert (page.status_code, page.headers["content-type"]) == (404, "text/html; charset=utf-8")
+        assert "Page not found" in page.text
+        assert "<b>" not in page.text
+        assert client.get(path).json()["error"] == "NotFound"
+    assert client.get("/dead/", headers=browser).headers["location"].endswith("/dead")
+    assert client.get("/logout", headers=browser).status_code == 405
+    assert client.post("/nope", headers=browser).status_code == 404
+
+
+def test_times_have_a_zone(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
+    jobs = make_dead_job(), queue.enqueue(ACME, "mail", delay_secs=60, expires_secs=3600)
+    for path in ("/bulk/retry?since=1h", *(f"/jobs/{job.job_id}" for job in jobs)):
+        assert set(re.findall(r"\d\d:\d\d:\d\d[.\d]* ?(\w*)", client.text_of(path))) == {"UTC"}
+
+
+def test_overview_pages_through_kinds_and_scopes(client: DashboardClient, queue: Queue) -> None:
+    for number in range(25):
+        queue.enqueue(Scope.named(f"tenant{number:02}"), f"kind{number:02}")
+    page = client.link(client.link(client.link("/", "More kinds"), "More scopes"), "More kinds")
+    text = client.text_of(page)
+    assert re.findall(r"kind\d+", text) == ["kind24"]
+    assert re.findall(r"tenant\d+", text) == [f"tenant{number}" for number in range(12, 24)]
+    assert client.link(page, "More kinds") is None
+    assert "kind12" in client.text_of(client.link(page, "Previous kinds"))
+    assert "kind24" in client.text_of("/?kinds_page=99")
+    assert client.get("/?kinds_page=two").status_code == 422
 
 
 def test_sign_in_and_out(client: DashboardClient, sign_in: Callable[..., object]) -> None:
@@ -197,9 +202,13 @@ def test_read_only_token_cannot_retry(
     job = make_dead_job()
     page = f"/jobs/{job.job_id}"
     sign_in("read:work_item")
-    assert "Retry" not in client.get(page).text
-    assert client.submit_form(page, f"{page}/retry").status_code == 403
-    assert queue.find(job.job_id) == job
+    for path in (page, "/", "/jobs", "/dead"):
+        assert not re.search("Retry|matching…|Edit a copy", client.text_of(path))
+    for form in (f"{page}/retry", f"{page}/run", "/bulk/retry", "/bulk/archive"):
+        assert client.submit_form(page, form).status_code == 403
+    assert client.submit_form(page, f"{page}/priority", priority="1").status_code == 403
+    assert client.submit_form(page, f"{page}/copy").status_code == 403
+    assert queue.list() == [job]
 
 
 def test_tenant_isolation(
@@ -207,13 +216,16 @@ def test_tenant_isolation(
 ) -> None:
     own, foreign = make_dead_job("mail"), make_dead_job("secret", scope=GLOBEX)
     sign_in("read:work_item", "write:work_item", scope=ACME)
-    for path in ("/", "/jobs", "/dead"):
+    for path in ("/", "/jobs", "/dead", "/bulk/retry", "/jobs?worker=host"):
         text = client.get(path).text
         assert "mail" in text
         assert "secret" not in text
         assert "globex" not in text
     assert client.get(f"/jobs/{own.job_id}").status_code == 200
     assert client.get("/jobs?scope=globex").status_code == 403
+    for text in ("globex", "secret", foreign.job_id, foreign.job_id.hex[:-1]):
+        assert client.get(f"/find?q={text}").status_code == 404
+    assert client.submit_form("/", "/bulk/retry?scope=globex").status_code == 403
     unknown = uuid4()
     responses = [client.get(f"/jobs/{job_id}") for job_id in (foreign.job_id, unknown)]
     assert [response.status_code for response in responses] == [404, 404]

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections import Counter
 from collections.abc import Iterable
-from typing import NamedTuple
 
-from telha_queue.causes import PLACEHOLDER, cause_of
-from telha_queue.job import JobRecord
+from telha_queue.causes import cause_of
+from telha_queue.job import JobRecord, time_of
+from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
 
 MAX_EXAMPLES = 5
 """Example jobs listed per cause."""
-_NO_REASON = "no reason was given"
+RECENT_US = 5 * 60 * 1_000_000
+_HOUR_US = 3600 * 1_000_000
 
 
 class Cause:
@@ -20,53 +22,59 @@ class Cause:
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self.jobs = 0
+        """Empty for jobs that have neither an error nor a dead reason."""
         self.kinds: Counter[str] = Counter()
         self.scopes: Counter[Scope] = Counter()
-        self.last_at = 0
-        """Time of the most recent failure, in microseconds since the epoch."""
+        self.times_us: list[int] = []
+        """When each job died, newest first."""
         self.examples: list[JobRecord] = []
 
     @property
-    def search_text(self) -> str:
-        """The longest constant part of the error, for matching these jobs with a `JobFilter`. Empty if none."""
-        if self.text == _NO_REASON:  # not stored in the jobs, so no filter would find it
-            return ""
-        return max((piece.strip() for piece in self.text.split(PLACEHOLDER)), key=len)
+    def jobs(self) -> int:
+        """The number of jobs in the group."""
+        return len(self.times_us)
+
+    @property
+    def key(self) -> str:
+        """An identifier that is valid in HTML and stays the same when the page is refreshed."""
+        return f"cause-{hashlib.sha256(self.text.encode()).hexdigest()[:16]}"
+
+    @property
+    def selection(self) -> dict[str, str | int]:
+        """The parameters of a bulk action on exactly these jobs.
+
+        Jobs just beyond the sample may have died in the same microsecond as its last one. A bulk action with `since`
+        also runs newest first, so `count` excludes them.
+        """
+        since, until = iso_time(self.times_us[-1]), iso_time(self.times_us[0] + 1)
+        return {"cause": self.text, "since": since, "until": until, "count": self.jobs}
+
+    def jobs_since(self, since_us: int) -> int:
+        """Count the jobs that died at or after a time."""
+        return sum(at_us >= since_us for at_us in self.times_us)
 
     def add(self, job: JobRecord) -> None:
-        """Add a job to the group."""
-        self.jobs += 1
+        """Add a job that is no newer than the others."""
         self.kinds[job.kind] += 1
         self.scopes[job.scope] += 1
-        self.last_at = max(self.last_at, job.events[-1].at)
+        self.times_us.append(time_of(job))
         if len(self.examples) < MAX_EXAMPLES:
             self.examples.append(job)
 
 
-class Causes(NamedTuple):
-    """The causes found in one page of dead jobs."""
+def causes_of(dead: Iterable[JobRecord], now_us: int) -> list[Cause]:
+    """Group dead jobs, given newest first, by normalized error.
 
-    groups: list[Cause]
-    """Largest group first."""
-    jobs: int
-    last: JobRecord | None
-    """Cursor for the next page."""
-
-
-def causes_of(dead: Iterable[JobRecord]) -> Causes:
-    """Group dead jobs by normalized error."""
-    groups: dict[str, Cause] = {}
-    jobs, last = 0, None
-    for last in dead:
-        jobs += 1
-        text = normalize_error(last)
-        if text not in groups:
-            groups[text] = Cause(text)
-        groups[text].add(last)
-    return Causes(sorted(groups.values(), key=lambda cause: (-cause.jobs, cause.text)), jobs, last)
-
-
-def normalize_error(job: JobRecord) -> str:
-    """Return a job's error line with variable parts masked, or its dead reason if it has no error."""
-    return cause_of(job) or _NO_REASON
+    Causes are sorted by their jobs of the last five minutes, then of the last hour, then by all their jobs, so that no
+    number of old failures can hide a new one.
+    """
+    causes: dict[str, Cause] = {}
+    for job in dead:
+        text = cause_of(job)
+        if text not in causes:
+            causes[text] = Cause(text)
+        causes[text].add(job)
+    return sorted(
+        causes.values(),
+        key=lambda cause: (-cause.jobs_since(now_us - RECENT_US), -cause.jobs_since(now_us - _HOUR_US), -cause.jobs),
+    )

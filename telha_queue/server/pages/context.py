@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from functools import cached_property
 from typing import Any, NamedTuple
-from urllib.parse import urlencode
+from urllib.parse import parse_qsl, urlencode
 
+from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.job import JobRecord
 from telha_queue.render import parse, scopes
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
@@ -15,6 +18,10 @@ from telha_queue.server.session import Session
 
 ACTOR = "dashboard"
 """Actor recorded for changes made without a token."""
+NOTICES = ("retried", "cancelled", "archived", "refused")
+"""Query parameters with which any page reports the result of a bulk action."""
+_LOCAL_URL = re.compile(r"/(?![/\\])[^\x00-\x1f\x7f]*")
+"""A path on this host. Browsers read a backslash as a slash, and skip tabs and line breaks."""
 
 
 class Page(NamedTuple):
@@ -51,10 +58,21 @@ class PageContext:
         self._params = params
         self._prefix = prefix
 
-    def param(self, name: str, *, strip: bool = True) -> str:
-        """Return a form, query or path parameter; empty if absent."""
-        value = self._params.get(name, "")
+    def param(self, name: str, *, strip: bool = True, default: str = "") -> str:
+        """Return a form, query or path parameter."""
+        value = self._params.get(name, default)
         return value.strip() if strip else value
+
+    def integer(self, name: str) -> int | None:
+        """Return a parameter as a whole number, or None if it is empty. Raises InvalidArgument."""
+        text = self.param(name)
+        if text and not re.fullmatch(r"-?[0-9]{1,18}", text):
+            raise InvalidArgument(f"{name} must be a whole number, not {short_repr(text)}")
+        return int(text) if text else None
+
+    def with_params(self, **params: str) -> PageContext:
+        """Return the same request with some parameters replaced."""
+        return PageContext(self.session, {**self._params, **params}, self.histories, self.workers, self._prefix)
 
     @cached_property
     def scope(self) -> Scope | None:
@@ -69,10 +87,24 @@ class PageContext:
         """Whether to show controls that modify the queue."""
         return self.session.principal.has_permission(Permission.WRITE)
 
-    def link(self, path: str, **params: object) -> str:
+    def link(self, path: str, /, **params: object) -> str:
         """Build a URL that preserves the selected scope. Pass `scope=None` to select all scopes."""
         scope = params.pop("scope", self.param("scope"))
         if isinstance(scope, Scope):
             scope = scopes.label(scope)
         query = {name: str(value) for name, value in {"scope": scope, **params}.items() if value not in (None, "")}
         return self._prefix + (f"{path}?{urlencode(query)}" if query else path)
+
+    def link_to(self, url: str, /, **params: object) -> str:
+        """Like `link`, for a URL that may have a query. `params` override it, and its notices are dropped."""
+        path, _, query = url.partition("?")
+        return self.link(path, **{name: value for name, value in parse_qsl(query) if name not in NOTICES} | params)
+
+    def job_link(self, job: JobRecord) -> str:
+        """Return the URL of a job's page."""
+        return self.link(f"/jobs/{job.job_id}")
+
+
+def local_url(url: str, default: str) -> str:
+    """Return `url` if it is a path on this host, and otherwise `default`. This prevents open redirects."""
+    return url if _LOCAL_URL.fullmatch(url) else default

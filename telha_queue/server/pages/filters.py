@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from markupsafe import Markup
+
 from telha_queue.causes import headline
+from telha_queue.job import time_of
 from telha_queue.render import limits, pauses, scopes, waiting
-from telha_queue.render.describe import age_of, error_line, state_of, status_note
+from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 
 
@@ -26,13 +29,27 @@ def lines(text: str) -> str:
     return "\n".join(printable(line.expandtabs(4)) for line in text.splitlines())
 
 
+def isolated(text: str) -> str:
+    """Escape like `printable`, and keep right-to-left text from reordering its neighbours. Not for attributes."""
+    shown = printable(text)
+    return shown if shown.isascii() else Markup("<bdi>{}</bdi>").format(shown)
+
+
+def utc(at_us: int) -> str:
+    """Format a timestamp for people: `2026-11-30 22:19:04 UTC`."""
+    text = timestamp(at_us)
+    return f"{text[:10]} {text[11:19]} UTC" if text.endswith("Z") else text
+
+
 FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
     "lines": lines,
     "printable": printable,
+    "isolated": isolated,
     "clipped": clipped,
     "timestamp": timestamp,
+    "utc": utc,
     "duration": duration,
     "size": size,
     "scope": scopes.label,
@@ -43,7 +60,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "usage_cells": limits.usage_cells,
     "explain": waiting.explain,
     "state": state_of,
-    "age_of": age_of,
+    "time_of": time_of,
     "status_note": status_note,
     "error_line": error_line,
     "headline": headline,

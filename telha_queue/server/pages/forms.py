@@ -20,11 +20,10 @@ FIELD = "form_token"
 
 
 async def read_params(request: Request) -> dict[str, str]:
-    """Return the path parameters, plus the form fields of a POST or the query parameters of a GET."""
+    """Return the path and query parameters, plus the form fields of a POST."""
+    pairs = request.query_params.multi_items()
     if request.method == "POST":
-        pairs = parse_qsl((await request.body()).decode(errors="replace"), keep_blank_values=True)
-    else:
-        pairs = request.query_params.multi_items()
+        pairs += parse_qsl((await request.body()).decode(errors="replace"), keep_blank_values=True)
     return {**dict(pairs), **request.path_params}
 
 

@@ -1,68 +1,32 @@
-"""Job views: search, list, details, download, retry and cancel."""
+"""A job's page, and the actions on one job."""
 
 from __future__ import annotations
 
-from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
+from uuid import UUID
+
+from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.render import describe, parse, waiting
+from telha_queue.server.access import Permission
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
+from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import timeline_of
 
-PAGE_JOBS = 50
-ARCHIVED = "archived"
-"""Value of the state filter that selects the archive."""
-READY = "ready"
-"""Value of the state filter that selects the pending jobs that could be leased now."""
 CONTENTS = ("payload", "result", "continuation", "durable_continuation")
-
-
-def find(ctx: PageContext) -> Redirect:
-    """Redirect a search to the job with that id, or otherwise to the jobs with that kind prefix."""
-    query = ctx.param("q")
-    try:
-        job_id = parse.job_id_of(query)
-    except InvalidArgument:
-        return Redirect(ctx.link("/jobs", kind=query))
-    return Redirect(job_link(ctx, ctx.session.find(job_id)))
-
-
-def job_list(ctx: PageContext) -> Page:
-    """Show one page of jobs, filtered by scope, state, kind and group."""
-    state_name = ctx.param("state") or ctx.param("status")
-    state = None if state_name in ("", ARCHIVED, READY) else _parse_state(state_name)
-    kind, group, after = ctx.param("kind"), ctx.param("group", strip=False), ctx.param("after")
-    last = ctx.session.find(parse.job_id_of(after)) if after else None
-    matches = ctx.session.list(
-        ctx.scope,
-        state=state,
-        kinds=kind or None,
-        limit=PAGE_JOBS + 1,
-        after=last,
-        archived=state_name == ARCHIVED,
-        group=group or None,
-        ready=state_name == READY,
-    )
-    jobs = matches[:PAGE_JOBS]
-    filters = {"state": state_name if state is None else str(state), "kind": kind, "group": group}
-    return Page(
-        "jobs.html",
-        {
-            **filters,
-            "jobs": jobs,
-            "waits": waiting.notes(ctx.session, jobs),
-            "states": ["", "pending", READY, "leased", "completed", "dead", ARCHIVED],
-            "has_previous": last is not None,
-            "first_page": ctx.link("/jobs", **filters),
-            "next_page": ctx.link("/jobs", **filters, after=jobs[-1].job_id) if len(matches) > PAGE_JOBS else None,
-        },
-    )
+PAGE_RELATED_JOBS = 10
+"""Dependencies, and dependents, listed at a time."""
 
 
 def show(ctx: PageContext) -> Page:
-    """Show a job's state, error, timeline, event trail and contents."""
-    job = _requested_job(ctx)
+    """Show a job's state, error, timeline, event trail, related jobs and contents."""
+    job, now_us = requested_job(ctx), ctx.session.now_us()
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
+    waits_for = set(job.waits_for)
+    blocking_first = sorted(job.depends_on, key=lambda job_id: job_id not in waits_for)
+    dependencies = page_of(ctx, "dependencies_page", blocking_first, PAGE_RELATED_JOBS)
+    dependents = _dependents(ctx, job)
+    may_reschedule = ctx.may_write and job.state == JobState.PENDING
     return Page(
         "job.html",
         {
@@ -70,18 +34,25 @@ def show(ctx: PageContext) -> Page:
             "error": last_error(job),
             "reasons": waiting.reasons_of(ctx.session, job),
             "unblocked": waiting.UNBLOCKED,
-            "timeline": timeline_of(job, ctx.session.now_us()),
+            "timeline": timeline_of(job, now_us),
             "trail": describe.trail(job),
             "contents": contents,
+            "dependencies": dependencies,
+            "dependency_jobs": {job_id: _get_or_none(ctx, job, job_id) for job_id in dependencies.rows},
+            "dependents": dependents[:PAGE_RELATED_JOBS],
+            "has_more_dependents": len(dependents) > PAGE_RELATED_JOBS,
             "may_retry": ctx.may_write and job.state == JobState.DEAD,
             "may_cancel": ctx.may_write and job.state in (JobState.PENDING, JobState.LEASED),
+            "may_reschedule": may_reschedule,
+            "may_run_now": may_reschedule and (job.not_before or 0) > now_us,
+            "may_copy": ctx.session.principal.has_permission(Permission.ENQUEUE),
         },
     )
 
 
 def download(ctx: PageContext) -> Download:
     """Download a job's full payload, result or checkpoint."""
-    job, field = _requested_job(ctx), ctx.param("what")
+    job, field = requested_job(ctx), ctx.param("what")
     data = getattr(job, field) if field in CONTENTS else None
     if data is None:
         raise JobNotFound(job.job_id)
@@ -90,26 +61,47 @@ def download(ctx: PageContext) -> Download:
 
 def retry(ctx: PageContext) -> Redirect:
     """Requeue a dead job."""
-    job = _requested_job(ctx)
-    return Redirect(job_link(ctx, ctx.session.retry(job.scope, job.job_id, actor=ACTOR)))
+    job = requested_job(ctx)
+    return Redirect(ctx.job_link(ctx.session.retry(job.scope, job.job_id, actor=ACTOR)))
 
 
 def cancel(ctx: PageContext) -> Redirect:
     """Cancel a pending or leased job."""
-    job = _requested_job(ctx)
-    return Redirect(job_link(ctx, ctx.session.cancel(job.scope, job.job_id, ctx.param("reason"), actor=ACTOR)))
+    job = requested_job(ctx)
+    return Redirect(ctx.job_link(ctx.session.cancel(job.scope, job.job_id, ctx.param("reason"), actor=ACTOR)))
 
 
-def job_link(ctx: PageContext, job: JobRecord) -> str:
-    """Return the URL of a job's page."""
-    return ctx.link(f"/jobs/{job.job_id}")
+def run_now(ctx: PageContext) -> Redirect:
+    """End a pending job's delay or backoff."""
+    job = requested_job(ctx)
+    return Redirect(ctx.job_link(ctx.session.reschedule(job.scope, job.job_id, delay_secs=0)))
 
 
-def _parse_state(name: str) -> JobState:
-    if name not in parse.STATES:
-        raise InvalidArgument(f"state must be {', '.join(parse.STATES)}, {READY} or {ARCHIVED}, not {short_repr(name)}")
-    return parse.STATES[name]
+def set_priority(ctx: PageContext) -> Redirect:
+    """Change a pending job's priority."""
+    job, priority = requested_job(ctx), ctx.integer("priority")
+    if priority is None:
+        raise InvalidArgument("priority is empty; enter a number from 0 to 255")
+    return Redirect(ctx.job_link(ctx.session.reschedule(job.scope, job.job_id, priority=priority)))
 
 
-def _requested_job(ctx: PageContext) -> JobRecord:
+def requested_job(ctx: PageContext) -> JobRecord:
+    """Return the job that the URL's path names."""
     return ctx.session.find(parse.job_id_of(ctx.param("job_id")))
+
+
+def _dependents(ctx: PageContext, job: JobRecord) -> list[JobRecord]:
+    """Return a page of the job's dependents, and one more if there is another page."""
+    if not job.has_dependents:
+        return []
+    after = ctx.param("dependents_after")
+    last = _get_or_none(ctx, job, parse.job_id_of(after)) if after else None
+    return ctx.session.dependents(job.scope, job.job_id, limit=PAGE_RELATED_JOBS + 1, after=last)
+
+
+def _get_or_none(ctx: PageContext, job: JobRecord, related_id: UUID) -> JobRecord | None:
+    """Return a job in the same scope, or None if it has been purged."""
+    try:
+        return ctx.session.get(job.scope, related_id)
+    except JobNotFound:
+        return None

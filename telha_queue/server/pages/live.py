@@ -13,14 +13,18 @@ from telha_queue.server.pages.context import PageContext
 
 POLL_SECS = 1.0
 _KEEPALIVE_POLLS = 15
-"""Idle polls between keepalives. Proxies drop idle streams, and only a write detects a disconnected browser."""
+"""Idle polls between keepalives. Proxies drop idle streams, and only a write detects a disconnected browser.
+
+live.js reconnects after 45 seconds without an event.
+"""
 
 
 def fingerprint(ctx: PageContext) -> object:
     """Return a value that changes when the page would: a job and its wait reasons, or the counts and last sample."""
     if job_id := ctx.param("job"):
         job = ctx.session.find(parse.job_id_of(job_id))
-        return job.key, job.value, waiting.reasons_of(ctx.session, job)
+        related = ctx.session.counts(job.scope) if job.depends_on or job.has_dependents else None
+        return job.key, job.value, waiting.reasons_of(ctx.session, job), related
     return ctx.session.counts(ctx.scope), ctx.histories.samples(ctx.scope)[-1]
 
 
@@ -40,5 +44,5 @@ async def events(ctx: Callable[[], PageContext]) -> AsyncIterator[str]:
             yield "data: changed\n\n"
             previous, idle_polls = current, 0
         elif (idle_polls := idle_polls + 1) % _KEEPALIVE_POLLS == 0:
-            yield ": still here\n\n"
+            yield "data: unchanged\n\n"
         await asyncio.sleep(POLL_SECS)

@@ -3,27 +3,33 @@
 from __future__ import annotations
 
 from telha_queue.render import parse
+from telha_queue.render.pauses import unmatched_warning
 from telha_queue.scope import Scope
 from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
+from telha_queue.server.pages.paging import page_of
+
+PAGE_PAUSES = 50
 
 
 def pauses(ctx: PageContext) -> Page:
-    """Show active pauses, newest first."""
-    return Page("pauses.html", {"paused": sorted(ctx.session.paused(), key=lambda pause: -pause.at)})
+    """Show active pauses, newest first, with a warning for each that matches no job."""
+    paused = page_of(ctx, "page", sorted(ctx.session.paused(), key=lambda pause: -pause.at), PAGE_PAUSES)
+    warnings = {pause: unmatched_warning(ctx.session, pause.scope, pause.kind) for pause in paused.rows}
+    return Page("pauses.html", {"paused": paused, "warnings": warnings})
 
 
 def pause(ctx: PageContext) -> Redirect:
     """Pause a scope, a kind, or a kind in one scope."""
-    ctx.session.pause(*_pause_target(ctx), actor=ACTOR)
+    ctx.session.pause(*_pause_target(ctx, strip=True), actor=ACTOR)
     return Redirect(ctx.link("/pauses"))
 
 
 def resume(ctx: PageContext) -> Redirect:
-    """Remove a pause."""
-    ctx.session.resume(*_pause_target(ctx))
+    """Remove a pause. Its form holds the stored names, in which outer spaces are significant."""
+    ctx.session.resume(*_pause_target(ctx, strip=False))
     return Redirect(ctx.link("/pauses"))
 
 
-def _pause_target(ctx: PageContext) -> tuple[Scope | None, str | None]:
-    scope, kind = ctx.param("paused_scope"), ctx.param("kind")
+def _pause_target(ctx: PageContext, *, strip: bool) -> tuple[Scope | None, str | None]:
+    scope, kind = ctx.param("paused_scope", strip=strip), ctx.param("kind", strip=strip)
     return parse.scope_of(scope) if scope else None, kind or None

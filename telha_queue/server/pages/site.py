@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import re
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
@@ -14,49 +13,59 @@ from jinja2 import Environment, PackageLoader, StrictUndefined
 from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response, StreamingResponse
-from starlette.routing import BaseRoute, Mount, Route
+from starlette.routing import BaseRoute, Match, Mount, Route
 from starlette.staticfiles import StaticFiles
+from starlette.types import Scope
 
 from telha_queue import __version__
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
+from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.access import Permission
 from telha_queue.server.address import Exposure
 from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.proxy import prefix_of, route_path
-from telha_queue.server.pages import dead, jobs, limits, overview, pauses
-from telha_queue.server.pages.context import Download, Page, PageContext, Redirect
+from telha_queue.server.pages import bulk, copies, dead, jobs, limits, listing, overview, pauses
+from telha_queue.server.pages.causes import RECENT_US
+from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.filters import FILTERS
 from telha_queue.server.pages.forms import CsrfTokens, read_params
 from telha_queue.server.pages.history import INTERVAL_SECS, Histories
 from telha_queue.server.pages.live import events
+from telha_queue.server.pages.query import FIELDS, PERIODS
 from telha_queue.server.session import SessionFactory
 from telha_queue.worker.status_client import check_address
 
 ViewResult = Page | Redirect | Download
 
 GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]] = {
-    "/": (overview.overview, ()),
-    "/find": (jobs.find, ("q",)),
-    "/jobs": (jobs.job_list, ("state", "status", "kind", "group", "after")),
-    "/jobs/{job_id}": (jobs.show, ()),
+    "/": (overview.overview, ("kinds_page", "scopes_page")),
+    "/find": (listing.find, ("q",)),
+    "/jobs": (listing.job_list, ("state", "status", *FIELDS, "order", "after")),
+    "/jobs/{job_id}": (jobs.show, ("dependencies_page", "dependents_after")),
+    "/jobs/{job_id}/copy": (copies.copy_form, ()),
     "/jobs/{job_id}/contents": (jobs.download, ("what",)),
-    "/dead": (dead.dead_letters, ("after", "retried", "refused")),
-    "/dead/retry": (dead.preview, ("kind", "error", "retried", "refused")),
-    "/pauses": (pauses.pauses, ()),
+    "/dead": (dead.dead_letters, (*FIELDS, "after", "page")),
+    "/dead/retry": (bulk.preview_dead, ("kind", "error")),
+    "/bulk/{action}": (bulk.preview, ("state", *FIELDS, *bulk.PARAMETERS)),
+    "/pauses": (pauses.pauses, ("page",)),
     "/limits": (limits.limits, ()),
 }
-"""Read-only views, with the query parameters each accepts in addition to `scope`."""
+"""Read-only views, with the query parameters each accepts in addition to `scope` and `NOTICES`."""
 POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
     "/jobs/{job_id}/retry": jobs.retry,
     "/jobs/{job_id}/cancel": jobs.cancel,
-    "/dead/retry": dead.retry_many,
+    "/jobs/{job_id}/run": jobs.run_now,
+    "/jobs/{job_id}/priority": jobs.set_priority,
+    "/jobs/{job_id}/copy": copies.enqueue_copy,
+    "/dead/retry": bulk.confirm_dead,
+    "/bulk/{action}": bulk.confirm,
     "/pauses": pauses.pause,
     "/pauses/resume": pauses.resume,
 }
-"""Form handlers. All require a CSRF token."""
+"""Form handlers. All require a CSRF token, and accept the query parameters of the view with the same path."""
 HEADERS = {
     "Content-Security-Policy": "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; "
     "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
@@ -64,10 +73,20 @@ HEADERS = {
     "Referrer-Policy": "same-origin",  # With no-referrer, browsers submit forms with `Origin: null`.
     "Cache-Control": "no-store",
 }
-_LOCAL_URL = re.compile(r"/(?![/\\])[^\x00-\x1f\x7f]*")
-"""A path on this host. Browsers read a backslash as a slash, and skip tabs and line breaks."""
 _SLEEP_FACTOR = 20
 """The sampler sleeps at least this many times as long as it ran, because sampling a large backlog can be slow."""
+
+
+class _UnknownUrl(Route):
+    """Matches a browser's GET request that no other route matches. Other clients get the API's JSON error."""
+
+    def matches(self, scope: Scope) -> tuple[Match, Scope]:
+        match, child_scope = super().matches(scope)
+        # The router redirects a path with a trailing slash only if nothing matches it.
+        if match is not Match.FULL or scope["path"].endswith("/"):
+            return Match.NONE, {}
+        is_browser = "text/html" in Request(scope).headers.get("accept", "")
+        return Match.PARTIAL if is_browser else Match.NONE, child_scope  # PARTIAL yields to an earlier route's 405
 
 
 class Site:
@@ -86,14 +105,19 @@ class Site:
             lstrip_blocks=True,
         )
         self._templates.filters.update(FILTERS)
-        self._templates.globals["version"] = __version__
+        self._templates.globals.update(
+            version=__version__, max_scanned=MAX_SCANNED_JOBS, periods=PERIODS, recent_us=RECENT_US
+        )
 
     def routes(self) -> list[BaseRoute]:
         """Return the routes for views, sign-in, live updates and static files."""
         views = [
             Route(path, self._endpoint(page, *names), methods=["GET"]) for path, (page, names) in GET_VIEWS.items()
         ]
-        forms = [Route(path, self._endpoint(page), methods=["POST"]) for path, page in POST_VIEWS.items()]
+        forms = [
+            Route(path, self._endpoint(page, *GET_VIEWS.get(path, (page, ()))[1]), methods=["POST"])
+            for path, page in POST_VIEWS.items()
+        ]
         return [
             *views,
             *forms,
@@ -101,6 +125,7 @@ class Site:
             Route("/logout", self._logout, methods=["POST"]),
             Route("/live", self._live, methods=["GET"]),
             Mount("/static", StaticFiles(packages=[("telha_queue.server.pages", "static")])),
+            _UnknownUrl("/{path:path}", self._not_found, methods=["GET"]),
         ]
 
     @asynccontextmanager
@@ -140,8 +165,8 @@ class Site:
             if request.method == "POST":
                 self._csrf.check(request, params)
             ctx = self._context(request, params)
-            if request.method == "GET":
-                check_parameters(request.query_params, ("scope", *names))
+            given = [name for name in request.query_params if name not in NOTICES]
+            check_parameters(given, ("scope", *names))
             result = page(ctx)
             if isinstance(result, Redirect):
                 return RedirectResponse(result.link, 303, HEADERS)
@@ -165,6 +190,7 @@ class Site:
             "ctx": ctx,
             "prefix": prefix_of(request),
             "path": route_path(request),
+            "here": f"{route_path(request)}?{request.url.query}".removesuffix("?"),
             "form_token": self._csrf.token_for(request),
             "has_login": COOKIE in request.cookies,
             "dead_jobs": ctx.session.counts(ctx.scope)[JobState.DEAD] if ctx and may_read else 0,
@@ -173,6 +199,10 @@ class Site:
         text = self._templates.get_template(page.template).render(common | dict(page.variables))
         challenge = {"WWW-Authenticate": "Bearer"} if page.status == 401 else {}
         return HTMLResponse(text, page.status, HEADERS | challenge)
+
+    async def _not_found(self, request: Request) -> Response:
+        error = f"There is no page at {route_path(request)}"
+        return self._render(request, Page("error.html", {"title": "Page not found", "error": error}, 404))
 
     async def _live(self, request: Request) -> Response:
         params = await read_params(request)
@@ -186,9 +216,7 @@ class Site:
     async def _login(self, request: Request) -> Response:
         """Show the sign-in form, or verify a token and store it in an HttpOnly, SameSite cookie."""
         params = await read_params(request)
-        next_url = params.get("next", "")
-        if not _LOCAL_URL.fullmatch(next_url):  # Prevent an open redirect.
-            next_url = "/"
+        next_url = local_url(params.get("next", ""), "/")
         error = ""
         if request.method == "POST":
             try:

@@ -3,27 +3,58 @@
 "use strict";
 
 const toggle = document.querySelector("button.live");
+const banner = document.querySelector(".connection");
 const streamUrl = document.body.dataset.live;
 const STORAGE_KEY = "telha-live";
+const RECONNECT_MS = 3000;
+const SILENCE_MS = 45000; // The server sends an event at least every 15 seconds.
+const FETCH_TIMEOUT_MS = 30000;
 let stream = null;
+let reconnectTimer = null;
 let isFetching = false;
 let isStale = false;
+let currentAt = new Date(); // When the page was last known to be up to date.
 
-// Patch `from` to match `to` in place, preserving scroll position, selection and focus.
+// A node is reused only for a new node with the same key. Rows are keyed by what they stand for and forms by their
+// target, so a focused button never comes to act on something else. Nodes with equal keys are matched in order.
+function keyOf(node) {
+  if (node.nodeType !== Node.ELEMENT_NODE) return node.nodeName;
+  const name = ["data-key", "action", "id", "aria-labelledby"].find((each) => node.hasAttribute(each));
+  return name ? `${node.nodeName} ${node.getAttribute(name)}` : node.nodeName;
+}
+
+// Patch `from` to match `to` in place, preserving scroll position, selection and what the user has typed.
 function patch(from, to) {
   if (from.localName === "details") to.open = from.open; // Keep what the user expanded or collapsed.
   for (const { name, value } of to.attributes) if (from.getAttribute(name) !== value) from.setAttribute(name, value);
   for (const { name } of [...from.attributes]) if (!to.hasAttribute(name)) from.removeAttribute(name);
-  const newNodes = [...to.childNodes];
-  const oldNodes = [...from.childNodes];
-  newNodes.forEach((node, index) => {
-    const old = oldNodes[index];
-    if (!old) from.append(node);
-    else if (old.nodeType !== node.nodeType || old.nodeName !== node.nodeName) old.replaceWith(node);
-    else if (old.nodeType === Node.ELEMENT_NODE) patch(old, node);
-    else if (old.data !== node.data) old.data = node.data;
+  const unused = new Map();
+  for (const node of from.childNodes) {
+    const key = keyOf(node);
+    if (!unused.has(key)) unused.set(key, []);
+    unused.get(key).push(node);
+  }
+  const children = [...to.childNodes].map((node) => {
+    const old = unused.get(keyOf(node))?.shift();
+    if (old?.nodeType === Node.ELEMENT_NODE) patch(old, node);
+    else if (old && old.data !== node.data) old.data = node.data;
+    return old ?? node;
   });
-  oldNodes.slice(newNodes.length).forEach((node) => node.remove());
+  for (const node of [...unused.values()].flat()) node.remove();
+  // Moving a node blurs it, so the one that has the focus stays and the others move around it.
+  let next = from.firstChild;
+  for (const node of children) {
+    if (node === next || (node.parentNode === from && node.contains(document.activeElement))) next = node.nextSibling;
+    else from.insertBefore(node, next);
+  }
+}
+
+function setLost(isLost) {
+  if (!isLost) currentAt = new Date();
+  if (isLost === toggle.classList.contains("lost")) return; // Screen readers would announce the alert again.
+  toggle.classList.toggle("lost", isLost);
+  const time = `${currentAt.toISOString().slice(11, 19)} UTC`;
+  banner.textContent = isLost ? `Connection lost. This page was last updated at ${time}. Reconnecting…` : "";
 }
 
 async function refresh() {
@@ -31,34 +62,67 @@ async function refresh() {
   if (isFetching) return;
   isFetching = true;
   const start = performance.now();
+  let pauseMs = RECONNECT_MS;
   try {
-    const response = await fetch(location.href, { headers: { Accept: "text/html" } });
-    if (response.redirected) return location.reload(); // Redirected to the sign-in page.
+    const options = { headers: { Accept: "text/html" }, signal: AbortSignal.timeout(FETCH_TIMEOUT_MS) };
+    const response = await fetch(location.href, options);
+    if (response.status >= 500) throw new Error(response.statusText);
+    if (response.redirected || !response.ok) return location.reload(); // Show the sign-in page or the error.
     const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
     document.title = fresh.title;
     for (const part of ["header nav", "main"]) patch(document.querySelector(part), fresh.querySelector(part));
+    setLost(false);
+    pauseMs = 1000 + 10 * (performance.now() - start); // Back off in proportion to the response time.
   } catch {
-    // The event stream detects the outage and reconnects.
+    if (stream) setLost(true);
+    isStale = true;
   } finally {
-    // Back off in proportion to the response time.
     setTimeout(() => {
       isFetching = false;
       if (isStale && stream) refresh();
-    }, 1000 + 10 * (performance.now() - start));
+    }, pauseMs);
   }
+}
+
+function disconnect() {
+  clearTimeout(reconnectTimer);
+  stream?.close();
+  stream = null;
+}
+
+// EventSource reconnects neither after an HTTP error, such as a proxy's 502, nor when a connection goes silent.
+function reconnectAfter(delayMs) {
+  clearTimeout(reconnectTimer);
+  reconnectTimer = setTimeout(() => {
+    connect();
+    refresh();
+  }, delayMs);
+}
+
+function connect() {
+  disconnect();
+  stream = new EventSource(streamUrl);
+  stream.onmessage = ({ data }) => {
+    reconnectAfter(SILENCE_MS);
+    if (data === "changed") refresh();
+    else if (!isFetching) currentAt = new Date();
+  };
+  stream.onerror = () => {
+    stream.close();
+    reconnectAfter(RECONNECT_MS);
+    refresh(); // Distinguishes an outage from a stream that ended because the token or the job is gone.
+  };
+  reconnectAfter(SILENCE_MS);
 }
 
 function updateStream() {
   const isEnabled = !document.hidden && sessionStorage.getItem(STORAGE_KEY) !== "off";
   toggle.setAttribute("aria-pressed", String(isEnabled));
-  if (isEnabled && !stream) {
-    stream = new EventSource(streamUrl);
-    stream.onmessage = refresh;
-    stream.onopen = () => toggle.classList.remove("lost");
-    stream.onerror = () => toggle.classList.add("lost");
-  } else if (!isEnabled && stream) {
-    stream.close(); // Browsers limit connections per host, and hidden tabs would exhaust them.
-    stream = null;
+  if (isEnabled && !stream) connect();
+  if (!isEnabled) {
+    disconnect(); // Browsers limit connections per host, and hidden tabs would exhaust them.
+    toggle.classList.remove("lost");
+    banner.textContent = "";
   }
 }
 
@@ -69,5 +133,6 @@ if (toggle && streamUrl) {
     updateStream();
   });
   document.addEventListener("visibilitychange", updateStream);
+  window.addEventListener("offline", () => stream && refresh());
   updateStream();
 }

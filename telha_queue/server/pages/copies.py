@@ -1,0 +1,130 @@
+"""The form that enqueues an edited copy of a job. A field that the user does not edit is copied byte for byte."""
+
+from __future__ import annotations
+
+import base64
+import re
+from typing import NamedTuple
+
+from telha_queue.config import MAX_HEADERS
+from telha_queue.errors import InvalidArgument, JobError, short_repr
+from telha_queue.job import UNTIL, JobRecord, Unique
+from telha_queue.server.access import Permission
+from telha_queue.server.http.errors import status_of
+from telha_queue.server.pages.context import Page, PageContext, Redirect
+from telha_queue.server.pages.jobs import requested_job
+
+MAX_EDITABLE_BYTES = 256 * 1024
+"""A larger payload is copied unchanged. Form encoding can multiply a payload's size by six."""
+_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
+_LINE_END = re.compile(r"\r\n?|\n")
+
+
+class EditablePayload(NamedTuple):
+    """A payload as the contents of a text area."""
+
+    text: str
+    """Its lines end with LF. Browsers do not preserve line ends in a text area."""
+    is_base64: bool
+    line_end: str
+    """The line end to store if the text is edited."""
+
+
+def copy_form(ctx: PageContext) -> Page:
+    """Show the form, filled in from the original job."""
+    ctx.session.principal.require(Permission.ENQUEUE)
+    job = requested_job(ctx)
+    return _form(job, _fields_of(job))
+
+
+def enqueue_copy(ctx: PageContext) -> Page | Redirect:
+    """Enqueue the copy. If it is rejected, show the form again with the user's input."""
+    job = requested_job(ctx)
+    original = _fields_of(job)
+    fields = {name: ctx.param(name, strip=False, default=value) for name, value in original.items()}
+    values = {name: value if value == original[name] else value.strip() for name, value in fields.items()}
+    try:
+        priority = ctx.integer("priority")
+        copy = ctx.session.enqueue(
+            job.scope,
+            values["kind"],
+            _edited_payload(job, fields["payload"]),
+            priority=job.priority if priority is None else priority,
+            max_attempts=ctx.with_params(**values).integer("max_attempts"),
+            headers=_headers(values, _header_rows(job)),
+            unique=_unique(job) if values["unique"] else None,
+            group=values["group"] or None,
+        )
+    except JobError as error:
+        return _form(job, fields, str(error))._replace(status=status_of(error))
+    return Redirect(ctx.job_link(copy))
+
+
+def _form(job: JobRecord, fields: dict[str, str], error: str = "") -> Page:
+    variables = {"fields": fields, "payload": _editable(job), "header_rows": _header_rows(job), "error": error}
+    return Page("copy.html", {"job": job, **variables})
+
+
+def _header_rows(job: JobRecord) -> int:
+    """Return the number of header fields: one per header, and up to two for new ones."""
+    return max(len(job.headers), min(len(job.headers) + 2, MAX_HEADERS))
+
+
+def _fields_of(job: JobRecord) -> dict[str, str]:
+    payload, headers = _editable(job), [*job.headers.items()]
+    fields = {
+        "kind": job.kind,
+        "group": job.group or "",
+        "priority": str(job.priority),
+        "max_attempts": str(job.max_attempts or ""),
+        "payload": "" if payload is None else payload.text,
+        "unique": "",
+    }
+    for row in range(_header_rows(job)):
+        fields[f"name{row}"], fields[f"value{row}"] = headers[row] if row < len(headers) else ("", "")
+    return fields
+
+
+def _editable(job: JobRecord) -> EditablePayload | None:
+    """Return the payload as text, as Base64 if a text area would alter it, or None if it is too large."""
+    if job.payload_bytes > MAX_EDITABLE_BYTES:
+        return None
+    text = job.payload.decode(errors="replace")
+    if text.encode() != job.payload or _CONTROL_CHARACTER.search(text):
+        return EditablePayload(base64.encodebytes(job.payload).decode(), is_base64=True, line_end="")
+    first_end = _LINE_END.search(text)
+    return EditablePayload(_LINE_END.sub("\n", text), is_base64=False, line_end=first_end[0] if first_end else "\n")
+
+
+def _edited_payload(job: JobRecord, submitted: str) -> bytes:
+    shown, text = _editable(job), _LINE_END.sub("\n", submitted)
+    if shown is None or text == shown.text:
+        return job.payload
+    if not shown.is_base64:
+        return text.replace("\n", shown.line_end).encode()
+    try:
+        return base64.b64decode("".join(text.split()), validate=True)
+    except ValueError as error:
+        raise InvalidArgument(f"the payload is not valid Base64: {error}") from None
+
+
+def _headers(values: dict[str, str], rows: int) -> dict[str, str]:
+    headers: dict[str, str] = {}
+    for row in range(rows):
+        name, value = values[f"name{row}"], values[f"value{row}"]
+        if name in headers:
+            raise InvalidArgument(f"the header {short_repr(name)} occurs twice; remove one")
+        if value and not name:
+            raise InvalidArgument(f"the header value {short_repr(value)} has no name; enter one, or clear the value")
+        if name:
+            headers[name] = value
+    return headers
+
+
+def _unique(job: JobRecord) -> Unique | None:
+    """Return the original's constraint, changed to report a conflict instead of resolving it."""
+    if job.unique_key is None or job.unique_until is None:
+        return None
+    words = {number: word for word, number in UNTIL.items()}
+    until = words.get(job.unique_until) or max(job.unique_until - job.created_at, 1) / 1_000_000
+    return Unique(job.unique_key, until, on_conflict="raise")

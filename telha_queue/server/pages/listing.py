@@ -1,0 +1,143 @@
+"""The job list, and the search box that leads to it."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import NamedTuple
+
+from telha_queue.bulk import ACTIONS
+from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.job import JobRecord
+from telha_queue.render import parse, waiting
+from telha_queue.search import JobFilter, SearchPage
+from telha_queue.server.pages.bulk import OUTCOMES
+from telha_queue.server.pages.context import Page, PageContext, Redirect
+from telha_queue.server.pages.query import ARCHIVED, READY, Query, filter_of, query_of
+
+PAGE_JOBS = 50
+_EXAMPLE_JOBS = 3
+_QUEUE_ORDER_FIELDS = ("state", "kind", "exact", "group")
+"""The parameters that `Queue.list` supports in its default order."""
+_SEARCHES = {
+    "id": "Job id prefix",
+    "key": "Idempotency key",
+    "kind": "Kind prefix",
+    "scope": "Scope",
+    "error": "Error",
+    "worker": "Worker",
+    "header": "Header",
+}
+"""The parameters that the search box tries, with their labels."""
+
+
+class Result(NamedTuple):
+    """The jobs that match the text of the search box in one field."""
+
+    name: str
+    label: str
+    link: str
+    found: SearchPage
+    has_jobs: bool
+
+
+def job_list(ctx: PageContext) -> Page:
+    """Show one page of the jobs that match the filter: newest first, or else in queue order."""
+    query, last = query_of(ctx), job_after(ctx)
+    which, is_ready = filter_of(ctx, query), query.get("state") == READY
+    if ctx.param("order") not in ("", "queue"):
+        raise InvalidArgument("order must be queue, or be omitted to list the newest jobs first")
+    is_queue_order = is_ready or last is not None or ctx.param("order") == "queue"
+    unsupported = [name for name in query if name not in _QUEUE_ORDER_FIELDS]
+    if not is_queue_order:
+        found = ctx.session.search(which, limit=PAGE_JOBS, after=ctx.param("after") or None)
+    elif unsupported or (ctx.param("after") and last is None):
+        name = unsupported[0] if unsupported else "this value of after"
+        raise InvalidArgument(f"{name} applies only to lists that are newest first, not to ready jobs or order=queue")
+    else:
+        found = _in_queue_order(ctx, which, last, is_ready)
+    return Page(
+        "jobs.html",
+        {
+            "query": query,
+            "queue_query": {name: value for name, value in query.items() if name in _QUEUE_ORDER_FIELDS},
+            "is_queue_order": is_queue_order,
+            "found": found,
+            "is_full": len(found.jobs) == PAGE_JOBS,
+            "waits": waiting.notes(ctx.session, found.jobs),
+            "states": ["", "pending", READY, "leased", "completed", "dead", ARCHIVED],
+            "actions": _actions(which) if ctx.may_write and found.jobs and not is_ready else [],
+        },
+    )
+
+
+def find(ctx: PageContext) -> Page | Redirect:
+    """Look for the text of the search box in every field. If only one matches, go straight to its jobs."""
+    text = ctx.param("q")
+    if not text:
+        return Redirect(ctx.link("/jobs"))
+    with suppress(InvalidArgument, JobNotFound):  # an idempotency key, a scope or a header may be a UUID too
+        return Redirect(ctx.job_link(ctx.session.find(parse.job_id_of(text))))
+    results = []
+    for name in _SEARCHES:
+        with suppress(InvalidArgument):  # the text is not a valid value of this field
+            results.append(_result(ctx, name, text))
+    matches = [result for result in results if result.has_jobs]
+    if len(matches) != 1:
+        return Page("find.html", {"text": text, "matches": matches, "results": results}, 200 if matches else 404)
+    (match,) = matches
+    is_one_job = match.name in ("id", "key") and len(match.found.jobs) == 1
+    return Redirect(ctx.job_link(match.found.jobs[0]) if is_one_job else match.link)
+
+
+def job_after(ctx: PageContext) -> JobRecord | None:
+    """Return the job that the parameter `after` names, or None if it is absent or a search cursor."""
+    try:
+        job_id = parse.job_id_of(ctx.param("after"))
+    except InvalidArgument:
+        return None
+    return ctx.session.find(job_id)
+
+
+def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, is_ready: bool) -> SearchPage:
+    jobs = ctx.session.list(
+        which.scope,
+        state=which.state,
+        kinds=which.kinds,
+        limit=PAGE_JOBS + 1,
+        after=last,
+        archived=which.archived,
+        group=which.group,
+        ready=is_ready,
+    )
+    return SearchPage(jobs[:PAGE_JOBS], str(jobs[-2].job_id) if len(jobs) > PAGE_JOBS else None, len(jobs))
+
+
+def _actions(which: JobFilter) -> list[str]:
+    """Return the bulk actions that can apply to jobs of the selected state."""
+    return [
+        name
+        for name in OUTCOMES
+        if which.state in (None, *ACTIONS[name].states) and (ACTIONS[name].is_for_archived or not which.archived)
+    ]
+
+
+def _search(ctx: PageContext, query: Query) -> SearchPage:
+    return ctx.session.search(filter_of(ctx, query), limit=_EXAMPLE_JOBS)
+
+
+def _result(ctx: PageContext, name: str, text: str) -> Result:
+    """Search one field. Kinds and scopes have exact counts, which tell whether a search can find anything."""
+    found = SearchPage([], None, 0)
+    if name == "scope":
+        scope = parse.scope_of(text)
+        has_jobs = ctx.session.principal.can_access(scope) and any(ctx.session.counts(scope).values())
+        if has_jobs:
+            found = ctx.session.search(JobFilter(scope), limit=_EXAMPLE_JOBS)
+    elif name == "kind":
+        has_jobs = any(ctx.session.counts(ctx.scope, text).values())
+        if has_jobs:
+            found = _search(ctx, {name: text})
+    else:
+        found = _search(ctx, {name: text})
+        has_jobs = bool(found.jobs)
+    return Result(name, _SEARCHES[name], ctx.link("/jobs", **{name: text}), found, has_jobs)

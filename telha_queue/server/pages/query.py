@@ -1,0 +1,61 @@
+"""The job filter in a page's URL. Lists, dead letters and bulk actions share it, so they select the same jobs."""
+
+from __future__ import annotations
+
+from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.job import Exact, JobState
+from telha_queue.render import parse
+from telha_queue.search import JobFilter
+from telha_queue.server.pages.context import PageContext
+
+ARCHIVED = "archived"
+"""Value of the state filter that selects the archive."""
+READY = "ready"
+"""Value of the state filter that selects the pending jobs that could be leased now."""
+FIELDS = ("kind", "exact", "group", "error", "cause", "worker", "header", "id", "key", "since", "until")
+"""The filter's parameters, in addition to `scope` and `state`."""
+PERIODS = {"5m": "5 minutes", "1h": "1 hour", "24h": "24 hours", "7d": "7 days"}
+"""Values of `since` that are offered as links, with their labels."""
+_VERBATIM = ("group", "cause")
+"""Links fill these with stored text, in which outer spaces are significant."""
+
+Query = dict[str, str]
+"""Filter parameters by name, without empty ones."""
+
+
+def query_of(ctx: PageContext) -> Query:
+    """Read the filter's parameters from a request. Raises InvalidArgument for an unknown state."""
+    query = {"state": _state_name(ctx.param("state") or ctx.param("status"))}
+    for name in FIELDS:
+        query[name] = ctx.param(name, strip=name not in _VERBATIM and not (name == "kind" and ctx.param("exact")))
+    return {name: value for name, value in query.items() if value.strip() and (name != "exact" or query["kind"])}
+
+
+def filter_of(ctx: PageContext, query: Query) -> JobFilter:
+    """Convert parameters to a filter in the selected scope. Raises InvalidArgument for an invalid time."""
+    now_us, state, kind = ctx.session.now_us(), query.get("state", ""), query.get("kind")
+    since, until = (parse.time_of(query[name], now_us) if name in query else None for name in ("since", "until"))
+    return JobFilter(
+        ctx.scope,
+        JobState.PENDING if state == READY else parse.STATES.get(state),
+        Exact(kind) if "exact" in query else kind,
+        error=query.get("error"),
+        archived=state == ARCHIVED,
+        group=query.get("group"),
+        since=since,
+        until=until,
+        worker=query.get("worker"),
+        header=query.get("header"),
+        cause=query.get("cause"),
+        id_prefix=query.get("id"),
+        idempotency_key=query.get("key"),
+    )
+
+
+def _state_name(text: str) -> str:
+    name = text.lower()
+    if name in ("", READY, ARCHIVED):
+        return name
+    if name not in parse.STATES:
+        raise InvalidArgument(f"state must be {', '.join(parse.STATES)}, {READY} or {ARCHIVED}, not {short_repr(text)}")
+    return str(parse.STATES[name])

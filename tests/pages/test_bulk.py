@@ -1,0 +1,96 @@
+"""Bulk actions on a filter, and their previews."""
+
+from __future__ import annotations
+
+import pytest
+
+from telha_queue import JobSpec, JobState, Queue, Unique
+from telha_queue.job import last_error
+from telha_queue.server.pages import bulk
+from tests.pages.client import DashboardClient
+from tests.pages.conftest import ACME
+
+
+def test_list_offers_the_actions_of_its_state(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
+    queue.archive(ACME, [make_dead_jobs(2)[0].job_id])
+    queue.enqueue(ACME, "mail")
+    offers = {
+        "": "Retry Cancel Archive",
+        "pending": "Cancel",
+        "dead": "Retry Archive",
+        "archived": "Retry",
+        "ready": "",
+    }
+    for state, expected in offers.items():
+        page = f"/jobs?state={state}"
+        assert [name for name in ("Retry", "Cancel", "Archive") if client.link(page, f"{name} matching…")] == (
+            expected.split()
+        )
+
+
+def test_cancel_ignores_jobs_enqueued_after_the_preview(client: DashboardClient, queue: Queue) -> None:
+    jobs = queue.enqueue_many(ACME, [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
+    page = "/jobs?state=pending&kind=mail&exact=1"
+    label, target = client.preview(client.link(page, "Cancel matching…"))
+    assert (label, queue.counts()[JobState.PENDING]) == ("Cancel 2 jobs", 3)
+    newer = queue.enqueue(ACME, "mail", priority=0)
+    assert client.confirm(target, reason="duplicates") == f"{page}&cancelled=2"
+    assert "2 jobs cancelled" in client.text_of(f"{page}&cancelled=2")
+    assert queue.list(state=JobState.PENDING) == [newer, jobs[2]]
+    assert last_error(queue.find(jobs[0].job_id)) == "by dashboard: duplicates"
+
+
+@pytest.mark.parametrize("action", ["retry", "archive"])
+def test_preview_pins_a_relative_time_range(
+    client: DashboardClient, queue: Queue, clock, make_dead_jobs, action: str
+) -> None:
+    others = make_dead_jobs(1)
+    clock.advance(secs=600)
+    make_dead_jobs(2)
+    slow = queue.enqueue(ACME, "slow")
+    _, target = client.preview(f"/bulk/{action}?state=dead&since=5m")
+    clock.advance(secs=3600)
+    others.append(queue.cancel(ACME, slow.job_id))
+    assert client.confirm(target).endswith("=2")
+    assert queue.list(state=JobState.DEAD) == others
+
+
+def test_large_action_continues_in_batches_past_skipped_jobs(
+    client: DashboardClient, queue: Queue, make_dead_jobs, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(bulk, "MAX_JOBS", 2)
+    for key in "ab":  # These cannot be retried, because another job holds their unique key.
+        queue.cancel(ACME, queue.enqueue(ACME, "sync", unique=Unique(key)).job_id)
+        queue.enqueue(ACME, "sync", unique=Unique(key))
+    make_dead_jobs(3)
+    page, labels = "/bulk/retry", []
+    for notice in ("0 jobs requeued. 2 jobs could not be retried", "2 jobs requeued.", "1 job requeued."):
+        label, target = client.preview(page)
+        page = client.confirm(target)
+        labels.append(label)
+        assert notice in client.text_of(page)
+    assert (labels, page) == (["Retry 2 jobs", "Retry 2 jobs", "Retry 1 job"], "/dead?retried=1")
+
+
+def test_dead_retry_takes_an_exact_kind_and_an_error(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
+    make_dead_jobs(3)
+    others = make_dead_jobs(1, "mailer") + make_dead_jobs(1, error="timeout")
+    assert client.preview("/dead/retry?error=is+full&kind=mail")[0] == "Retry 3 jobs"
+    assert client.confirm("/dead/retry", error="is full", kind="mail") == "/dead?retried=3"
+    assert queue.list(state=JobState.DEAD) == others
+
+
+@pytest.mark.parametrize(
+    "target",
+    ["purge", "cancel?state=ready", "retry?state=pending", "retry?knd=index", "retry?count=x", "retry?since=soon"],
+)
+def test_invalid_action_changes_nothing(client: DashboardClient, queue: Queue, make_dead_job, target: str) -> None:
+    jobs = [make_dead_job(), queue.enqueue(ACME, "mail")]
+    assert client.get(f"/bulk/{target}").status_code == 422
+    assert client.submit_form("/pauses", f"/bulk/{target}").status_code == 422
+    assert queue.list() == jobs[::-1]
+
+
+def test_action_returns_only_to_this_site(client: DashboardClient) -> None:
+    for url in ("//other.example", "https://other.example", "/\\other.example"):
+        assert client.confirm("/bulk/retry", next=url) == "/dead?retried=0"

@@ -1,0 +1,107 @@
+"""A job's page: running it now, changing its priority, copying it and following its dependencies."""
+
+from __future__ import annotations
+
+import pytest
+
+from telha_queue import JobSpec, Queue, Unique
+from telha_queue.server.pages.copies import MAX_EDITABLE_BYTES
+from tests.pages.client import DashboardClient
+from tests.pages.conftest import ACME
+
+
+def copy_of(client: DashboardClient, job, **fields: str):
+    page = f"/jobs/{job.job_id}/copy"
+    return client.submit_form(page, page, **fields)
+
+
+def test_run_now_and_change_priority(client: DashboardClient, queue: Queue) -> None:
+    queue.enqueue(ACME, "mail")
+    job = queue.enqueue(ACME, "mail", delay_secs=3600)
+    page = f"/jobs/{job.job_id}"
+    assert "Run now" in client.text_of(page)
+    for priority in ("", "high", "256", "-1", "1.5"):
+        assert client.submit_form(page, f"{page}/priority", priority=priority).status_code == 422
+    assert queue.find(job.job_id) == job
+    client.submit_form(page, f"{page}/priority", priority=" 0")
+    assert queue.find(job.job_id).not_before == job.not_before
+    client.submit_form(page, f"{page}/run")
+    assert "Run now" not in client.text_of(page)
+    assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
+    assert "Change priority" not in client.text_of(page)
+    assert client.submit_form(page, f"{page}/run").status_code == 409
+
+
+def test_dependencies_lead_both_ways(client: DashboardClient, queue: Queue) -> None:
+    parents = queue.enqueue_many(ACME, [JobSpec("ingest")] * 12)
+    children = queue.enqueue_many(ACME, [JobSpec("index", depends_on=parents)] * 12)
+    done = queue.complete(queue.lease_next(ACME, worker_id="w"))
+    queue.purge(ACME, [done.job_id])
+    for job, label, expected in (
+        (children[0], "More dependencies", [*parents[1:], done]),
+        (parents[1], "More dependents", children),
+    ):
+        page = f"/jobs/{job.job_id}"
+        listed = client.job_ids(page) + client.job_ids(client.link(page, label))
+        assert listed == [str(other.job_id) for other in expected]
+    assert client.link(f"/jobs/{children[0].job_id}", "ingest") == f"/jobs/{parents[1].job_id}"
+    assert "purged" in client.text_of(f"/jobs/{children[0].job_id}?dependencies_page=2")
+
+
+def test_copy_applies_edits_and_keeps_the_rest(client: DashboardClient, queue: Queue) -> None:
+    headers = {"a": " 1 ", "b": "2"}
+    job = queue.enqueue(ACME, "mail", b"x", priority=7, max_attempts=2, group="eu", headers=headers, delay_secs=9)
+    response = copy_of(client, job, kind=" sms ", payload="é", name1="", value1="", name2="c", value2="=3")
+    copy = queue.lease_next(ACME, worker_id="w")
+    assert response.headers["location"] == f"/jobs/{copy.job_id}"
+    assert (copy.kind, copy.payload, dict(copy.headers)) == ("sms", "é".encode(), {"a": " 1 ", "c": "=3"})
+    assert (copy.priority, copy.max_attempts, copy.group) == (7, 2, "eu")
+    assert queue.find(job.job_id) == job
+
+
+@pytest.mark.parametrize(
+    ("payload", "submitted", "expected"),
+    [
+        (b"a\nb", "a\r\nc", b"a\nc"),
+        (b"a\r\nb", "a\r\nc", b"a\r\nc"),
+        (b"a", "", b""),
+        (b"\xff", "AAEC\r\n/w==\r\n", b"\0\1\2\xff"),
+        (b"x" * (MAX_EDITABLE_BYTES + 1), "", b"x" * (MAX_EDITABLE_BYTES + 1)),
+    ],
+    ids=["LF", "CRLF", "cleared", "binary", "large"],
+)
+def test_edited_payload_keeps_its_format(client: DashboardClient, queue: Queue, payload, submitted, expected) -> None:
+    copy_of(client, queue.enqueue(ACME, "mail", payload), payload=submitted)
+    assert [job.payload for job in queue.list()] == [payload, expected]
+
+
+@pytest.mark.parametrize(
+    ("fields", "message"),
+    [
+        ({"payload": "not base64!"}, "not valid Base64"),
+        ({"kind": ""}, "kind must be"),
+        ({"priority": "300"}, "priority must be"),
+        ({"max_attempts": "many"}, "max_attempts must be"),
+        ({"name0": "a", "name1": "a"}, "occurs twice"),
+        ({"value0": "1"}, "has no name"),
+    ],
+)
+def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue, fields, message: str) -> None:
+    job = queue.enqueue(ACME, "mail", b"\xff")
+    response = copy_of(client, job, group="typed by hand", **fields)
+    assert (response.status_code, message in response.text) == (422, True)
+    assert 'value="typed by hand"' in response.text
+    assert queue.list() == [job]
+
+
+@pytest.mark.parametrize("until", ["done", "leased", 60])
+def test_copy_never_resolves_to_the_original(client: DashboardClient, queue: Queue, clock, until) -> None:
+    job = queue.enqueue(ACME, "mail", idempotency_key="order-7", unique=Unique("ann", until, "replace"))
+    assert copy_of(client, job, unique="1").status_code == 409
+    assert queue.list() == [job]
+    copy_of(client, job)
+    queue.cancel(ACME, job.job_id)
+    clock.advance(secs=61)
+    copy_of(client, job, unique="1")
+    keys = [(each.idempotency_key, each.unique_key) for each in queue.list()]
+    assert keys == [(None, None), (None, "ann"), ("order-7", "ann")]
