@@ -64,3 +64,14 @@ def test_unlisted_consumer_is_recognized_by_its_leases_and_completions(queue, cl
     queue.lease_next(ACME, worker_id="dies", lease_ttl_secs=5)
     clock.advance(secs=5)
     assert unserved(queue) == [("mail", None)]
+
+
+def test_many_kinds_are_examined_by_scope_unless_scopes_are_many_too(queue, clock):
+    kinds = [f"kind{number:02}" for number in range(20)]
+    queue.enqueue_many(ACME, [JobSpec(kind) for kind in (*kinds, *kinds[4:])])
+    clock.advance(secs=60)
+    assert unserved(queue) == [(kind, ACME) for kind in kinds]
+    for number in range(16):
+        queue.enqueue(Scope.named(f"tenant{number}"), kinds[-1])
+    assert unserved(queue) == [(kind, None) for kind in kinds[4:]]
+    assert unserved(queue, ACME) == [(kind, ACME) for kind in kinds]

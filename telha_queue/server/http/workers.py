@@ -35,7 +35,7 @@ class UnservedKind(BaseModel):
     """A kind that has waiting jobs and no worker."""
 
     kind: str
-    scope: str | None = Field(description="The scope that lacks a worker. Null means that no scope has one.")
+    scope: str | None = Field(description="The scope that lacks a worker. Null means all scopes together.")
     scope_name: str | None
     pending: int = Field(description="Pending jobs, including those that are not ready yet.")
     wait_us: int = Field(description="The longest wait of a ready job.")
