@@ -16,11 +16,12 @@ from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
+from telha_queue.cli.workers import WorkerReport, read_report
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
-from telha_queue.render import counts, pauses
-from telha_queue.render.text import duration, printable
-from telha_queue.render.workers import LeaseHolder, holders_of
+from telha_queue.render import counts, pauses, schedules
+from telha_queue.render.text import clipped, duration, printable
+from telha_queue.render.workers import LeaseHolder, holders_of, kinds_label, scope_label
 from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
 
 if TYPE_CHECKING:
@@ -34,6 +35,7 @@ _Sample = TypeVar("_Sample")
 
 _MAX_ROWS = 20
 _MAX_LEASED_JOBS = 500  # read per poll to identify the active workers
+_MAX_KINDS_CHARS = 60
 _PIPE_CHARS = 1000  # console width in a pipe, wide enough that nothing wraps
 
 
@@ -92,6 +94,8 @@ class QueueSample(NamedTuple):
     paused: list[Pause]
     ready: dict[str, int] | None
     """Ready jobs by kind, or None if the backlog is too large, or the server too old, to count them."""
+    report: WorkerReport | None = None
+    """None if the server is too old to list workers."""
 
     @property
     def total(self) -> dict[JobState, int]:
@@ -100,7 +104,7 @@ class QueueSample(NamedTuple):
 
 
 def sample_queue(queue: Queue) -> QueueSample:
-    """Read the queue's counts, lease holders and pauses."""
+    """Read the queue's counts, workers, schedules and pauses."""
     now_us, since = queue.now_us(), queue.oldest_ready()
     leased = queue.list(state=JobState.LEASED, limit=_MAX_LEASED_JOBS)
     wait_us = 0 if since is None else max(now_us - since, 0)
@@ -108,7 +112,10 @@ def sample_queue(queue: Queue) -> QueueSample:
     if sum(by_state[JobState.PENDING] for by_state in kinds.values()) <= counts.MAX_READY_SCAN_JOBS:
         with suppress(UnsupportedByEngine):
             ready = queue.ready_counts_by_kind()
-    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready)
+    report = None
+    with suppress(UnsupportedByEngine):
+        report = read_report(queue)
+    return QueueSample(now_us, kinds, wait_us, holders_of(leased), queue.paused(), ready, report)
 
 
 def _queue_json(now: QueueSample) -> dict[str, Any]:
@@ -116,6 +123,7 @@ def _queue_json(now: QueueSample) -> dict[str, Any]:
         {"worker": holder.worker_id, "jobs": holder.jobs, "kinds": dict(holder.kinds), "first_at": holder.first_us}
         for holder in now.holders
     ]
+    report = {} if now.report is None else now.report.as_json()
     return {
         "total": counts.by_state_name(now.total),
         "ready": None if now.ready is None else sum(now.ready.values()),
@@ -123,6 +131,9 @@ def _queue_json(now: QueueSample) -> dict[str, Any]:
         "kinds": {kind: counts.by_state_name(by_state) for kind, by_state in now.kinds.items()},
         "workers": workers,
         "paused": [pauses.as_json_of(holder) for holder in now.paused],
+        "listed_workers": report.get("workers"),
+        "unserved": report.get("unserved"),
+        "schedules": report.get("schedules"),
     }
 
 
@@ -143,16 +154,44 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
     for kind, by_state in busiest[:_MAX_ROWS]:
         ready = "?" if now.ready is None else f"{now.ready.get(kind, 0):,}"
         _add_row(kinds, kind, _rate(kind, now, before), *(f"{by_state[state]:,}" for state in counts.STATES), ready)
-    workers = _table("worker", "running", "longest", "kinds")
-    for holder in now.holders[:_MAX_ROWS]:
-        longest = duration(max(now.now_us - holder.first_us, 0))
-        _add_row(
-            workers, holder.worker_id, holder.jobs, longest, ", ".join(kind for kind, _ in holder.kinds.most_common(3))
-        )
+    report = now.report or WorkerReport([], [], [])
+    unserved = _table("no worker for", "pending", "waiting", "scope")
+    for entry in report.unserved[:_MAX_ROWS]:
+        _add_row(unserved, entry.kind, f"{entry.pending:,}", duration(entry.wait_us), scope_label(entry.scope))
+    periodic = _table("periodic task", "scope", "next run", "last run")
+    for status in report.schedules[:_MAX_ROWS]:
+        runs = schedules.next_label(status, now.now_us), schedules.last_label(status, now.now_us)
+        _add_row(periodic, status.kind, scope_label(status.scope), *runs)
     paused = _table("paused")
     for pause in now.paused[:_MAX_ROWS]:
         _add_row(paused, pauses.label(pause))
-    return Group(total, kinds, *([workers] if now.holders else []), *([paused] if now.paused else []))
+    sections = total, unserved, kinds, _workers_table(now, report), periodic, paused
+    return Group(*(table for table in sections if table.rows or table is kinds))
+
+
+def _workers_table(now: QueueSample, report: WorkerReport) -> Table:
+    """List the lease holders with the kinds that they are running, then the other workers with all their kinds."""
+    rows = [
+        (
+            holder.worker_id,
+            str(holder.jobs),
+            duration(max(now.now_us - holder.first_us, 0)),
+            ", ".join(kind for kind, _ in holder.kinds.most_common(3)),
+        )
+        for holder in now.holders
+    ]
+    holder_ids = {holder.worker_id for holder in now.holders}
+    has_all_leases = now.total[JobState.LEASED] < _MAX_LEASED_JOBS  # they are more recent than the announcements
+    for worker in report.workers:
+        if worker.worker_id not in holder_ids:
+            running = "idle" if has_all_leases or not worker.running else str(worker.running)
+            rows.append((worker.worker_id, running, "-", clipped(kinds_label(worker), _MAX_KINDS_CHARS)))
+    table = _table("worker", "running", "longest", "kinds")
+    for row in rows[:_MAX_ROWS]:
+        _add_row(table, *row)
+    if len(rows) > _MAX_ROWS:
+        _add_row(table, f"and {len(rows) - _MAX_ROWS:,} more", "", "", "")
+    return table
 
 
 def _rate(kind: str, now: QueueSample, before: QueueSample) -> str:

@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 
 from telha_queue.job import JobState
+from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.auth import Authenticator, CurrentSession
 from telha_queue.server.session import Session
 from telha_queue.worker.extras import MISSING_METRICS_BODY, MissingExtra, import_extra
@@ -48,7 +49,8 @@ class QueueCollector:
     """Prometheus collector that reads the queue on each scrape. Metric names and labels are stable.
 
     `telha_queue_jobs{kind, state}`, `telha_queue_ready_jobs{kind}`, `telha_queue_oldest_ready_seconds`,
-    `telha_queue_paused`, `telha_queue_ended_total{ending}`, and on PostgreSQL `telha_queue_postgres_xmin_age`.
+    `telha_queue_paused`, `telha_queue_workers`, `telha_queue_unserved{kind}`, `telha_queue_ended_total{ending}`, and
+    on PostgreSQL `telha_queue_postgres_xmin_age`.
     """
 
     def __init__(self, session: Session) -> None:
@@ -76,6 +78,13 @@ class QueueCollector:
             value=wait_secs,
         )
         yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(session.paused()))
+        yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=len(session.workers()))
+        unserved = core.GaugeMetricFamily(
+            "telha_queue_unserved", "1 if the kind has waiting jobs and no worker in some scope.", labels=["kind"]
+        )
+        for kind, flag in (dict.fromkeys(by_kind, 0) | {entry.kind: 1 for entry in unserved_kinds(session)}).items():
+            unserved.add_metric([kind], flag)
+        yield unserved
         attempts = core.CounterMetricFamily(
             "telha_queue_ended",
             "Attempts finished since this server started or, on PostgreSQL, in all processes.",
