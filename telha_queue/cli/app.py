@@ -155,6 +155,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
     import_paths={
         "jobs": "telha_queue.cli.app:jobs",
         "worker": "telha_queue.cli.worker:worker",
+        "workers": "telha_queue.cli.workers:list_workers",
         "serve": "telha_queue.cli.serve:serve",
         "token": "telha_queue.cli.app:token",
         "mcp": "telha_queue.cli.mcp:mcp",
@@ -242,6 +243,7 @@ def limits(ctx: click.Context) -> None:
     import_paths={
         "enqueue": "telha_queue.cli.jobs:enqueue",
         "list": "telha_queue.cli.listing:list_jobs",
+        "export": "telha_queue.cli.export:export",
         "show": "telha_queue.cli.jobs:show",
         "graph": "telha_queue.cli.graph:graph",
         "result": "telha_queue.cli.follow:result",

@@ -49,8 +49,13 @@ class CommandError(Exception):
 
 
 def print_error(message: str) -> None:
-    """Print one line to stderr, with control characters escaped."""
-    click.echo(f"telha: {printable(hide_passwords(message))}", err=True)
+    """Print one line to stderr."""
+    click.echo(error_line(message), err=True)
+
+
+def error_line(message: str) -> str:
+    """Format an error as one line, with control characters escaped."""
+    return f"telha: {printable(hide_passwords(message))}"
 
 
 def hide_passwords(message: str) -> str:

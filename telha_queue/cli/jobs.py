@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 import sys
 from collections.abc import Iterator
@@ -15,6 +16,7 @@ from telha_queue._arguments import MAX_ATTEMPTS
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
+from telha_queue.cli.filters import flag_of
 from telha_queue.cli.graph import count_dead_dependencies
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import create_option, queue_options
@@ -24,6 +26,9 @@ from telha_queue.errors import JobNotFound
 from telha_queue.job import CONFLICTS, POLICIES, Unique
 from telha_queue.render import describe, scopes, waiting
 from telha_queue.scope import Scope
+
+_IMPORT_PARAMS = ("jsonl", "dry_run", "from_line")
+_IMPORT_DEFAULTS = ("kind", "scope", "priority", "group", "max_attempts")
 
 _delay_option = click.option(
     "--delay-secs",
@@ -42,7 +47,16 @@ _not_before_option = click.option(
 
 @click.command()
 @queue_options
-@click.argument("kind")
+@click.argument("kind", required=False)
+@click.option("--jsonl", type=click.File("rb"), metavar="FILE", help="Enqueue a job for each line of FILE; - is stdin.")
+@click.option("--dry-run", is_flag=True, help="With --jsonl: check the lines without enqueueing them.")
+@click.option(
+    "--from-line",
+    metavar="N",
+    type=arguments.integer("--from-line", 1),
+    default=1,
+    help="With --jsonl: start at line N.",
+)
 @click.option("--payload", metavar="TEXT", help="The payload, as UTF-8.")
 @click.option("--payload-file", type=click.File("rb"), help="Read the payload from a file; - is stdin.")
 @click.option(
@@ -90,7 +104,10 @@ def enqueue(
     ctx: click.Context,
     path: str | None,
     as_json: bool,
-    kind: str,
+    kind: str | None,
+    jsonl: io.BufferedIOBase | None,
+    dry_run: bool,
+    from_line: int,
     payload: str | None,
     payload_file: IO[bytes] | None,
     scope: Scope,
@@ -108,7 +125,27 @@ def enqueue(
     dependency_policy: str,
     create: bool,
 ) -> None:
-    """Enqueue a job of KIND and print its ID."""
+    """Enqueue a job of KIND and print its ID, or import jobs with --jsonl.
+
+    Each line of the --jsonl file is an object such as {"kind": "mail", "payload": {"to": "ada"}}, or a line from telha
+    jobs export. KIND, --scope, --priority, --group and --max-attempts apply to lines that omit these fields. A bad line
+    is reported on stderr and sets exit code 1; the remaining lines are still processed.
+    """
+    explicit = [name for name in ctx.params if ctx.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE]
+    if jsonl is not None:
+        from telha_queue.cli.importing import import_jobs
+
+        for name in explicit:
+            if name not in (*_IMPORT_PARAMS, *_IMPORT_DEFAULTS, "path", "as_json", "create"):
+                raise exits.CommandError(f"{flag_of(name)} cannot be used with --jsonl; set the field in each line")
+        defaults = {name: ctx.params[name] for name in _IMPORT_DEFAULTS if ctx.params[name] is not None}
+        import_jobs(path, jsonl, defaults, from_line=from_line, create=create, dry_run=dry_run, as_json=as_json)
+        return
+    if kind is None:
+        raise click.UsageError("Missing argument 'KIND'. To import a file, pass --jsonl FILE.")
+    for name in explicit:
+        if name in _IMPORT_PARAMS:
+            raise exits.CommandError(f"{flag_of(name)} requires --jsonl")
     if payload is not None and payload_file is not None:
         raise exits.CommandError("pass --payload or --payload-file, not both")
     _check_single_due_time(delay_secs, not_before)
@@ -116,7 +153,7 @@ def enqueue(
     body = (payload or "").encode(errors="surrogateescape")
     if payload_file is not None:
         body = payload_file.read(HARD_PAYLOAD_BYTES + 1)
-    is_scope_explicit = ctx.get_parameter_source("scope") is click.core.ParameterSource.COMMANDLINE
+    is_scope_explicit = "scope" in explicit
     with open_queue(path, create=create) as queue, _explain_missing_dependency(scope, is_scope_explicit):
         job = queue.enqueue(
             scope,

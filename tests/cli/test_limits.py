@@ -13,7 +13,7 @@ import pytest
 from click.testing import Result
 
 from telha_queue import Exact, JobSpec, JobState, Queue, Scope
-from telha_queue.cli import connection, jobs
+from telha_queue.cli import connection, jobs, listing
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.limits import Limit
 from telha_queue.render import counts
@@ -30,6 +30,7 @@ def queue(clock: ManualClock, monkeypatch: pytest.MonkeyPatch) -> Iterator[Queue
     with memory_queue(clock=clock) as queue:
         monkeypatch.setattr(connection, "_open", lambda *_: nullcontext(queue))
         monkeypatch.setattr(jobs, "now_us", clock)
+        monkeypatch.setattr(listing, "now_us", clock)
         yield queue
 
 

@@ -58,8 +58,8 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "snapshot monday": (Permission.ADMIN, no_setup, "directory"),
 }
 READ_ONLY = {
-    *("jobs list", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
-    *("top", "stats", "changes", "paused", "limits list", "limits weights"),
+    *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
+    *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights"),
 }
 LONG_RUNNING = {"worker", "mcp"}
 
@@ -159,7 +159,12 @@ def test_tenant_reads_own_jobs_without_scope_flag(
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
     id_args = [job.job_id] if args.partition(" ")[2] in ("show", "graph", "result", "wait", "watch") else []
     result = telha(*args.split(), *id_args)
-    assert (result.exit_code, result.stderr) == (0, "nothing is paused\n" if args == "paused" else "")
+    notices = {
+        "paused": "nothing is paused\n",
+        "workers": "no workers are listed; telha worker starts one\n",
+        "jobs export": "1 job exported (1 completed), with 0 bytes of payload\n",
+    }
+    assert (result.exit_code, result.stderr) == (0, notices.get(args, ""))
     assert "secret" not in result.stdout
     if args == "stats":
         assert telha("stats", "--scope", "acme").stdout == result.stdout

@@ -1,0 +1,140 @@
+"""`telha jobs export`: write jobs with their payloads as JSON Lines."""
+
+from __future__ import annotations
+
+import json
+import sys
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import ExitStack
+from itertools import islice
+from typing import IO, TYPE_CHECKING, Any
+
+import click
+
+from telha_queue.cli import arguments, exits, filters, listing
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.options import queue_options
+from telha_queue.cli.progress import ProgressBar
+from telha_queue.errors import CorruptRecord, JobError, JobNotFound
+from telha_queue.job import JobRecord, JobState
+from telha_queue.render.text import plural, size
+from telha_queue.search import JobFilter
+
+if TYPE_CHECKING:
+    from telha_queue.queue import Queue
+
+_LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
+
+
+@click.command()
+@queue_options
+@filters.filter_options
+@filters.ready_option
+@filters.archived_option
+@click.option("--newest", is_flag=True, help="Write the newest jobs first, instead of in queue order.")
+@click.option("--limit", metavar="N", type=arguments.integer("--limit", 1), help="Export at most N jobs.")
+@click.option(
+    "--output",
+    metavar="FILE",
+    type=click.Path(dir_okay=False, allow_dash=True),
+    default="-",
+    help="Write to FILE instead of stdout.",
+)
+@click.option("--dry-run", is_flag=True, help="Count the matching jobs without writing them.")
+def export(
+    path: str | None, as_json: bool, ready: bool, limit: int | None, output: str, dry_run: bool, **options: Any
+) -> None:
+    """Write jobs with their payloads as JSON Lines, for telha jobs enqueue --jsonl.
+
+    Without filters, all live jobs are written, including finished ones. An import enqueues each as a new, pending job
+    without dependencies.
+    """
+    is_search = listing.uses_search(options, ready, _LOOKUP_PARAMS)
+    # The queue is shared, because the reader may be slow, or may be an import into the same queue.
+    with open_queue(path, is_brief=False) as queue, ExitStack() as stack:
+        now_us = queue.now_us()
+        which = filters.job_filter(options, now_us)
+        has_total = not ready and which == JobFilter(which.scope, which.state, which.kinds)
+        which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
+        jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
+        jobs = islice(jobs, limit and min(limit, sys.maxsize))
+        first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
+        stream = None if dry_run else sys.stdout.buffer if output == "-" else stack.enter_context(open(output, "wb"))
+        exporter = _Exporter(stream, now_us)
+        is_on_terminal = stream is not None and stream.isatty()
+        with ProgressBar(
+            lambda: _count(queue, which, limit) if has_total else None, data_is_on_terminal=is_on_terminal
+        ) as bar:
+            try:
+                exporter.write(listing.drain(first), bar)
+                exporter.write(jobs, bar)
+            except (KeyboardInterrupt, JobError, OSError) as error:
+                if not isinstance(error, BrokenPipeError):
+                    bar.print_errors(["the export is incomplete"])
+                raise
+    click.echo(json.dumps(exporter.report()) if as_json else exporter.summary(), err=stream is sys.stdout.buffer)
+    if exporter.blocked:
+        warning = f"{plural(exporter.blocked, 'job')} waiting for dependencies would not wait after an import"
+        click.echo(f"warning: {warning}", err=True)
+    if exporter.failed:
+        raise click.exceptions.Exit(exits.STORAGE)
+
+
+def _newest_first(queue: Queue, which: JobFilter) -> Iterator[JobRecord]:
+    after = None
+    while True:
+        jobs, after, _ = queue.search(which, limit=listing.PAGE_JOBS, after=after)
+        yield from listing.drain(jobs)
+        if after is None:
+            return
+
+
+def _count(queue: Queue, which: JobFilter, limit: int | None) -> int:
+    counts = queue.counts(which.scope, which.kinds)
+    total = sum(counts.values()) if which.state is None else counts[which.state]
+    return min(total, limit or total)
+
+
+class _Exporter:
+    """Writes and counts jobs. `stream` is None in a dry run, which loads no payloads."""
+
+    def __init__(self, stream: IO[bytes] | None, now_us: int) -> None:
+        self.blocked = self.failed = 0
+        self._jobs = self._payload_bytes = 0
+        self._states: Counter[JobState] = Counter()
+        self._stream = stream
+        self._now_us = now_us
+
+    def write(self, jobs: Iterator[JobRecord], bar: ProgressBar) -> None:
+        """Write the jobs, skipping and reporting any whose payload cannot be read."""
+        from telha_queue.cli.job_lines import format_line  # slow to import, and not needed for --help
+
+        for job in jobs:
+            try:
+                if self._stream is not None:
+                    self._stream.write(format_line(job, self._now_us))
+            except JobNotFound:  # purged since it was listed
+                continue
+            except CorruptRecord as error:
+                self.failed += 1
+                bar.print_errors([f"job {job.job_id} was not exported: {error}"])
+                continue
+            self._jobs += 1
+            self._states[job.state] += 1
+            self._payload_bytes += job.payload_bytes
+            self.blocked += job.is_held
+            bar.update(self._jobs, f"{self._jobs:,} jobs")
+        if self._stream is not None:
+            self._stream.flush()
+
+    def report(self) -> dict[str, Any]:
+        """Return the counts."""
+        states = {str(state): count for state, count in sorted(self._states.items())}
+        return {"jobs": self._jobs, "states": states, "payload_bytes": self._payload_bytes, "failed": self.failed}
+
+    def summary(self) -> str:
+        """Describe the counts."""
+        text = f"{plural(self._jobs, 'job')} {'would be exported' if self._stream is None else 'exported'}"
+        states = ", ".join(f"{count} {state}" for state, count in self.report()["states"].items())
+        return f"{text} ({states}), with {size(self._payload_bytes)} of payload" if states else text

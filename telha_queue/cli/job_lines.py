@@ -1,0 +1,187 @@
+"""The JSON Lines format of `telha jobs export` and `enqueue --jsonl`. Fields are named as in the HTTP API."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+from collections import Counter
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from difflib import get_close_matches
+from functools import lru_cache
+from typing import Any
+
+from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, last_error
+from telha_queue.render import describe, parse, scopes
+from telha_queue.render.text import iso_time
+from telha_queue.scope import Scope
+from telha_queue.worker.codecs import JSON
+
+_PAYLOAD_FIELDS = ("payload", "payload_json", "payload_base64")
+_FIELDS = frozenset((*JobSpec._fields, *_PAYLOAD_FIELDS, "scope", "source"))
+_JSON_TYPES: dict[type, str] = {str: "a string", dict: "an object", list: "an array"}
+_CONTROL_BYTES = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f]")
+_MAX_ESCAPE_CHARS = len(r"\u0000")
+_MAX_METADATA_CHARS = 256 * 1024
+
+_scope_of = lru_cache(1024)(parse.scope_of)
+
+
+def max_line_chars(max_payload_bytes: int) -> int:
+    """Return a line length that is enough for any valid job, even if its whole payload is escaped."""
+    return _MAX_ESCAPE_CHARS * max_payload_bytes + _MAX_METADATA_CHARS
+
+
+def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
+    """Parse a line, taking omitted and null fields from `defaults`. Raises InvalidArgument.
+
+    `defaults` must include the scope. Values that pass into the `JobSpec` unchanged are not validated here.
+    """
+    document = _decode(text)
+    _check_names(document, _FIELDS, "field")
+    fields = {**defaults, **{name: value for name, value in document.items() if value is not None}}
+    if "kind" not in fields:
+        raise InvalidArgument("kind is missing")
+    scope = defaults["scope"] if document.get("scope") is None else _scope_of(_typed(fields, "scope", str))
+    fields["payload"] = _payload_of(document)
+    for name in ("priority", "max_attempts"):
+        if type(fields.get(name)) is float and fields[name].is_integer():  # pandas writes 3.0 in a column with nulls
+            fields[name] = int(fields[name])
+    for name in ("not_before", "expires_at"):
+        if type(fields.get(name)) is str:
+            fields[name] = parse.timestamp_of(fields[name])
+    if "unique" in fields:
+        fields["unique"] = _unique_of(_typed(fields, "unique", dict))
+    if "depends_on" in fields:
+        fields["depends_on"] = [parse.job_id_of(str(job_id)) for job_id in _typed(fields, "depends_on", list)]
+    return scope, JobSpec(**{name: fields[name] for name in JobSpec._fields if name in fields})
+
+
+def _without_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    document = dict(pairs)
+    if len(document) < len(pairs):
+        [(name, _)] = Counter(name for name, _ in pairs).most_common(1)
+        raise InvalidArgument(f"the name {short_repr(name)} appears twice in one object")
+    return document
+
+
+_DECODER = json.JSONDecoder(object_pairs_hook=_without_duplicates)
+
+
+def _decode(text: str) -> dict[str, Any]:
+    rule = "each line must be one JSON object"
+    if text.lstrip().startswith("["):
+        raise InvalidArgument(f"{rule}, not an array; convert the file with: jq -c '.[]'")
+    try:
+        document = _DECODER.decode(text)
+    except json.JSONDecodeError as error:
+        raise InvalidArgument(f"invalid JSON at column {error.pos + 1} ({error.msg}); {rule}") from None
+    except InvalidArgument:
+        raise
+    except (RecursionError, ValueError):
+        raise InvalidArgument("the JSON is nested too deeply, or has an integer with too many digits") from None
+    if not isinstance(document, dict):
+        raise InvalidArgument(f"{rule}, not {short_repr(document)}")
+    return document
+
+
+def _check_names(document: dict[str, Any], known: Collection[str], noun: str) -> None:
+    for name in document:
+        if name not in known:
+            similar = get_close_matches(name[:100].lower(), known, 1)
+            advice = f"did you mean {similar[0]!r}?" if similar else f"expected one of {', '.join(sorted(known))}"
+            raise InvalidArgument(f"unknown {noun} {short_repr(name)}; {advice}")
+
+
+def _typed(fields: dict[str, Any], name: str, expected: type) -> Any:
+    if type(fields[name]) is not expected:
+        raise InvalidArgument(f"{name} must be {_JSON_TYPES[expected]}, not {short_repr(fields[name])}")
+    return fields[name]
+
+
+def _payload_of(document: dict[str, Any]) -> bytes:
+    given = [name for name in _PAYLOAD_FIELDS if document.get(name) is not None]
+    if len(given) > 1:
+        raise InvalidArgument(f"specify {given[0]} or {given[1]}, not both")
+    if not given:
+        return b"null" if "payload_json" in document else b""
+    if given == ["payload_base64"]:
+        encoded = _typed(document, "payload_base64", str)
+        try:
+            return base64.b64decode(encoded, validate=True)
+        except ValueError:
+            raise InvalidArgument("payload_base64 is not valid base64") from None
+    value = document[given[0]]
+    if given == ["payload_json"] or not isinstance(value, str):
+        return JSON.encode_result(value)
+    try:
+        return value.encode()
+    except UnicodeEncodeError:
+        raise InvalidArgument("payload contains a lone surrogate; use payload_base64 for non-UTF-8 data") from None
+
+
+def _unique_of(document: dict[str, Any]) -> Unique:
+    _check_names(document, Unique._fields, "field of unique")
+    if document.get("key") is None:
+        raise InvalidArgument("unique.key is missing")
+    return Unique(**{name: value for name, value in document.items() if value is not None})
+
+
+def format_line(job: JobRecord, now_us: int) -> bytes:
+    """Return the ASCII line that enqueues a copy of a job. `source` holds what an import does not restore."""
+    is_delayed = job.state == JobState.PENDING and (job.not_before or 0) > now_us
+    source = {
+        "job_id": str(job.job_id),
+        "state": describe.state_of(job),
+        "created_at": iso_time(job.created_at),
+        "ended_at": None if job.ended_at is None else iso_time(job.ended_at),
+        "attempts": job.attempts,
+        "dead_reason": job.dead_reason,
+        "last_error": last_error(job),
+        "depends_on": [str(job_id) for job_id in job.depends_on] or None,
+    }
+    fields = {
+        "kind": job.kind,
+        "scope": _scope_label(job.scope.key, job.scope.name),
+        "priority": job.priority,
+        "group": job.group,
+        "headers": dict(job.headers) or None,
+        "max_attempts": job.max_attempts,
+        "idempotency_key": job.idempotency_key,
+        "unique": _unique_field(job, now_us),
+        "not_before": iso_time(job.not_before or 0) if is_delayed else None,
+        "expires_at": iso_time(job.expires_at) if job.expires_at and job.expires_at > now_us else None,
+        **_payload_field(job.payload),
+        "source": _without_nulls(source),
+    }
+    return json.dumps(_without_nulls(fields)).encode() + b"\n"
+
+
+@lru_cache(1024)
+def _scope_label(key: bytes, name: str | None) -> str:
+    """Cached by key and name, because scopes that differ only in whether they have a name are equal."""
+    return scopes.label(Scope(key, name))
+
+
+def _without_nulls(fields: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if value is not None}
+
+
+def _payload_field(payload: bytes) -> dict[str, str]:
+    """Never use `payload_json`, which would not preserve the exact bytes."""
+    if not _CONTROL_BYTES.search(payload):
+        with suppress(UnicodeDecodeError):
+            return {"payload": payload.decode()}
+    return {"payload_base64": base64.b64encode(payload).decode()}
+
+
+def _unique_field(job: JobRecord, now_us: int) -> dict[str, Any] | None:
+    if job.unique_key is None or job.unique_until is None:
+        return None
+    for word, number in UNTIL.items():
+        if job.unique_until == number:
+            return {"key": job.unique_key, "until": word}
+    left_us = job.unique_until - now_us
+    return {"key": job.unique_key, "until": left_us / 1_000_000} if left_us > 0 else None

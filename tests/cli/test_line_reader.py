@@ -1,0 +1,63 @@
+"""Splitting a byte stream into lines, whatever its encoding and line ends."""
+
+from __future__ import annotations
+
+import io
+import tracemalloc
+
+import pytest
+
+from telha_queue.cli.line_reader import Line, LineReader
+
+TEXTS = ['{"a": "é\u2028😀\u0a0d"}', "", "last"]
+
+
+class Trickle(io.BytesIO):
+    """Returns one byte per read, which splits every character and line end."""
+
+    def read1(self, size=-1):
+        return super().read1(1)
+
+
+def lines_of(stream, max_chars=100):
+    return [line for batch in LineReader(stream, max_chars).batches(2) for line in batch]
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be", "utf-32-le"])
+@pytest.mark.parametrize("bom", ["", "\ufeff"])
+@pytest.mark.parametrize("end", ["\n", "\r\n", "\r"])
+def test_encodings_and_line_ends_give_the_same_lines(encoding, bom, end):
+    for last_end in ("", end):
+        data = (bom + end.join(TEXTS) + last_end).encode(encoding)
+        for stream in (io.BytesIO(data), Trickle(data)):
+            assert lines_of(stream) == [Line(number, text) for number, text in enumerate(TEXTS, 1)]
+
+
+def test_concatenated_files_lose_each_bom():
+    assert lines_of(io.BytesIO("a\n".encode("utf-8-sig") * 2)) == [Line(1, "a"), Line(2, "a")]
+
+
+@pytest.mark.parametrize(
+    ("data", "encoding"),
+    [
+        (b"a\nJos\xe9\nb", "UTF-8"),
+        (b"a\nJos\xf0\x9f\nb", "UTF-8"),
+        ("a\nJos\ud83d\nb".encode("utf-16", "surrogatepass"), "UTF-16"),
+    ],
+)
+def test_undecodable_bytes_spoil_only_their_line(data, encoding):
+    problem = f"invalid {encoding} at column 4; save the file as UTF-8"
+    assert lines_of(io.BytesIO(data)) == [Line(1, "a"), Line(2, "", problem), Line(3, "b")]
+
+
+def test_overlong_line_is_skipped_without_being_held_in_memory():
+    stream = io.BytesIO(b"a\n" + b"x" * 30_000_000 + b"\n" + b"y" * 100)
+    tracemalloc.start()
+    try:
+        lines = lines_of(stream)
+        _, peak_bytes = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+    problem = "the line has 30,000,000 characters; the limit is 100"
+    assert lines == [Line(1, "a"), Line(2, "", problem), Line(3, "y" * 100)]
+    assert peak_bytes < 10_000_000
