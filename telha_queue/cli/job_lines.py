@@ -12,15 +12,14 @@ from difflib import get_close_matches
 from functools import lru_cache
 from typing import Any
 
+from telha_queue._payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, last_error
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
-from telha_queue.worker.codecs import JSON
 
-_PAYLOAD_FIELDS = ("payload", "payload_json", "payload_base64")
-_FIELDS = frozenset((*JobSpec._fields, *_PAYLOAD_FIELDS, "scope", "source"))
+_FIELDS = frozenset((*JobSpec._fields, *PAYLOAD_FIELDS, "scope", "source"))
 _JSON_TYPES: dict[type, str] = {str: "a string", dict: "an object", list: "an array"}
 _CONTROL_BYTES = re.compile(rb"[\x00-\x08\x0b\x0c\x0e-\x1f]")
 _MAX_ESCAPE_CHARS = len(r"\u0000")
@@ -45,7 +44,7 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
     if "kind" not in fields:
         raise InvalidArgument("kind is missing")
     scope = defaults["scope"] if document.get("scope") is None else _scope_of(_typed(fields, "scope", str))
-    fields["payload"] = _payload_of(document)
+    fields["payload"] = payload_of(document)
     for name in ("priority", "max_attempts"):
         if type(fields.get(name)) is float and fields[name].is_integer():  # pandas writes 3.0 in a column with nulls
             fields[name] = int(fields[name])
@@ -99,27 +98,6 @@ def _typed(fields: dict[str, Any], name: str, expected: type) -> Any:
     if type(fields[name]) is not expected:
         raise InvalidArgument(f"{name} must be {_JSON_TYPES[expected]}, not {short_repr(fields[name])}")
     return fields[name]
-
-
-def _payload_of(document: dict[str, Any]) -> bytes:
-    given = [name for name in _PAYLOAD_FIELDS if document.get(name) is not None]
-    if len(given) > 1:
-        raise InvalidArgument(f"specify {given[0]} or {given[1]}, not both")
-    if not given:
-        return b"null" if "payload_json" in document else b""
-    if given == ["payload_base64"]:
-        encoded = _typed(document, "payload_base64", str)
-        try:
-            return base64.b64decode(encoded, validate=True)
-        except ValueError:
-            raise InvalidArgument("payload_base64 is not valid base64") from None
-    value = document[given[0]]
-    if given == ["payload_json"] or not isinstance(value, str):
-        return JSON.encode_result(value)
-    try:
-        return value.encode()
-    except UnicodeEncodeError:
-        raise InvalidArgument("payload contains a lone surrogate; use payload_base64 for non-UTF-8 data") from None
 
 
 def _unique_of(document: dict[str, Any]) -> Unique:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 from collections.abc import Iterator
 from typing import Annotated, Any
 
@@ -10,6 +9,7 @@ from fastapi import APIRouter, Body
 from pydantic import Field, ValidationError
 from starlette.responses import JSONResponse
 
+from telha_queue._payload_fields import payload_of
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import JobRecord, JobSpec, Unique
@@ -22,7 +22,6 @@ from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.filters import scope_of
 from telha_queue.server.session import Session
-from telha_queue.worker.codecs import JSON
 
 router = APIRouter(prefix="/v1", tags=["work items"])
 
@@ -96,7 +95,7 @@ def _target_scope(session: Session, body: models.NewWorkItem) -> Scope:
 def _spec_of(body: models.NewWorkItem) -> JobSpec:
     return JobSpec(
         body.kind,
-        _payload_of(body),
+        payload_of({name: getattr(body, name) for name in body.model_fields_set}),
         priority=body.priority,
         delay_secs=body.delay_secs,
         idempotency_key=body.idempotency_key,
@@ -108,24 +107,6 @@ def _spec_of(body: models.NewWorkItem) -> JobSpec:
         dependency_policy=body.dependency_policy,
         group=body.group,
     )
-
-
-def _payload_of(body: models.NewWorkItem) -> bytes:
-    given = [name for name in ("payload", "payload_json", "payload_base64") if getattr(body, name) is not None]
-    if len(given) > 1:
-        raise InvalidArgument(f"specify {given[0]} or {given[1]}, not both")
-    try:
-        if body.payload_base64 is not None:
-            return base64.b64decode(body.payload_base64, validate=True)
-        if isinstance(body.payload, str):
-            return body.payload.encode()
-    except UnicodeEncodeError:
-        raise InvalidArgument("payload contains a lone surrogate; use payload_base64 for non-UTF-8 data") from None
-    except ValueError:
-        raise InvalidArgument("payload_base64 is not valid base64") from None
-    if body.payload is not None:
-        return JSON.encode_result(body.payload)
-    return JSON.encode_result(body.payload_json) if "payload_json" in body.model_fields_set else b""
 
 
 def _split_by_size(specs: Batch) -> Iterator[Batch]:
