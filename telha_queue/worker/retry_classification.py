@@ -42,7 +42,7 @@ def _check_delay(secs: float) -> float:
     return secs
 
 
-TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError, BacklogFull)
+TRANSIENT = (LeaseConflict, StorageError, ConnectionError, TimeoutError, InterruptedError, BlockingIOError)
 TRANSIENT_TEXTS = (
     "read or write conflict",
     "transaction can be retried",
@@ -63,7 +63,7 @@ class ErrorRules:
     The most specific matching class in `permanent` or `transient` wins. If no class matches, the error is retryable if
     its message contains one of `transient_texts`, which must be lower case. Otherwise its `__cause__` is classified in
     the same way and, if it has none, `unknown` applies: "retry" or "dead". An exception group is retryable if all of
-    its members are. Use `extended` to add to the default rules.
+    its members are. BacklogFull is transient unless `permanent` lists it. Use `extended` to add to the default rules.
     """
 
     permanent: tuple[type[BaseException], ...] = ()
@@ -126,7 +126,7 @@ class ErrorRules:
                 return None  # a catch-all rule applies to the members
             if error_class in self.permanent:
                 return False
-            if error_class in self.transient:
+            if error_class in self.transient or error_class is BacklogFull:
                 return True
         text = error_message(error).lower()
         return True if any(part in text for part in self.transient_texts) else None
