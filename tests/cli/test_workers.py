@@ -6,7 +6,9 @@ import time
 import pytest
 
 from telha_queue import Exact, Queue
-from telha_queue.shared import service
+from telha_queue.errors import UnsupportedByEngine
+from telha_queue.reports import WorkerSchedule
+from telha_queue.shared import service, values
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import periodic, task
 from tests.cli.conftest import ACME
@@ -64,9 +66,14 @@ def test_older_owner(telha, path, last_run, monkeypatch):
     monkeypatch.setattr(
         service,
         "checks_by_method",
-        lambda queue: {name: each for name, each in checks(queue).items() if name != "workers"},
+        lambda queue: {name: each for name, each in checks(queue).items() if "worker" not in name},
     )
+    for name in ("Exact", "WorkerInfo", "WorkerSchedule"):
+        monkeypatch.delitem(values._TYPES, name)
+    periodic_tasks = [WorkerSchedule("k", ACME, "every 1 s")]
     with Queue.open(path, FAST_CONFIG) as queue, serving(queue, path):
+        with Queue.open(path, shared=True) as client, pytest.raises(UnsupportedByEngine):
+            client.announce_worker(ACME, Exact("k"), worker_id="w", started_at=0, schedules=periodic_tasks)
         result = telha("workers")
         assert json.loads(telha("top", "--json").stdout)["unserved"] is None
         assert "mail" in rows(telha("top"))

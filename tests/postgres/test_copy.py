@@ -128,7 +128,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
     derived = {"backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
-    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", "receipt", *derived}
+    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", "receipt", "worker", *derived}
 
 
 def test_the_column_families_match_the_store(tmp_path):

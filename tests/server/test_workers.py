@@ -1,5 +1,7 @@
 """Workers through a server: tokens, tenants, older servers, HTTP and metrics."""
 
+import threading
+
 import pytest
 
 from telha_queue import Exact, connect
@@ -11,7 +13,8 @@ from telha_queue.server.access import Permission
 from telha_queue.server.grpc import dispatcher
 from telha_queue.server.http import workers as routes
 from telha_queue.testing import run_due
-from telha_queue.worker import Permanent, periodic, task
+from telha_queue.worker import Permanent, Worker, periodic, task
+from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
 
 LEASE = [Permission.LEASE]
@@ -22,6 +25,17 @@ def client(serve, make_token):
     """client(name, *scopes, permissions=...) connects with a new token."""
     address = serve(http=None).listeners[0].address
     return lambda *args, **options: connect(address, token=make_token(*args, **options))
+
+
+def test_worker_needs_only_the_lease_permission(jobs, client, monkeypatch):
+    announced, announce = threading.Event(), jobs.announce_worker
+    monkeypatch.setattr(jobs, "announce_worker", lambda *args, **kwargs: (announce(*args, **kwargs), announced.set()))
+    with (
+        client("bob", ACME, permissions=LEASE) as bob,
+        Worker(bob, tasks=[task("mail")(lambda job: None)], worker_id="w"),
+    ):
+        assert announced.wait(TIMEOUT_SECS)
+        assert [worker[:3] for worker in jobs.workers()] == [("bob/w", ACME, ("mail",))]
 
 
 def test_token_controls_only_its_own_workers(jobs, client):
