@@ -23,10 +23,10 @@ DOCS = Path(__file__).resolve().parents[2] / "docs" / "images"
 WIDTH = 1180
 COLOURS = 255
 SCREENSHOTS = {
-    "overview": ("/", "light", 1010),
+    "overview": ("/", "light", 912),
     "job": ("/jobs/{}", "light", 900),
     "dead": ("/dead", "light", 620),
-    "dark": ("/", "dark", 620),
+    "dark": ("/", "dark", 702),
 }
 """URL path, colour scheme and viewport height of each image."""
 

@@ -18,6 +18,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock
 from tests.pages.browsers import chromium
+from tests.pages.workload import enqueue_ticks
 
 ACME = Scope.named("acme")
 TIMEOUT_MS = 20_000
@@ -196,11 +197,26 @@ def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queu
         job = queue.enqueue(ACME, "mail", payload, headers={" a=b": "c "})
         page.goto(f"/jobs/{job.job_id}")
         page.get_by_role("link", name="Edit a copy").click()
+        expect(page.get_by_role("button", name="Live")).to_be_hidden()
         page.get_by_label("Kind", exact=True).fill("sms")
         page.get_by_role("button", name="Enqueue the copy").click()
         expect(page.get_by_role("heading", level=1)).to_contain_text("sms pending")
         (copy,) = queue.list(newest=True, limit=1)
         assert (copy.kind, copy.payload, copy.headers) == ("sms", payload, job.headers)
+
+
+def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queue: Queue) -> None:
+    queue.enqueue_many(ACME, [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
+    page = open_page("/jobs?state=pending", java_script_enabled=False)
+    page.get_by_text("Filter", exact=True).click()
+    page.get_by_label("Kind prefix").fill("mail")
+    page.get_by_label("Exact kind").check()
+    page.get_by_label("Since").fill("1h")
+    page.get_by_role("button", name="Apply filter").click()
+    page.get_by_role("link", name="Cancel matching").click()
+    page.get_by_role("button", name="Cancel 2 jobs").click()
+    expect(page.get_by_role("status")).to_contain_text("2 jobs cancelled")
+    assert [job.kind for job in queue.list(state=JobState.PENDING)] == ["mailer"]
 
 
 def test_long_error_scrolls_with_the_keyboard(
@@ -211,6 +227,7 @@ def test_long_error_scrolls_with_the_keyboard(
     page.keyboard.press("Tab")
     error = page.get_by_label("Error message")
     expect(error).to_be_focused()
+    expect(page.get_by_role("paragraph").filter(has_text="TimeoutError")).to_be_in_viewport()
     page.keyboard.press("End")
     expect(error).not_to_have_js_property("scrollTop", 0)
 
@@ -223,7 +240,7 @@ def test_right_to_left_name_does_not_reorder_its_count(open_page: Callable[..., 
 
 
 @pytest.fixture
-def all_pages(queue: Queue, make_dead_job: Callable[..., JobRecord]) -> list[str]:
+def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]) -> list[str]:
     """The path of every page, with contents that exercise its optional parts and its layout."""
     long_name = "billing.invoices.generate_monthly_statement_for_customer"
     job = make_dead_job("ingest:pdf", LONG_ERROR, payload=b'{"path": "q3.pdf"}')
@@ -239,10 +256,22 @@ def all_pages(queue: Queue, make_dead_job: Callable[..., JobRecord]) -> list[str
     queue.set_weight(ACME, 3)
     queue.pause(kind="mail")
     queue.pause(kind="ingest")
+    schedule = enqueue_ticks(queue, "backup", ERROR)
+    clock.advance(secs=11)
+    queue.announce_worker(None, [long_name, HEBREW], worker_id="host-b:7", started_at=1, schedules=[schedule])
     return [
         *("/", "/?scope=acme&retried=2", "/jobs", "/jobs?kind=i", "/dead", "/find?q=in", "/bulk/retry"),
         *(f"/jobs/{each.job_id}" for each in (job, blocked, delayed)),
-        *(f"/jobs/{delayed.job_id}/copy", "/pauses", "/limits", "/login", "/jobs/x", "/unknown"),
+        *(
+            f"/jobs/{delayed.job_id}/copy",
+            "/workers",
+            "/schedules",
+            "/pauses",
+            "/limits",
+            "/login",
+            "/jobs/x",
+            "/unknown",
+        ),
     ]
 
 

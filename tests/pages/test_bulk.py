@@ -80,14 +80,12 @@ def test_dead_retry_takes_an_exact_kind_and_an_error(client: DashboardClient, qu
     assert queue.list(state=JobState.DEAD) == others
 
 
-@pytest.mark.parametrize(
-    "target",
-    ["purge", "cancel?state=ready", "retry?state=pending", "retry?knd=index", "retry?count=x", "retry?since=soon"],
-)
-def test_invalid_action_changes_nothing(client: DashboardClient, queue: Queue, make_dead_job, target: str) -> None:
+def test_invalid_action_changes_nothing(client: DashboardClient, queue: Queue, make_dead_job) -> None:
     jobs = [make_dead_job(), queue.enqueue(ACME, "mail")]
-    assert client.get(f"/bulk/{target}").status_code == 422
-    assert client.submit_form("/pauses", f"/bulk/{target}").status_code == 422
+    queries = "state=pending", "knd=index", "count=x", "since=soon", "after=x"
+    for target in ("purge", "cancel?state=ready", *(f"retry?{query}" for query in queries)):
+        assert client.get(f"/bulk/{target}").status_code == 422, target
+        assert client.submit_form("/pauses", f"/bulk/{target}").status_code == 422, target
     assert queue.list() == jobs[::-1]
 
 

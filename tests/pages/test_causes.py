@@ -88,12 +88,12 @@ def test_overview_omits_old_jobs_if_there_are_recent_ones(
 ) -> None:
     old = make_dead_jobs(7)
     clock.advance(secs=30 * DAY_SECS)
-    assert client.link("/", "Retry 7…")
+    assert client.link("/", "Retry 7 jobs…")
     make_dead_jobs(3)
     assert "Covers the last 24 hours: 3 of 10 dead jobs" in client.text_of("/")
     assert "10 jobs, 3 in the last 5 minutes" in client.text_of("/dead")
-    assert client.link(client.link("/dead", "5 minutes"), "Retry 3…")
-    assert client.confirm(client.preview(client.link("/", "Retry 3…"))[1]) == "/?retried=3"
+    assert client.link(client.link("/dead", "5 minutes"), "Retry 3 jobs…")
+    assert client.confirm(client.preview(client.link("/", "Retry 3 jobs…"))[1]) == "/?retried=3"
     assert dead_ids(queue) == {job.job_id for job in old}
 
 
@@ -122,7 +122,7 @@ def test_retry_changes_only_the_jobs_of_its_cause(
 ) -> None:
     make_dead_jobs(12, error=error)
     others = make_dead_jobs(2, error=similar)
-    link = client.link("/dead", "Retry 12…")
+    link = client.link("/dead", "Retry 12 jobs…")
     clock.advance(secs=1)
     others += make_dead_jobs(1, error=error)
     label, target = client.preview(link)
@@ -139,7 +139,7 @@ def test_retry_keeps_to_its_page_among_jobs_that_died_at_once(
     jobs = queue.fail_many([(job, "no") for job in queue.lease_many(ACME, 11, worker_id="w")], retryable=False)
     assert len({job.ended_at for job in jobs}) == 1
     page = client.link("/dead", "Older dead jobs")
-    shown, link = client.job_ids(page), client.link(page, "Retry 4…")
+    shown, link = client.job_ids(page), client.link(page, "Retry 4 jobs…")
     assert client.preview(client.link(link, "Include all older and newer jobs with this cause"))[0] == "Retry 11 jobs"
     client.confirm(client.preview(link)[1])
     assert [str(job.job_id) for job in queue.list(state=JobState.PENDING, newest=True)] == shown
@@ -149,7 +149,7 @@ def test_retry_keeps_to_its_page_among_jobs_that_died_at_once(
 def test_retry_keeps_the_filter_of_its_page(client: DashboardClient, queue: Queue, make_dead_jobs) -> None:
     make_dead_jobs(2, "mail")
     others = make_dead_jobs(3, "index")
-    assert client.confirm(client.preview(client.link("/dead?kind=ma", "Retry 2…"))[1]) == "/dead?kind=ma&retried=2"
+    assert client.confirm(client.preview(client.link("/dead?kind=ma", "Retry 2 jobs…"))[1]) == "/dead?kind=ma&retried=2"
     assert dead_ids(queue) == {job.job_id for job in others}
 
 

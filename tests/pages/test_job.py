@@ -75,22 +75,19 @@ def test_edited_payload_keeps_its_format(client: DashboardClient, queue: Queue, 
     assert [job.payload for job in queue.list()] == [payload, expected]
 
 
-@pytest.mark.parametrize(
-    ("fields", "message"),
-    [
-        ({"payload": "not base64!"}, "not valid Base64"),
-        ({"kind": ""}, "kind must be"),
-        ({"priority": "300"}, "priority must be"),
-        ({"max_attempts": "many"}, "max_attempts must be"),
-        ({"name0": "a", "name1": "a"}, "occurs twice"),
-        ({"value0": "1"}, "has no name"),
-    ],
-)
-def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue, fields, message: str) -> None:
+def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue) -> None:
     job = queue.enqueue(ACME, "mail", b"\xff")
-    response = copy_of(client, job, group="typed by hand", **fields)
-    assert (response.status_code, message in response.text) == (422, True)
-    assert 'value="typed by hand"' in response.text
+    for message, fields in {
+        "not valid Base64": {"payload": "not base64!"},
+        "kind must be": {"kind": ""},
+        "priority must be": {"priority": "300"},
+        "max_attempts must be": {"max_attempts": "many"},
+        "occurs twice": {"name0": "a", "name1": "a"},
+        "has no name": {"value0": "1"},
+    }.items():
+        response = copy_of(client, job, group="new group", **fields)
+        assert (response.status_code, message in response.text) == (422, True), message
+        assert 'value="new group"' in response.text
     assert queue.list() == [job]
 
 

@@ -20,7 +20,7 @@ def test_every_link_has_the_prefix(
     dead, _, pending = make_dead_job(), make_dead_job(), queue.enqueue(ACME, "mail")
     queue.pause(ACME)
     pages = ["/", "/jobs?scope=acme", "/dead", "/dead/retry", "/pauses", "/limits", "/login", "/jobs/invalid"]
-    pages += ["/bulk/cancel?next=/jobs", "/find?q=a", f"/jobs/{dead.job_id}/copy", "/unknown"]
+    pages += ["/workers", "/schedules", "/bulk/cancel?next=/jobs", "/find?q=a", f"/jobs/{dead.job_id}/copy", "/unknown"]
 
     def links(page: str, prefix: str) -> list[str]:
         text = client.get(page, headers={"X-Forwarded-Prefix": prefix, "Accept": "text/html"}).text

@@ -57,20 +57,17 @@ def test_every_filter_selects(client: DashboardClient, wanted) -> None:
     assert len(client.job_ids("/jobs?kind=&exact=1&group=+&since=&id=")) == 2
 
 
-@pytest.mark.parametrize(
-    ("query", "message"),
-    [
-        ("since=yesterday", "invalid time"),
-        ("since=1m&until=1h", "since is later than until"),
-        ("id=12", "8 to 32 hexadecimal digits"),
-        ("after=x", "cursor"),
-        ("order=oldest", "order must be queue"),
-        ("state=ready&error=x", "error applies only to lists that are newest first"),
-    ],
-)
-def test_invalid_filter_is_explained(client: DashboardClient, query: str, message: str) -> None:
-    response = client.get(f"/jobs?{query}")
-    assert (response.status_code, message in response.text) == (422, True)
+def test_invalid_filter_is_explained(client: DashboardClient) -> None:
+    for query, message in {
+        "since=yesterday": "invalid time",
+        "since=1m&until=1h": "since is later than until",
+        "id=12": "8 to 32 hexadecimal digits",
+        "after=x": "cursor",
+        "order=oldest": "order must be queue",
+        "state=ready&error=x": "error applies only to lists that are newest first",
+    }.items():
+        response = client.get(f"/jobs?{query}")
+        assert (response.status_code, message in response.text) == (422, True), query
 
 
 def test_search_box_finds_each_field(client: DashboardClient, queue: Queue, wanted) -> None:

@@ -13,6 +13,7 @@ import pytest
 
 from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.queue import Queue
+from telha_queue.reports import WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.pages.site import POST_VIEWS
@@ -36,22 +37,21 @@ def sign_in(client: DashboardClient, directory: Path) -> Callable[..., object]:
 
 
 PAGES = ["/", "/?scope=acme", "/jobs", "/jobs?state=dead", "/dead", "/dead/retry", "/pauses", "/limits"]
-PAGES += ["/bulk/cancel", "/find?q=</pre>", "/jobs?header=<script>alert(1)"]
+PAGES += ["/workers", "/schedules", "/bulk/cancel", "/find?q=</pre>", "/jobs?header=<script>alert(1)"]
 
 
-@pytest.mark.parametrize("path", PAGES)
-def test_job_content_is_escaped(
-    path: str, client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
-) -> None:
+def test_job_content_is_escaped(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
     job = make_dead_job(MARKUP, f"{MARKUP}\u202e\x1b", payload=MARKUP.encode())
     queue.set_limit(MARKUP, kinds=MARKUP, by="group", running=1)
     queue.enqueue(ACME, MARKUP, group=MARKUP)
     blocked = queue.enqueue(ACME, MARKUP, group=MARKUP)
     queue.lease_next(ACME, worker_id=MARKUP)
     queue.pause(ACME, MARKUP, actor=MARKUP)
-    for page in map(client.get, (path, f"/jobs/{job.job_id}", f"/jobs/{blocked.job_id}", f"/jobs/{job.job_id}/copy")):
+    queue.announce_worker(ACME, MARKUP, worker_id="w", started_at=1, schedules=[WorkerSchedule(MARKUP, ACME, MARKUP)])
+    for path in (*PAGES, f"/jobs/{job.job_id}", f"/jobs/{blocked.job_id}", f"/jobs/{job.job_id}/copy"):
+        page = client.get(path)
         assert page.status_code == 200
-        assert "&lt;script&gt;alert(1)" in page.text
+        assert "&lt;script&gt;alert(1)" in page.text, path
         assert "<script>alert" not in page.text
         assert not {"\u202e", "\x1b"} & set(page.text)
 
@@ -76,17 +76,15 @@ def test_payload_downloads_as_attachment(client: DashboardClient, make_dead_job:
 FORMS = [path.format(job_id="{}", action="retry") for path in (*POST_VIEWS, "/logout")]
 
 
-@pytest.mark.parametrize("form", FORMS)
-def test_forms_reject_csrf(
-    form: str, client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]
-) -> None:
+def test_forms_reject_csrf(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:
     job = make_dead_job()
-    for fields in ({}, {"form_token": "0" * 64}):
-        assert client.post(form.format(job.job_id), data={"kind": "mail", **fields}).status_code == 403
     own = client.get("/pauses").text.partition('name="form_token" value="')[2][:64]
-    request = {"data": {"kind": "mail", "form_token": own}, "headers": {"Origin": "http://evil.example"}}
-    assert client.post(form.format(job.job_id), **request).status_code == 403
-    assert queue.find(job.job_id) == job
+    for form in FORMS:
+        for fields in ({}, {"form_token": "0" * 64}):
+            assert client.post(form.format(job.job_id), data={"kind": "mail", **fields}).status_code == 403, form
+        request = {"data": {"kind": "mail", "form_token": own}, "headers": {"Origin": "http://evil.example"}}
+        assert client.post(form.format(job.job_id), **request).status_code == 403, form
+    assert queue.list() == [job]
     assert queue.paused() == []
 
 

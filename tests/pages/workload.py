@@ -6,10 +6,13 @@ import json
 import random
 
 from telha_queue.job import Exact, JobRecord
+from telha_queue.queue import Queue
+from telha_queue.reports import WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.server.pages.history import Histories
 from telha_queue.server.session import Session
 from telha_queue.testing import ManualClock
+from telha_queue.ticks import SCHEDULE_HEADER, TICK_HEADER, tick_key
 
 ACME, GLOBEX, INITECH = (Scope.named(name) for name in ("acme", "globex", "initech"))
 STEP_SECS = 5
@@ -34,6 +37,21 @@ def error_of(kind: str, rng: random.Random) -> str:
     }.get(kind, "KeyError: 'region'")
 
 
+def enqueue_ticks(queue: Queue | Session, kind: str, error: str | None = None) -> WorkerSchedule:
+    """Run the current tick of an hourly task, enqueue the next one, and return what a worker would announce."""
+    schedule = WorkerSchedule(kind, ACME, "every 1 h", (queue.now_us(), queue.now_us() + 3_600_000_000))
+    for at_us in schedule.ticks:
+        headers = {SCHEDULE_HEADER: schedule.schedule, TICK_HEADER: str(at_us)}
+        key = tick_key(kind, schedule.schedule, at_us)
+        queue.enqueue(ACME, kind, not_before=at_us, idempotency_key=key, headers=headers)
+    lease = queue.lease_next(ACME, Exact(kind), worker_id=WORKERS[0])
+    if error is None:
+        queue.complete(lease)
+    else:
+        queue.fail(lease, error, retryable=False)
+    return schedule
+
+
 class Workload:
     """Deterministically enqueues and processes jobs while advancing a manual clock."""
 
@@ -51,6 +69,7 @@ class Workload:
         self.simulate(200)
         self.lease_some()
         self.simulate(10)
+        self.announce_workers()
         return job
 
     def simulate(self, secs: int) -> None:
@@ -83,6 +102,13 @@ class Workload:
         for worker, jobs in zip(WORKERS, (4, 3, 2, 1), strict=True):
             self.session.lease_many(None, jobs, worker_id=worker)
             self._clock.advance(secs=1)
+
+    def announce_workers(self) -> None:
+        """List the busy workers and an idle one, each with a periodic task."""
+        schedules, started_at = [enqueue_ticks(self.session, "report:daily")], self._clock() - 7_200_000_000
+        for worker, running in zip((*WORKERS, "host-d:3"), (4, 3, 2, 1, 0), strict=True):
+            load = {"concurrency": 8, "running": running, "schedules": schedules}
+            self.session.announce_worker(None, map(Exact, KINDS), worker_id=worker, started_at=started_at, **load)
 
     def make_dead_job(self, scope: Scope = ACME, kind: str = "ingest:pdf") -> JobRecord:
         """Create a job that checkpoints, extends its lease and fails twice while other traffic continues."""

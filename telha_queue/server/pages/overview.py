@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from telha_queue.job import JobRecord, JobState, time_of
-from telha_queue.render.workers import holders_of
 from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.lanes import fetch_lanes
 from telha_queue.server.pages.paging import page_of
+from telha_queue.server.pages.workers import fleet_of
 
 MAX_ROWS = 12
 """Rows per table. Kinds and scopes are sorted by dead jobs, then by unfinished jobs."""
-_MAX_SCAN_JOBS = 500
-"""Limit on the jobs read for each of the worker and failure cause tables."""
+_MAX_DEAD_JOBS = 500
+"""Limit on the dead jobs that are grouped by cause."""
 _DAY_US = 24 * 3600 * 1_000_000
 
 Counts = dict[JobState, int]
@@ -26,10 +26,8 @@ def overview(ctx: PageContext) -> Page:
     counts = session.counts(scope)
     samples = ctx.histories.samples(scope)
     kinds = sorted(session.counts_by_kind(scope).items(), key=lambda row: (_urgency(row[1]), row[0]))
-    leased = session.list(scope, state=JobState.LEASED, limit=_MAX_SCAN_JOBS)
     now_us = session.now_us()
     dead = _newest_dead(ctx, now_us - _DAY_US) if counts[JobState.DEAD] else []
-    workers = holders_of(leased)
     return Page(
         "overview.html",
         {
@@ -39,14 +37,12 @@ def overview(ctx: PageContext) -> Page:
             "waits": plots.waits(samples),
             "kinds": page_of(ctx, "kinds_page", kinds, MAX_ROWS),
             "scopes": page_of(ctx, "scopes_page", _scopes(ctx), MAX_ROWS),
-            "workers": workers[:MAX_ROWS],
-            "more_workers": len(workers) - MAX_ROWS,
-            "leased_read": len(leased),
-            "leased_jobs": counts[JobState.LEASED],
+            "fleet": fleet_of(ctx),
+            "max_rows": MAX_ROWS,
             "lanes": list(fetch_lanes(ctx.workers)) if session.principal.scopes is None and scope is None else [],
-            "causes": causes_of(dead[:_MAX_SCAN_JOBS], now_us),
-            "dead_read": min(len(dead), _MAX_SCAN_JOBS),
-            "is_dead_sample": len(dead) > _MAX_SCAN_JOBS,
+            "causes": causes_of(dead[:_MAX_DEAD_JOBS], now_us),
+            "dead_read": min(len(dead), _MAX_DEAD_JOBS),
+            "is_dead_sample": len(dead) > _MAX_DEAD_JOBS,
             "last_death_us": time_of(dead[0]) if dead else None,
             "paused": session.paused(),
         },
@@ -55,7 +51,7 @@ def overview(ctx: PageContext) -> Page:
 
 def _newest_dead(ctx: PageContext, since_us: int) -> list[JobRecord]:
     """Return the jobs that died since a time, or older ones if there are none. One more than the limit is read."""
-    dead = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_SCAN_JOBS + 1, newest=True)
+    dead = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_DEAD_JOBS + 1, newest=True)
     return [job for job in dead if time_of(job) >= since_us] or dead
 
 

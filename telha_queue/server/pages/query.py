@@ -12,7 +12,19 @@ ARCHIVED = "archived"
 """Value of the state filter that selects the archive."""
 READY = "ready"
 """Value of the state filter that selects the pending jobs that could be leased now."""
-FIELDS = ("kind", "exact", "group", "error", "cause", "worker", "header", "id", "key", "since", "until")
+LABELS = {
+    "kind": "Kind prefix",
+    "group": "Group",
+    "error": "Error contains",
+    "cause": "Cause",
+    "worker": "Worker contains",
+    "header": "Header",
+    "id": "Job id prefix",
+    "key": "Idempotency key",
+    "since": "Since",
+    "until": "Until",
+}
+FIELDS = (*LABELS, "exact")
 """The filter's parameters, in addition to `scope` and `state`."""
 PERIODS = {"5m": "5 minutes", "1h": "1 hour", "24h": "24 hours", "7d": "7 days"}
 """Values of `since` that are offered as links, with their labels."""

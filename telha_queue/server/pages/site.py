@@ -27,14 +27,14 @@ from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.proxy import prefix_of, route_path
-from telha_queue.server.pages import bulk, copies, dead, jobs, limits, listing, overview, pauses
+from telha_queue.server.pages import bulk, copies, dead, jobs, limits, listing, overview, pauses, workers
 from telha_queue.server.pages.causes import RECENT_US
 from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.filters import FILTERS
 from telha_queue.server.pages.forms import CsrfTokens, read_params
 from telha_queue.server.pages.history import INTERVAL_SECS, Histories
 from telha_queue.server.pages.live import events
-from telha_queue.server.pages.query import FIELDS, PERIODS
+from telha_queue.server.pages.query import FIELDS, LABELS, PERIODS
 from telha_queue.server.session import SessionFactory
 from telha_queue.worker.status_client import check_address
 
@@ -50,6 +50,8 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
     "/dead": (dead.dead_letters, (*FIELDS, "after", "page")),
     "/dead/retry": (bulk.preview_dead, ("kind", "error")),
     "/bulk/{action}": (bulk.preview, ("state", *FIELDS, *bulk.PARAMETERS)),
+    "/workers": (workers.worker_list, ("page", "kinds_page")),
+    "/schedules": (workers.schedule_list, ("page",)),
     "/pauses": (pauses.pauses, ("page",)),
     "/limits": (limits.limits, ()),
 }
@@ -106,7 +108,7 @@ class Site:
         )
         self._templates.filters.update(FILTERS)
         self._templates.globals.update(
-            version=__version__, max_scanned=MAX_SCANNED_JOBS, periods=PERIODS, recent_us=RECENT_US
+            version=__version__, max_scanned=MAX_SCANNED_JOBS, labels=LABELS, periods=PERIODS, recent_us=RECENT_US
         )
 
     def routes(self) -> list[BaseRoute]:

@@ -1,0 +1,67 @@
+"""The workers and schedules pages."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from telha_queue.errors import UnsupportedByEngine
+from telha_queue.job import JobState
+from telha_queue.render.schedules import SAMPLED_JOBS, schedules
+from telha_queue.render.workers import LeaseHolder, UnservedKind, holders_of, unserved_kinds
+from telha_queue.reports import WorkerInfo
+from telha_queue.server.pages.context import Page, PageContext
+from telha_queue.server.pages.paging import page_of
+
+PAGE_ROWS = 50
+PAGE_KINDS = 5
+"""Few, because the unserved kinds are listed above the workers."""
+MAX_LEASED_JOBS = 500
+"""Limit on the leased jobs that are read to find their holders."""
+
+
+class WorkerRow(NamedTuple):
+    """A worker that announces itself, holds leases, or both."""
+
+    worker_id: str
+    info: WorkerInfo | None
+    leases: LeaseHolder | None
+
+
+class Fleet(NamedTuple):
+    """The workers of a scope, or of all scopes, and the kinds that none of them serves."""
+
+    rows: Sequence[WorkerRow]
+    """Sorted by worker id."""
+    unserved: Sequence[UnservedKind]
+    leased_read: int
+    leased_jobs: int
+
+
+def fleet_of(ctx: PageContext) -> Fleet:
+    """Combine the announced workers with the lease holders, which include dead workers and plain `lease_next` loops."""
+    session, scope = ctx.session, ctx.scope
+    try:
+        announced, unserved = session.workers(scope), unserved_kinds(session, scope)
+    except UnsupportedByEngine:  # the queue is reached through an older release
+        announced, unserved = [], []
+    leased = session.list(scope, state=JobState.LEASED, limit=MAX_LEASED_JOBS)
+    leased_jobs = session.counts(scope)[JobState.LEASED] if len(leased) == MAX_LEASED_JOBS else len(leased)
+    holders = {holder.worker_id: holder for holder in holders_of(leased)}
+    rows = [WorkerRow(info.worker_id, info, holders.pop(info.worker_id, None)) for info in announced]
+    rows += [WorkerRow(worker_id, None, holder) for worker_id, holder in holders.items()]
+    return Fleet(sorted(rows, key=lambda row: row.worker_id), unserved, len(leased), leased_jobs)
+
+
+def worker_list(ctx: PageContext) -> Page:
+    """Show busy and idle workers, and the kinds that have waiting jobs and no worker."""
+    fleet = fleet_of(ctx)
+    workers = page_of(ctx, "page", fleet.rows, PAGE_ROWS)
+    unserved = page_of(ctx, "kinds_page", fleet.unserved, PAGE_KINDS)
+    return Page("workers.html", {"fleet": fleet, "workers": workers, "unserved": unserved})
+
+
+def schedule_list(ctx: PageContext) -> Page:
+    """Show each periodic task's next and last run."""
+    rows = page_of(ctx, "page", schedules(ctx.session, ctx.scope), PAGE_ROWS)
+    return Page("schedules.html", {"schedules": rows, "sampled_jobs": SAMPLED_JOBS})
