@@ -78,6 +78,18 @@ HEADERS = {
 _SLEEP_FACTOR = 20
 """The sampler sleeps at least this many times as long as it ran, because sampling a large backlog can be slow."""
 
+_TEMPLATES = Environment(
+    loader=PackageLoader("telha_queue.server.pages"),
+    autoescape=True,
+    undefined=StrictUndefined,
+    trim_blocks=True,
+    lstrip_blocks=True,
+)
+_TEMPLATES.filters.update(FILTERS)
+_TEMPLATES.globals.update(
+    version=__version__, max_scanned=MAX_SCANNED_JOBS, labels=LABELS, periods=PERIODS, recent_us=RECENT_US
+)
+
 
 class _UnknownUrl(Route):
     """Matches a browser's GET request that no other route matches. Other clients get the API's JSON error."""
@@ -99,17 +111,6 @@ class Site:
         self._workers = [check_address(worker) for worker in workers]
         self.histories = Histories(sessions.open(None, Exposure.OWNER))
         self._csrf = CsrfTokens(sessions.tokens.storage.csrf_secret())
-        self._templates = Environment(
-            loader=PackageLoader("telha_queue.server.pages"),
-            autoescape=True,
-            undefined=StrictUndefined,
-            trim_blocks=True,
-            lstrip_blocks=True,
-        )
-        self._templates.filters.update(FILTERS)
-        self._templates.globals.update(
-            version=__version__, max_scanned=MAX_SCANNED_JOBS, labels=LABELS, periods=PERIODS, recent_us=RECENT_US
-        )
 
     def routes(self) -> list[BaseRoute]:
         """Return the routes for views, sign-in, live updates and static files."""
@@ -198,7 +199,7 @@ class Site:
             "dead_jobs": ctx.session.counts(ctx.scope)[JobState.DEAD] if ctx and may_read else 0,
             "now_us": ctx.session.now_us() if ctx else 0,
         }
-        text = self._templates.get_template(page.template).render(common | dict(page.variables))
+        text = _TEMPLATES.get_template(page.template).render(common | dict(page.variables))
         challenge = {"WWW-Authenticate": "Bearer"} if page.status == 401 else {}
         return HTMLResponse(text, page.status, HEADERS | challenge)
 
