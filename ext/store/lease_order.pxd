@@ -169,11 +169,12 @@ cdef inline Status cached_scopes(Store* store, List[string]* out) noexcept nogil
 
 cdef inline Status _load_next_scopes(Store* store) noexcept nogil:
     """Continue loading the scope cache for one step. Requires the store mutex."""
+    cdef Cursor cursor
     cdef List[string] found
     cdef size_t i
     cdef Status status
     store.scopes.begin_tracking()
-    status = _list_scopes_after(store, JOBS, store.scopes.loaded_scope, MAX_STEP_SCOPES, &found)
+    status = _list_scopes_after(store, &cursor, store.scopes.loaded_scope, MAX_STEP_SCOPES, &found)
     for i in range(found.size()):
         store.scopes.add(found.at(i).data())
         assign_bytes(&store.scopes.loaded_scope, found.at(i).data(), SCOPE_BYTES)
@@ -229,18 +230,23 @@ cdef inline Status _scan_scope(
 
 
 cdef inline Status list_scopes(Store* store, ColumnFamily family, List[string]* out) noexcept nogil:
-    """Append the scopes that have rows in `family` (JOBS or ARCHIVE), in key order. Costs one seek per scope."""
+    """Append the scopes that have rows in `family` (JOBS or ARCHIVE), in key order. Costs one seek per scope.
+
+    Must not be called under the store mutex.
+    """
+    cdef Cursor cursor
     cdef string beginning
-    return _list_scopes_after(store, family, beginning, SIZE_MAX, out)
+    if family == JOBS:
+        cursor.use_empty_ranges()
+    else:
+        cursor.set_source(family, NULL)
+    return _list_scopes_after(store, &cursor, beginning, SIZE_MAX, out)
 
 
 cdef inline Status _list_scopes_after(
-    Store* store, ColumnFamily family, const string& after, size_t limit, List[string]* out
+    Store* store, Cursor* cursor, const string& after, size_t limit, List[string]* out
 ) noexcept nogil:
-    cdef Cursor cursor
     cdef char[SCOPE_BYTES] scope
-    if family != JOBS:
-        cursor.set_source(family, NULL)
     cursor.open_at(store, NULL, 0, after.data(), after.size())
     if cursor.valid() and after.size() > 0 and not cursor.skip_prefix(after.data(), SCOPE_BYTES):
         return cursor.status()
