@@ -169,7 +169,10 @@ class Bulk:
 
     def _read_cursor(self, after: str) -> bytes:
         """Return the position or key to resume after, and restore the cutoff time of the first run."""
-        match = _CURSOR.fullmatch(exact_text(after) or "")
+        text = exact_text(after) or ""
+        if len(text) == 2 * POSITION_BYTES:  # from a search
+            text = f"{self._selection.created_before_us}.{text}"
+        match = _CURSOR.fullmatch(text)
         key = bytes.fromhex(match[2]) if match else b""
         if not match or not self._can_resume_at(key):
             raise InvalidArgument(

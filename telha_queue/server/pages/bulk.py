@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from telha_queue._clock import MAX_TIME_US
 from telha_queue.bulk import ACTIONS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.render.text import iso_time
@@ -84,9 +83,7 @@ def _limit(ctx: PageContext) -> int:
 
 
 def _cursor(ctx: PageContext) -> str | None:
-    if after := ctx.param("after"):
-        return f"{MAX_TIME_US}.{after}"  # a bulk cursor is a bound on `created_at`, followed by a search cursor
-    return ctx.param("resume") or None
+    return ctx.param("after") or ctx.param("resume") or None
 
 
 def _return_link(ctx: PageContext, action: str, **totals: object) -> str:
