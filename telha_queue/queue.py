@@ -754,9 +754,9 @@ class Queue(QueueBase):
         the call, earlier batches stay applied and repeating the call processes the rest.
 
         `actor` (1 to 128 bytes) and `reason` are recorded in each job's event trail. `dry_run` only counts matches.
-        `limit` stops after that many jobs; to continue, from any process, pass the report's `after`. A filter with `since`,
-        `id_prefix` or `idempotency_key` is processed newest first, and can also start at the `after` of a `search`.
-        `per_second` caps the rate, measured on the queue's clock.
+        `limit` stops after that many jobs; to continue, from any process, pass the report's `after`. A filter with
+        `since`, `id_prefix` or `idempotency_key` is processed newest first, and can also start at the `after` of a
+        `search`. `per_second` caps the rate, measured on the queue's clock.
         """
         self._now_us()  # raises StoreForked in a forked child
         check.flag("dry_run", dry_run)
