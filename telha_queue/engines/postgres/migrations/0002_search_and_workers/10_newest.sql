@@ -41,7 +41,7 @@ BEGIN
         EXIT WHEN NOT FOUND OR band_scope <> p_scope;
         IF v_state = p_state THEN
             priority := substr(v_place, 1, 1);
-            v_place := priority || '\xff'::bytea;  -- above every created_at
+            v_place := priority || decode('ff', 'hex');  -- above every created_at
             RETURN NEXT;
         ELSE
             v_state := CASE WHEN v_state < p_state THEN p_state ELSE 5 END;  -- 5 is above every state
