@@ -179,8 +179,10 @@ class Ldb:
         return {_bytes(pair[0]): _bytes(pair[1]) for pair in pairs if len(pair) == 2}
 
     def all_rows(self) -> dict[str, dict[bytes, bytes]]:
-        """Return all rows, by column family."""
-        return {family: self.rows(family) for family in COLUMN_FAMILIES}
+        """Return all rows by column family, except the cache that every close rewrites."""
+        rows = {family: self.rows(family) for family in COLUMN_FAMILIES}
+        rows["default"].pop(b"newest", None)
+        return rows
 
     def put(self, family: str, key: bytes, value: bytes) -> None:
         """Write a row without validation."""

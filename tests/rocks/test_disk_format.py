@@ -143,9 +143,8 @@ def test_only_named_scopes_have_name_rows(path, ldb, clock):
 
 def test_empty_queue_stores_only_format_and_zero_clock(path, ldb):
     Queue.open(path, QueueConfig(durability="os")).close()
-    rows = ldb.all_rows()
-    assert rows["default"].pop(b"newest")[8:] == b"\4" + bytes(32) + b"\2" + bytes(32)
-    assert rows == {
+    assert ldb.rows("default")[b"newest"][8:] == b"\4" + bytes(32) + b"\2" + bytes(32)
+    assert ldb.all_rows() == {
         "default": {b"format": b"1", b"clock": bytes(8)}, "jobs": {}, "ids": {}, "idempotency": {}, "payloads": {},
         "results": {}, "expiries": {}, "data": {}, "unique": {}, "links": {}, "archive": {}, "changes": {},
     }  # fmt: skip

@@ -57,8 +57,9 @@ def lease_jobs(queue):
     return lease
 
 
-def wait_for_renewal(queue, lease):
-    before = queue.find(lease.job_id).lease_deadline
+def wait_for_renewal(queue, lease, before=None):
+    """Wait until the deadline differs from `before`, which defaults to the current one."""
+    before = before or queue.find(lease.job_id).lease_deadline
     while queue.find(lease.job_id).lease_deadline == before:
         threading.Event().wait(0.002)
 
@@ -154,7 +155,7 @@ def test_renewal_timestamp_does_not_precede_queue_clock(queue, lease_jobs):
     ahead_us = queue.enqueue(ACME, "x").created_at + DAY_US
     assert queue.reap_expired(ahead_us).reclaimed == 0
     queue.keeper().hold([Lease(ACME, lease.job_id, "w", lease.lease_generation)])  # renewed at once
-    wait_for_renewal(queue, lease)
+    wait_for_renewal(queue, lease, lease.lease_deadline)
     renewal = queue.find(lease.job_id).events[-1]
     assert renewal.transition == "extended"
     assert ahead_us <= renewal.at <= queue.enqueue(ACME, "x").created_at
