@@ -1,4 +1,4 @@
-// The earliest pending jobs of every kind in a scope, so that querying all kinds costs one scan and not one per kind.
+// The earliest pending jobs of every kind in one scope or all, so that querying every kind costs one scan in total.
 #pragma once
 
 #include <algorithm>
@@ -21,9 +21,11 @@ class OldestByKind {
  public:
   static constexpr size_t kMaxIndexedKinds = 128 * 1024;
 
-  explicit OldestByKind(const char* scope) noexcept : scope_(scope, JobKey::kScopeBytes) {}
+  // A null scope means all scopes.
+  explicit OldestByKind(const char* scope) noexcept : scope_(scope_text(scope)) {}
 
-  bool covers(const char* scope) const noexcept { return std::memcmp(scope, scope_.data(), scope_.size()) == 0; }
+  bool is_for(const char* scope) const noexcept { return scope_ == scope_text(scope); }
+  bool covers(const char* key) const noexcept { return scope_.empty() || is_for(key); }
 
   // Records the cost of a query that the index did not answer.
   void charge(size_t rows) noexcept { charged_rows_ += kRowsPerQuery + rows; }
@@ -77,6 +79,9 @@ class OldestByKind {
   static constexpr size_t kMinBuildRows = 256;
   static constexpr size_t kBuildRowsPerChargedRow = 4;
 
+  static std::string_view scope_text(const char* scope) noexcept {
+    return scope == nullptr ? std::string_view() : std::string_view(scope, JobKey::kScopeBytes);
+  }
   static std::string_view text_of(const Bytes& kind) noexcept { return {kind.data, kind.size}; }
 
   std::string scope_;

@@ -191,7 +191,7 @@ class OldestReadyCache {
   // Finds or creates a scope's index by kind. The pointer is valid until the next call.
   OldestByKind* by_kind(const char* scope) noexcept {
     const auto found =
-        std::find_if(indexes_.begin(), indexes_.end(), [&](const auto& index) { return index.covers(scope); });
+        std::find_if(indexes_.begin(), indexes_.end(), [&](const auto& index) { return index.is_for(scope); });
     if (found == indexes_.end()) {
       indexes_.emplace_front(scope);
     } else {

@@ -77,6 +77,16 @@ cdef inline Status list_jobs(Store* store, const PageRequest* page, List[Outcome
     return cursor.status()
 
 
+cdef inline void open_state(Store* store, const char* scope, int state, Cursor* cursor) noexcept nogil:
+    """Open a cursor on one state of a scope (NULL: all). Call `next_in_state` before each read."""
+    cdef char[STATE_PREFIX_BYTES] prefix
+    if scope == NULL:
+        cursor.open(store, NULL, 0)
+    else:
+        state_prefix(prefix, scope, <unsigned char>state)
+        cursor.open(store, prefix, STATE_PREFIX_BYTES)
+
+
 cdef inline bint next_in_state(Store* store, Cursor* cursor, int state) noexcept nogil:
     """Advance the cursor, if necessary, to a job in `state` (or ANY_STATE). Returns False if there is none."""
     while cursor.valid():

@@ -7,8 +7,8 @@ from libc.stdint cimport INT64_MAX, uint64_t
 from libc.string cimport memcmp, memcpy
 
 from cache.cache cimport FinishedJob, List, MutexLock, NewestQuery, Outcome, Position, highest_position
-from ops.list cimport next_in_state
-from record.keys cimport COMPLETED, CREATED_AT_AT, DEAD, KEY_BYTES, STATE_PREFIX_BYTES, state_prefix
+from ops.list cimport next_in_state, open_state
+from record.keys cimport COMPLETED, CREATED_AT_AT, DEAD, KEY_BYTES
 from record.record cimport RecordView, Row, archived_row_of, finished_at_us, row_of
 from storage.rocksdb cimport PinnableSlice, Slice
 from storage.storage cimport ARCHIVE, CODE_NOT_FOUND, JOBS, Status
@@ -41,16 +41,6 @@ cdef inline Status list_newest(Store* store, NewestQuery query, size_t limit, Li
     if query.state == COMPLETED or query.state == DEAD:
         return _list_finished(store, query, limit, out)
     return _list_unfinished(store, query, limit, out)
-
-
-cdef inline void _open_state(Store* store, const NewestQuery& query, Cursor* rows) noexcept nogil:
-    """Open a cursor on the query's scope and state, or on all rows. Use `next_in_state` before each read."""
-    cdef char[STATE_PREFIX_BYTES] prefix
-    if query.scope == NULL:
-        rows.open(store, NULL, 0)
-    else:
-        state_prefix(prefix, query.scope, query.state)
-        rows.open(store, prefix, STATE_PREFIX_BYTES)
 
 
 # Finished jobs come from a window (see cache/finished_windows.hpp).
@@ -93,7 +83,7 @@ cdef inline Status _fill_window(Store* store, const NewestQuery& query) noexcept
     cdef RecordView job
     store.observers.finished.begin_fill(query)
     rows.set_source(ARCHIVE if query.is_archived else JOBS, NULL)
-    _open_state(store, query, &rows)
+    open_state(store, query.scope, query.state, &rows)
     while next_in_state(store, &rows, query.state):
         if decode_at(&rows, &job).ok():
             store.observers.finished.fill(rows.key().data(), query.is_archived, <uint64_t>finished_at_us(job))
@@ -134,7 +124,7 @@ cdef inline Status _list_unfinished(
     cdef Status status
     newest.begin(query, limit)
     rows.use_empty_ranges()
-    _open_state(store, query, &rows)
+    open_state(store, query.scope, query.state, &rows)
     while status.ok() and next_in_state(store, &rows, query.state):
         memcpy(band, rows.key().data(), KEY_BYTES)
         status = _read_band(store, query.high, limit, band, &rows, &newest)

@@ -12,6 +12,7 @@ from cache.cache cimport (
     COUNTS_NEED_SCAN, CountTable, KindCount, KindFilter, List, MutexLock, OldestByKind, OldestReady, StateCounts,
     assign_bytes, kJobStates,
 )
+from ops.list cimport next_in_state, open_state
 from record.keys cimport (
     KEY_BYTES, PENDING, PRIORITY_AT, SCOPE_BYTES, STATE_PREFIX_BYTES, key_created_at_us, key_priority, key_state,
     state_prefix,
@@ -149,7 +150,7 @@ cdef inline Status oldest_ready(
     query_lock = MutexLock(store.windows.oldest_ready.query_mutex)
     lock = MutexLock(store.mutex)
     status = load_pauses(store)
-    if status.ok() and scope != NULL and request.kinds.count == 1 and request.kinds.patterns[0].is_exact:
+    if status.ok() and request.kinds.count == 1 and request.kinds.patterns[0].is_exact:
         index = store.windows.oldest_ready.by_kind(scope)
         if index.should_build():
             status = _index_kinds(store, scope, request.now_us, &lock, index)
@@ -165,9 +166,9 @@ cdef inline Status oldest_ready(
 cdef inline Status _index_kinds(
     Store* store, const char* scope, int64_t now_us, MutexLock* lock, OldestByKind* index
 ) noexcept nogil:
-    """Build a scope's index by kind, unless that exceeds its row limit. Releases the store mutex while reading."""
+    """Index a scope (NULL: all) by kind, unless that exceeds the row limit. Releases the store mutex while reading."""
     cdef Cursor rows
-    cdef char[STATE_PREFIX_BYTES] prefix
+    cdef bint has_row
     cdef LeaseRequest any_kind
     cdef int64_t ready_us
     cdef bint is_due = False
@@ -175,21 +176,21 @@ cdef inline Status _index_kinds(
     cdef size_t max_rows = index.begin_build()
     any_kind.kinds = NULL
     any_kind.now_us = now_us
-    state_prefix(prefix, scope, PENDING)
     rows.use_empty_ranges()
     lock.unlock()
-    rows.open(store, prefix, STATE_PREFIX_BYTES)
+    open_state(store, scope, PENDING, &rows)
+    has_row = next_in_state(store, &rows, PENDING)
     lock.lock()
-    while rows.valid() and scanned_rows < max_rows and index.is_tracking():
-        if has_job_key(store, rows.key()):
-            ready_us = _ready_at(store, rows.key().data(), bytes_of(rows.value()), &any_kind, &is_due)
-            if ready_us != INT64_MAX:
-                index.add(rows.key().data(), kind_of(bytes_of(rows.value())), ready_us)
+    while has_row and scanned_rows < max_rows and index.is_tracking():
+        ready_us = _ready_at(store, rows.key().data(), bytes_of(rows.value()), &any_kind, &is_due)
+        if ready_us != INT64_MAX:
+            index.add(rows.key().data(), kind_of(bytes_of(rows.value())), ready_us)
         scanned_rows += 1
         lock.unlock()
         rows.next()
+        has_row = next_in_state(store, &rows, PENDING)
         lock.lock()
-    index.end_build(scanned_rows, not rows.valid() and rows.status().ok())
+    index.end_build(scanned_rows, not has_row and rows.status().ok())
     return rows.status()
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from heapq import nlargest
 from typing import Any, NamedTuple, Protocol
 
 from telha_queue.job import Exact, JobRecord, JobState
@@ -15,11 +14,6 @@ from telha_queue.scope import Scope
 UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
 """How long a ready job must wait, with no job of its kind completing, before the kind counts as unserved."""
 _SAMPLED_JOBS = 200
-# The RocksDB engine indexes the oldest job of every kind only within a scope. Across scopes, the first query for a kind
-# may scan the backlog, and only 32 are cached. Many kinds are therefore examined by scope, unless scopes are many too.
-_FEW_KINDS = 8
-_FEW_SCOPES = 16
-_MAX_KINDS_ACROSS_SCOPES = 16
 
 
 class Observable(Protocol):
@@ -98,7 +92,6 @@ def unserved_kinds(queue: Observable, scope: Scope | None = None) -> list[Unserv
     ready job has waited for `UNSERVED_AFTER_SECS` (ten seconds). Paused, delayed and blocked jobs are not ready. An
     unexpired lease or a completion in that period shows that the kind has a worker, even if none is listed.
 
-    If a queue has more than 16 scopes and `scope` is None, only the 16 largest kinds that no worker lists are examined.
     The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. Raises
     UnsupportedByEngine if the server or the queue's owner is an older release.
     """
@@ -116,31 +109,24 @@ def _without_listed_worker(
     queue: Observable, scope: Scope | None
 ) -> Iterator[tuple[str, Scope | None, dict[JobState, int]]]:
     """Yield the kinds that have pending jobs and no listed worker, each with the affected scope and its counts."""
-    workers: dict[Scope | None, list[WorkerInfo]] = {}
+    everywhere: list[WorkerInfo] = []  # workers that serve the whole selection
+    by_scope: dict[Scope, list[WorkerInfo]] = {}
     for worker in queue.workers(scope):
-        workers.setdefault(worker.scope if scope is None else None, []).append(worker)
-    unrestricted = workers.pop(None, [])
-    counts = {
-        kind: by_state
-        for kind, by_state in queue.counts_by_kind(scope).items()
-        if kind and by_state[JobState.PENDING] and not _is_served(kind, unrestricted)
-    }
-    if scope is not None:
-        yield from ((kind, scope, by_state) for kind, by_state in counts.items())
-        return
-    scoped_kinds = {kind for kind in counts if any(_is_served(kind, each) for each in workers.values())}
-    has_many_kinds = len(counts) - len(scoped_kinds) > _FEW_KINDS
-    all_scopes = queue.scopes() if scoped_kinds or has_many_kinds else []
-    if has_many_kinds and len(all_scopes) <= _FEW_SCOPES:
-        scoped_kinds = set(counts)
-    others = [kind for kind in counts if kind not in scoped_kinds]
-    for kind in nlargest(_MAX_KINDS_ACROSS_SCOPES, others, key=lambda kind: counts[kind][JobState.PENDING]):
-        yield kind, None, counts[kind]
-    for each in all_scopes:
-        if kinds := {kind for kind in scoped_kinds if not _is_served(kind, workers.get(each, ()))}:
-            yield from (
-                (kind, each, by_state) for kind, by_state in queue.counts_by_kind(each).items() if kind in kinds
-            )
+        if worker.scope is None or scope is not None:
+            everywhere.append(worker)
+        else:
+            by_scope.setdefault(worker.scope, []).append(worker)
+    served_in_part = set()
+    for kind, counts in queue.counts_by_kind(scope).items():
+        if not kind or not counts[JobState.PENDING] or _is_served(kind, everywhere):
+            continue
+        if any(_is_served(kind, workers) for workers in by_scope.values()):
+            served_in_part.add(kind)
+        else:
+            yield kind, scope, counts
+    for each in queue.scopes() if served_in_part else ():
+        if kinds := {kind for kind in served_in_part if not _is_served(kind, by_scope.get(each, ()))}:
+            yield from ((kind, each, counts) for kind, counts in queue.counts_by_kind(each).items() if kind in kinds)
 
 
 def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:

@@ -66,12 +66,9 @@ def test_unlisted_consumer_is_recognized_by_its_leases_and_completions(queue, cl
     assert unserved(queue) == [("mail", None)]
 
 
-def test_many_kinds_are_examined_by_scope_unless_scopes_are_many_too(queue, clock):
-    kinds = [f"kind{number:02}" for number in range(20)]
-    queue.enqueue_many(ACME, [JobSpec(kind) for kind in (*kinds, *kinds[4:])])
+def test_every_kind_is_examined_among_many_delayed_kinds_and_scopes(queue, clock):
+    for number in range(20):
+        queue.enqueue_many(Scope.named(f"tenant{number}"), [JobSpec(f"kind{number}", delay_secs=3600)] * 2)
+    queue.enqueue(ACME, "mail")
     clock.advance(secs=60)
-    assert unserved(queue) == [(kind, ACME) for kind in kinds]
-    for number in range(16):
-        queue.enqueue(Scope.named(f"tenant{number}"), kinds[-1])
-    assert unserved(queue) == [(kind, None) for kind in kinds[4:]]
-    assert unserved(queue, ACME) == [(kind, ACME) for kind in kinds]
+    assert unserved(queue) == [("mail", None)]
