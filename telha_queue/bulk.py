@@ -17,9 +17,10 @@ from telha_queue._waiting import sleep_until
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
-from telha_queue.job import FINISHED_STATES, POSITION_BYTES, JobRecord, JobRecords, JobState, Outcomes
+from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobRecord, JobRecords, JobState, Outcomes
 from telha_queue.model.transitions import Operation
 from telha_queue.scope import SCOPE_BYTES, Scope, exact_text
+from telha_queue.search import CURSOR as SEARCH_CURSOR
 from telha_queue.search import Candidates, JobFilter, Selection
 
 __all__ = ["ACTIONS", "Action", "Bulk", "BulkReport", "JobFilter"]
@@ -28,7 +29,9 @@ MAX_GROUPS = 1000
 MAX_SAMPLE_JOBS = 10
 MAX_PER_SECOND = 1_000_000
 _PAGE_JOBS = 200
-_CURSOR = re.compile(r"([0-9]{1,19})\.([0-9a-f]{116}|[0-7][0-9a-f]{47})", re.ASCII)
+_KEY = re.compile(f"[0-9a-f]{{{2 * KEY_BYTES}}}", re.ASCII)
+_CURSOR = re.compile(r"(?:(?P<cutoff>[0-9]{1,19})\.)?(?P<place>.*)", re.DOTALL)
+"""The first run's bound on `created_at`, and a job's key or position. The cursor of a search has no bound."""
 
 
 class BulkReport(NamedTuple):
@@ -143,7 +146,10 @@ class Bulk:
     def _matching(self) -> Candidates:
         """Yield the matching jobs, each with the position or key from which a later run can resume."""
         selection = self._selection
-        jobs = selection.candidates(self._engine, self._after, _PAGE_JOBS) if selection.is_indexed else self._by_key()
+        if selection.reads_newest_first:
+            jobs = selection.candidates(self._engine, self._after, _PAGE_JOBS)
+        else:
+            jobs = self._by_key()
         for position, job in jobs:
             if selection.matches(job) and (self._action.is_for_archived or not job.is_archived):
                 yield position, job
@@ -169,23 +175,21 @@ class Bulk:
 
     def _read_cursor(self, after: str) -> bytes:
         """Return the position or key to resume after, and restore the cutoff time of the first run."""
-        text = exact_text(after) or ""
-        if len(text) == 2 * POSITION_BYTES:  # from a search
-            text = f"{self._selection.created_before_us}.{text}"
-        match = _CURSOR.fullmatch(text)
-        key = bytes.fromhex(match[2]) if match else b""
-        if not match or not self._can_resume_at(key):
+        match = _CURSOR.fullmatch(exact_text(after) or "")
+        if match is None or not self._is_valid_place(match["place"]):
             raise InvalidArgument(
                 f"after must come from a BulkReport for the same action and filter, not {short_repr(after)}"
             )
-        self._selection.created_before_us = min(int(match[1]), MAX_TIME_US)
-        return key
+        if match["cutoff"]:
+            self._selection.created_before_us = min(int(match["cutoff"]), MAX_TIME_US)
+        return bytes.fromhex(match["place"])
 
-    def _can_resume_at(self, key: bytes) -> bool:
+    def _is_valid_place(self, text: str) -> bool:
         selection = self._selection
-        if selection.is_indexed or len(key) == POSITION_BYTES:
-            return selection.is_indexed and len(key) == POSITION_BYTES
-        return key[SCOPE_BYTES] in selection.states and selection.scope in (None, key[:SCOPE_BYTES])
+        if selection.reads_newest_first:
+            return SEARCH_CURSOR.fullmatch(text) is not None
+        key = bytes.fromhex(text) if _KEY.fullmatch(text) else None
+        return key is not None and key[SCOPE_BYTES] in selection.states and selection.scope in (None, key[:SCOPE_BYTES])
 
 
 def _rate(per_second: float) -> float:

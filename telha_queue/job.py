@@ -217,7 +217,7 @@ def unpack_ids(packed: bytes | None) -> list[bytes]:
     return [packed[start : start + ID_BYTES] for start in range(0, len(packed), ID_BYTES)] if packed else []
 
 
-def time_of(job: JobRecord) -> int:
+def listed_at(job: JobRecord) -> int:
     """Return the time by which newest-first listings sort a job: when it finished, or else when it was enqueued."""
     ended_at = job.ended_at
     return job.created_at if ended_at is None else ended_at
@@ -230,7 +230,7 @@ def position_at(at_us: int, job_id: bytes = bytes(ID_BYTES)) -> bytes:
 
 def position_of(job: JobRecord) -> bytes:
     """Return a job's position in a newest-first listing."""
-    return position_at(time_of(job), job.key[-ID_BYTES:])
+    return position_at(listed_at(job), job.key[-ID_BYTES:])
 
 
 def id_range(prefix: str, before: bytes) -> tuple[bytes, bytes]:

@@ -30,9 +30,9 @@ from telha_queue.job import (
     JobState,
     KindArgument,
     has_error,
+    listed_at,
     position_at,
     position_of,
-    time_of,
 )
 from telha_queue.scope import Scope, exact_text
 
@@ -41,8 +41,10 @@ __all__ = ["MAX_SCANNED_JOBS", "JobFilter", "SearchPage"]
 MAX_SCANNED_JOBS = 10_000
 """The number of jobs that one call of `Queue.search` examines at most."""
 _STATES = (JobState.PENDING, JobState.LEASED, *FINISHED_STATES)
+_LEASE_ACTIVITY = ("extended", "checkpoint", "stats")
 _LAST_POSITION = position_at(MAX_TIME_US, LAST_ID)
-_CURSOR = re.compile(r"[0-7][0-9a-f]{47}", re.ASCII)
+CURSOR = re.compile(r"[0-7][0-9a-f]{47}", re.ASCII)
+"""A position in hexadecimal."""
 
 Candidates = Iterator[tuple[bytes, JobRecord]]
 """Jobs with their positions, in descending order."""
@@ -80,6 +82,11 @@ class JobFilter(NamedTuple):
     """At least the first eight hexadecimal digits of the id. Case and hyphens are ignored."""
     idempotency_key: str | None = None
     """Matches the last job that was enqueued with this key in each scope, even if the key has expired."""
+    as_of: int | None = None
+    """Enqueued by this timestamp, and unchanged since then apart from heartbeats and progress.
+
+    With the same value, a bulk action changes only jobs that its dry run matched.
+    """
 
 
 class SearchPage(NamedTuple):
@@ -104,8 +111,9 @@ class Selection:
         self.archived = check.flag("archived", which.archived)
         self.created_before_us = _created_before_us(which, now_us)
         self._group = check.group_name(which.group)
-        self._since_us = 0 if which.since is None else check.integer("since", which.since, 0, MAX_TIME_US)
-        self._until_us = MAX_TIME_US + 1 if which.until is None else check.integer("until", which.until, 0, MAX_TIME_US)
+        self._since_us = 0 if which.since is None else _timestamp("since", which.since, now_us)
+        self._until_us = MAX_TIME_US + 1 if which.until is None else _timestamp("until", which.until, now_us)
+        self._as_of_us = None if which.as_of is None else _timestamp("as_of", which.as_of, now_us)
         if self._since_us > self._until_us:
             raise InvalidArgument("since is later than until; swap them")
         self._error, self._worker, self._header, self._cause = (
@@ -117,20 +125,21 @@ class Selection:
         self._key = None if key is None else check.name("idempotency_key", key, MAX_IDEMPOTENCY_KEY_BYTES)
 
     @property
-    def is_indexed(self) -> bool:
-        """Whether `candidates` can skip jobs that a scan in key order would have to read."""
+    def reads_newest_first(self) -> bool:
+        """Whether a bulk action uses `candidates`, because that skips jobs that a scan in key order would read."""
         return self._since_us > 0 or self._id_prefix is not None or self._key is not None
 
     def matches(self, job: JobRecord) -> bool:
-        """Evaluate the filter for a job from `candidates`, or from a listing of this scope if not `is_indexed`."""
+        """Evaluate the filter for a job of the filter's scope. An idempotency key is matched only by `candidates`."""
         return (
             job.state in self.states
             and (job.is_archived or not self.archived)
             and (self.created_before_us is None or job.created_at < self.created_before_us)
-            and self._since_us <= time_of(job) < self._until_us
+            and self._since_us <= listed_at(job) < self._until_us
             and (self.kinds is None or matches_kind(job.kind, self.kinds))
             and (self._group is None or job.group == self._group)
             and (self._id_prefix is None or job.job_id.hex.startswith(self._id_prefix))
+            and (self._as_of_us is None or _changed_at(job) <= self._as_of_us)
             and (self._header is None or _has_header(job, self._header))
             and (self._worker is None or _was_leased_by(job, self._worker))
             and (self._error is None or has_error(job, self._error))
@@ -168,7 +177,7 @@ def read_cursor(after: str | None) -> bytes | None:
     """Return the position that `SearchPage.after` stands for. Raises InvalidArgument."""
     if after is None:
         return None
-    if not _CURSOR.fullmatch(exact_text(after) or ""):
+    if not CURSOR.fullmatch(exact_text(after) or ""):
         raise InvalidArgument(f"after must be the cursor of the previous page of this search, not {short_repr(after)}")
     return bytes.fromhex(after)
 
@@ -179,6 +188,18 @@ def _created_before_us(which: JobFilter, now_us: int) -> int | None:
     if which.older_than_secs is not None:
         return max(now_us - check.duration_us("older_than_secs", which.older_than_secs) + 1, 0)
     return None if which.before is None else check.integer("before", which.before, 0, MAX_TIME_US)
+
+
+def _timestamp(label: str, at_us: int, now_us: int) -> int:
+    """Validate a bound. One in seconds or milliseconds would mean January 1970, and match everything or nothing."""
+    if 0 < check.integer(label, at_us, 0, MAX_TIME_US) < now_us // 100:
+        raise InvalidArgument(f"{label}: {at_us} is too small for microseconds since the Unix epoch")
+    return at_us
+
+
+def _changed_at(job: JobRecord) -> int:
+    changes = (event.at for event in reversed(job.events) if event.transition not in _LEASE_ACTIVITY)
+    return max(job.created_at, next(changes, 0))
 
 
 def _has_header(job: JobRecord, wanted: str) -> bool:

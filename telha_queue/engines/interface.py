@@ -263,7 +263,7 @@ class Engine(Protocol):
     ) -> JobRecords:
         """Return the live or archived jobs of one state whose `position_of` is below `before`, highest first.
 
-        Jobs whose `time_of` is earlier than `since_us` are omitted. `archived` requires a finished state. This method
+        Jobs whose `listed_at` is earlier than `since_us` are omitted. `archived` requires a finished state. This method
         and the next two skip corrupt rows, and return fewer than `limit` jobs only if there are no more.
         """
 

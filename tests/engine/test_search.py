@@ -147,6 +147,22 @@ def test_bulk_acts_on_exactly_the_jobs_that_a_search_shows(queue, clock):
         queue.bulk("retry", JobFilter(), actor="alice", after=first.after)
 
 
+def test_as_of_excludes_jobs_that_changed_after_a_dry_run(queue, clock):
+    queue.enqueue_many(ACME, [JobSpec("embed")] * 3)
+    failing, running = queue.lease_many(ACME, 2, worker_id="w")
+    clock.advance(secs=1)
+    as_of = queue.now_us()
+    (shown,) = queue.bulk("cancel", JobFilter(state=JobState.PENDING, as_of=as_of), actor="alice", dry_run=True).first
+    clock.advance(secs=1)
+    queue.fail(failing, "boom")
+    queue.progress(running, 0.5)
+    queue.enqueue(ACME, "embed")
+    assert found(queue, as_of=as_of) == ids([shown, running])
+    assert ids(queue.bulk("cancel", JobFilter(state=JobState.PENDING, as_of=as_of), actor="alice").first) == ids(
+        [shown]
+    )
+
+
 def test_long_errors_are_normalized_before_they_are_cut(queue):
     tail = " failed: " + "the upstream service refused the request; " * 8
     causes = {cause_of(failed(queue, f"row {number}{tail}")) for number in (7, 1234567)}
@@ -156,7 +172,8 @@ def test_long_errors_are_normalized_before_they_are_cut(queue):
 @pytest.mark.parametrize(
     ("call", "message"),
     [
-        (lambda queue: queue.list(since=2, until=1), "since is later than until"),
+        (lambda queue: queue.list(since=queue.now_us(), until=0), "since is later than until"),
+        (lambda queue: queue.list(until=queue.now_us() // 1000), "too small for microseconds"),
         (lambda queue: queue.list(since=1.5), "since"),
         (lambda queue: queue.list(newest=True, ready=True), "ready cannot be combined"),
         (lambda queue: queue.list(newest=True, after=bytes(58)), "must be a JobRecord"),

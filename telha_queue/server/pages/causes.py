@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 
 from telha_queue.causes import cause_of
-from telha_queue.job import JobRecord, time_of
+from telha_queue.job import JobRecord, listed_at
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
 
@@ -57,7 +57,7 @@ class Cause:
         """Add a job that is no newer than the others."""
         self.kinds[job.kind] += 1
         self.scopes[job.scope] += 1
-        self.times_us.append(time_of(job))
+        self.times_us.append(listed_at(job))
         if len(self.examples) < MAX_EXAMPLES:
             self.examples.append(job)
 

@@ -8,7 +8,7 @@ from typing import Any
 from markupsafe import Markup
 
 from telha_queue.causes import headline
-from telha_queue.job import Exact, time_of
+from telha_queue.job import Exact, listed_at
 from telha_queue.render import limits, pauses, schedules, scopes, waiting, workers
 from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
@@ -69,7 +69,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "usage_cells": limits.usage_cells,
     "explain": waiting.explain,
     "state": state_of,
-    "time_of": time_of,
+    "listed_at": listed_at,
     "status_note": status_note,
     "error_line": error_line,
     "headline": headline,

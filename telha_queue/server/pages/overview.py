@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from telha_queue.job import JobRecord, JobState, time_of
+from telha_queue.job import JobRecord, JobState, listed_at
 from telha_queue.scope import Scope
 from telha_queue.server.pages import plots
 from telha_queue.server.pages.causes import causes_of
@@ -43,7 +43,7 @@ def overview(ctx: PageContext) -> Page:
             "causes": causes_of(dead[:_MAX_DEAD_JOBS], now_us),
             "dead_read": min(len(dead), _MAX_DEAD_JOBS),
             "is_dead_sample": len(dead) > _MAX_DEAD_JOBS,
-            "last_death_us": time_of(dead[0]) if dead else None,
+            "last_death_us": listed_at(dead[0]) if dead else None,
             "paused": session.paused(),
         },
     )
@@ -52,7 +52,7 @@ def overview(ctx: PageContext) -> Page:
 def _newest_dead(ctx: PageContext, since_us: int) -> list[JobRecord]:
     """Return the jobs that died since a time, or older ones if there are none. One more than the limit is read."""
     dead = ctx.session.list(ctx.scope, state=JobState.DEAD, limit=_MAX_DEAD_JOBS + 1, newest=True)
-    return [job for job in dead if time_of(job) >= since_us] or dead
+    return [job for job in dead if listed_at(job) >= since_us] or dead
 
 
 def _scopes(ctx: PageContext) -> list[tuple[Scope, Counts]]:
