@@ -51,6 +51,13 @@ def queue(request, recording, clock):
         assert not queue.fsck().findings
 
 
+def test_newest_first_lists_every_stored_job(queue):
+    for archived in (False, True):
+        jobs = queue.list(archived=archived)
+        expected = sorted(jobs, key=lambda job: (job.ended_at or job.created_at, job.job_id), reverse=True)
+        assert queue.list(archived=archived, newest=True) == expected != []
+
+
 def job_of(queue, kind, archived=False):
     [job] = queue.list(kinds=Exact(kind), archived=archived)
     return job

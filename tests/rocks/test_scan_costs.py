@@ -61,17 +61,18 @@ def fill_scopes(queue, count):
     return [queue.enqueue(Scope.tenant(UUID(int=n)), "k") for n in random.Random(1).sample(range(1, 10**6), count)]
 
 
+@pytest.mark.parametrize("scope", [ACME, None])
 @pytest.mark.parametrize("delay_secs", [None, 60])
-def test_wait_times_by_kind_read_each_job_a_few_times(queue, clock, measure, delay_secs):
+def test_wait_times_by_kind_read_each_job_a_few_times(queue, clock, measure, delay_secs, scope):
     specs = [JobSpec(f"k{n}", delay_secs=delay_secs) for n in range(1000)]
     oldest = queue.enqueue_many(ACME, specs)
     queue.enqueue_many(ACME, specs)
     clock.advance(1)
-    entries, rows = measure(lambda: counts.of_kinds(queue, ACME, clock()))
+    entries, rows = measure(lambda: counts.of_kinds(queue, scope, clock()))
     expected = {job.kind: None if delay_secs else clock() - job.created_at for job in oldest}
     assert {entry.kind: entry.wait_us for entry in entries} == expected
     assert 0 < rows < 10_000
-    assert measure(lambda: counts.of_kinds(queue, ACME, clock())) == (entries, 0)
+    assert measure(lambda: counts.of_kinds(queue, scope, clock())) == (entries, 0)
 
 
 def test_wait_times_of_a_few_kinds_do_not_scan_the_backlog(queue, clock, measure):
@@ -80,7 +81,8 @@ def test_wait_times_of_a_few_kinds_do_not_scan_the_backlog(queue, clock, measure
     assert measure(lambda: [counts.of_kinds(queue, ACME, clock()) for _ in range(100)])[1] < 20
 
 
-def test_wait_times_by_kind_follow_every_change(queue, clock):
+@pytest.mark.parametrize("scope", [ACME, None])
+def test_wait_times_by_kind_follow_every_change(queue, clock, scope):
     rng, kinds = random.Random(1), [f"k{n}" for n in range(40)]
     for step in range(60):
         for _ in range(25):
@@ -95,7 +97,7 @@ def test_wait_times_by_kind_follow_every_change(queue, clock):
         if step % 10 == 0:
             (queue.resume if step % 20 else queue.pause)(ACME, "k0")
         for kind in map(Exact, kinds):
-            assert queue.oldest_ready(ACME, kind) == expected_oldest_ready(queue, ACME, kind)
+            assert queue.oldest_ready(scope, kind) == expected_oldest_ready(queue, scope, kind)
         clock.advance(rng.choice([0, 1]))
 
 
@@ -108,6 +110,16 @@ def test_pages_step_over_drained_jobs_only_once(queue, measure, scope, state):
     added = list(queue.enqueue_many(ACME, [JobSpec("new")] * 50))
     page, rows = measure(lambda: queue.list(scope, state=state))
     assert list(page) == ([*added, *first][:100] if state in (None, JobState.PENDING) else list(first))
+    assert rows < 1000
+
+
+def test_newest_jobs_and_scopes_are_listed_without_stepping_over_the_others(queue, measure):
+    drain(queue, 4)
+    for _ in range(3):
+        added = queue.enqueue_many(ACME, [JobSpec("new")] * 1000)
+    queue.list(newest=True)
+    (page, scopes), rows = measure(lambda: (queue.list(newest=True, limit=10), queue.scopes()))
+    assert (page, scopes) == (added[:-11:-1], [ACME])
     assert rows < 1000
 
 
