@@ -22,7 +22,10 @@ def listen(address: Address, file: SocketFile | None) -> socket.socket:
         if file is not None:
             return file.listen()
         family = socket.AF_INET6 if ":" in address.host else socket.AF_INET
-        return socket.create_server((address.host, address.port), family=family, backlog=BACKLOG)
+        sock = socket.create_server((address.host, address.port), family=family, backlog=BACKLOG)
+        # Connections inherit this. Without it, a response's body waits 40 ms for the delayed ACK of its headers.
+        sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        return sock
     except OSError as error:
         reason, _, _ = (error.strerror or str(error)).partition(" (while")  # drop Python's repetition of the address
         raise ConfigError(f"cannot listen at {address}: {reason}") from None

@@ -22,6 +22,7 @@ from telha_queue.server.serve import Server
 from telha_queue.server.session import Session
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.snapshots import Snapshots
+from telha_queue.server.sockets import listen
 from telha_queue.server.tokens import Tokens
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.server.conftest import Dial, HttpClientFactory, Serve
@@ -198,3 +199,9 @@ def test_http_close_abandons_requests_after_its_grace_period(
     server.listeners[0].close(0.01)
     assert not finished.is_set()
     released.set()
+
+
+def test_tcp_connections_send_without_delay(tmp_path: Path) -> None:
+    listener = listen(Address.parse("127.0.0.1:0", str(tmp_path)), None)
+    with listener, socket.create_connection(listener.getsockname()), listener.accept()[0] as connection:
+        assert connection.getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY)
