@@ -17,8 +17,9 @@ from telha_queue.search import JobFilter
 Options = Mapping[str, Any]
 """The values of a command's options, by parameter name."""
 
-SEARCH_PARAMS = ("since", "until", "id_prefix", "worker", "header", "idempotency_key")
+SEARCH_PARAMS = ("since", "until", "id_prefix", "cause", "worker", "header", "idempotency_key")
 FILTER_PARAMS = ("scope", "state", "kinds", "group", "error", *SEARCH_PARAMS)
+_TEXT_PARAMS = ("error", "cause", "group", "worker", "header", "id_prefix", "idempotency_key")
 
 
 def combine(*options: Callable[[Any], Any]) -> Callable[[Command], Command]:
@@ -48,6 +49,7 @@ filter_options = combine(
     click.option("--kind", "kinds", multiple=True, metavar="PREFIX", help="Only kinds with this prefix; repeatable."),
     click.option("--group", metavar="GROUP", help="Only jobs in this group."),
     click.option("--error", metavar="TEXT", help="Only jobs whose last error or dead reason contains TEXT."),
+    click.option("--cause", metavar="TEXT", help="Only jobs with this whole failure cause, as the dashboard shows it."),
     click.option(
         "--since",
         metavar="TIME",
@@ -85,7 +87,7 @@ def job_filter(options: Options, now_us: int) -> JobFilter:
         archived=options.get("archived", False),
         since=since,
         until=until,
-        **{name: options[name] for name in ("error", "group", "worker", "header", "id_prefix", "idempotency_key")},
+        **{name: options[name] for name in _TEXT_PARAMS},
     )
 
 

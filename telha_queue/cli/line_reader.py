@@ -5,11 +5,15 @@ from __future__ import annotations
 import codecs
 import io
 import json
+import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
 _CHUNK_BYTES = 1024 * 1024
-_ENCODING_PROBE_BYTES = 4
+_BOM_BYTES = 4
+_MAX_SAMPLE_BYTES = 64 * 1024
+_ENCODINGS = ("utf-8", "utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be")
+_OBJECT_START = re.compile(r'\{\s*(?:"\w+"|\})', re.ASCII)
 _ERROR_HANDLER = "telha_queue.mark_undecodable"
 _UNDECODABLE = "\udfff"
 """Replaces undecodable bytes. A lone surrogate cannot result from valid input."""
@@ -26,7 +30,7 @@ class Line(NamedTuple):
 
 
 class LineReader:
-    """Splits a stream at LF, CRLF or CR. Detects UTF-8, UTF-16 and UTF-32, with or without a BOM."""
+    """Splits a stream of JSON objects at LF, CRLF or CR. Detects UTF-8, UTF-16 and UTF-32, with or without a BOM."""
 
     def __init__(self, stream: io.BufferedIOBase, max_chars: int) -> None:
         self.read_bytes = 0
@@ -48,14 +52,32 @@ class LineReader:
             yield [self._end_line("")]
 
     def _decode(self) -> Iterator[str]:
-        chunk = self._stream.read(_ENCODING_PROBE_BYTES)
-        self._encoding = json.detect_encoding(chunk)
+        self._encoding, chunk = self._detect_encoding()
         decoder = io.IncrementalNewlineDecoder(codecs.getincrementaldecoder(self._encoding)(_ERROR_HANDLER), True)
         while chunk:
             self.read_bytes += len(chunk)
             yield decoder.decode(chunk)
             chunk = self._stream.read1(_CHUNK_BYTES)
         yield decoder.decode(b"", final=True)
+
+    def _detect_encoding(self) -> tuple[str, bytes]:
+        """Return the stream's encoding, and the bytes that were read to find it.
+
+        A damaged first line can resemble UTF-16 or UTF-32, so these are chosen only if they yield the most JSON
+        objects. If no encoding yields any, a BOM decides, and the default is UTF-8.
+        """
+        sample = self._stream.read(_BOM_BYTES)
+        guess = json.detect_encoding(sample)
+        if guess.startswith("utf-8"):
+            return guess, sample
+        has_bom = guess not in _ENCODINGS
+        candidates = (guess, *_ENCODINGS) if has_bom else _ENCODINGS
+        while True:
+            chunk = self._stream.read1(_MAX_SAMPLE_BYTES)
+            sample += chunk
+            objects = {name: len(_OBJECT_START.findall(sample.decode(name, "replace"))) for name in candidates}
+            if any(objects.values()) or not chunk or len(sample) >= _MAX_SAMPLE_BYTES:
+                return max(candidates, key=objects.__getitem__), sample
 
     def _append(self, part: str) -> None:
         self._chars += len(part)

@@ -33,6 +33,20 @@ def test_encodings_and_line_ends_give_the_same_lines(encoding, bom, end):
             assert lines_of(stream) == [Line(number, text) for number, text in enumerate(TEXTS, 1)]
 
 
+@pytest.mark.parametrize(
+    "first", [b"\0\0\0\0", b"\0", b"a\0", b"{\0\0\0", b"\0{\0}", b"\xff\xfe", b"\0" * 70_000], ids=lambda data: data[:5]
+)
+def test_damaged_first_line_does_not_decide_the_encoding(first):
+    assert lines_of(io.BytesIO(first + b'\n{"kind":"a"}\n'))[1:] == [Line(2, '{"kind":"a"}')]
+
+
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be", "utf-32-le", "utf-32-be"])
+def test_wide_encoding_is_detected_after_a_line_of_nul_bytes(encoding):
+    data = '\0\0\n{"kind":"a"}'.encode(encoding)
+    for stream in (io.BytesIO(data), Trickle(data)):
+        assert lines_of(stream) == [Line(1, "\0\0"), Line(2, '{"kind":"a"}')]
+
+
 def test_concatenated_files_lose_each_bom():
     assert lines_of(io.BytesIO("a\n".encode("utf-8-sig") * 2)) == [Line(1, "a"), Line(2, "a")]
 

@@ -66,6 +66,7 @@ def next_command(result):
         ("--since 1h", ["slow"]),
         ("--until 1h", ["waiting", "old"]),
         ("--since 1d --until 1h", ["waiting"]),
+        ("--cause boom", ["slow", "old"]),
         ("--worker host-b", ["slow"]),
         ("--header region", ["slow", "old"]),
         ("--header region=us", ["old"]),
@@ -76,6 +77,17 @@ def next_command(result):
 def test_list_selects_and_orders(telha, jobs, args, expected):
     result = telha("jobs", "list", "--json", *args.split())
     assert (kinds(result), result.stderr) == (expected, "")
+
+
+def test_cause_selects_errors_that_differ_in_variable_parts(telha, open_queue):
+    with open_queue() as queue:
+        for kind, error in (("a", "timeout after 30 s"), ("b", "timeout after 31 s"), ("c", "timeout after 3 s again")):
+            queue.enqueue(ACME, kind)
+            queue.fail(queue.lease_next(ACME, worker_id="w"), error, retryable=False)
+    cause = "--cause", "timeout after … s"
+    assert kinds(telha("jobs", "list", "--json", *cause)) == ["b", "a"]
+    assert telha("jobs", "export", *cause).stderr.startswith("2 jobs exported")
+    assert telha("jobs", "retry", *cause).stdout == "2 retried\n"
 
 
 def test_since_is_inclusive_and_until_exclusive(telha, jobs):
