@@ -49,8 +49,7 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
         if type(fields.get(name)) is float and fields[name].is_integer():  # pandas writes 3.0 in a column with nulls
             fields[name] = int(fields[name])
     for name in ("not_before", "expires_at"):
-        if type(fields.get(name)) is str:
-            fields[name] = parse.timestamp_of(fields[name])
+        fields[name] = parse.timestamp_field(name, fields.get(name))
     if "unique" in fields:
         fields["unique"] = _unique_of(_typed(fields, "unique", dict))
     if "depends_on" in fields:

@@ -60,6 +60,14 @@ def timestamp_of(text: str) -> int:
         ) from None
 
 
+def timestamp_field(name: str, value: int | str | None) -> int | None:
+    """Convert a JSON field that holds ISO 8601 or microseconds. Raises InvalidArgument, naming the field."""
+    try:
+        return timestamp_of(value) if isinstance(value, str) else value
+    except InvalidArgument as error:
+        raise InvalidArgument(f"{name}: {error}") from None
+
+
 def time_of(text: str, now_us: int) -> int:
     """Parse a duration before `now_us`, such as 90s or 1h30m, or an ISO 8601 timestamp. Raises InvalidArgument.
 

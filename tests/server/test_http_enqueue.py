@@ -5,10 +5,13 @@ from __future__ import annotations
 import json
 from uuid import UUID, uuid4
 
+from telha_queue import Unique
 from telha_queue import queue as queue_module
+from telha_queue.cli import job_lines
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import StorageError
 from telha_queue.server.access import Permission
+from telha_queue.server.http.models import NewWorkItem
 from telha_queue.worker import JSON, Worker, task
 from tests.conftest import TIMEOUT_SECS
 from tests.server.conftest import ACME, GLOBEX
@@ -43,6 +46,24 @@ def test_payload_fields(jobs, http_client):
         body = {"kind": "x"} | fields
         stored_jobs = post(client, ITEMS, body).json(), post(client, BULK, [body]).json()["outcomes"][0]["job"]
         assert [jobs.find(UUID(job["job_id"])).payload for job in stored_jobs] == [stored] * 2, fields
+
+
+def test_exported_line_can_be_posted(jobs, http_client, clock):
+    assert set(NewWorkItem.model_fields) == job_lines._FIELDS
+    client, times = http_client(), {"not_before": clock() + 60_000_001, "expires_at": clock() + 90_000_002}
+    options = {"priority": 3, "group": "g", "headers": {"a": "ü"}, "max_attempts": 7, "idempotency_key": "k"}
+    job = jobs.enqueue(ACME, "x", b"\xff", unique=Unique("u", "leased"), **times, **options)
+    line, names = json.loads(job_lines.format_line(job, clock())), ("scope", "payload", "unique_key", *times, *options)
+    expected = [getattr(job, name) for name in names]
+    for path, body in ((ITEMS, line), (BULK, [line]), (ITEMS, line | times)):
+        jobs.cancel(ACME, job.job_id)
+        jobs.purge(ACME, [job.job_id])
+        post(client, path, body).raise_for_status()
+        (job,) = jobs.list()
+        assert [getattr(job, name) for name in names] == expected
+    for fields in ({"not_before": "soon"}, {"expires_at": 1.5}, {"not_before": clock(), "delay_secs": 1}):
+        response = post(client, ITEMS, {"kind": "x"} | fields)
+        assert (response.status_code, next(iter(fields)) in response.text) == (422, True)
 
 
 def test_json_payload_runs_in_a_json_task(jobs, http_client):

@@ -149,7 +149,9 @@ def test_list_pages_in_both_orders(jobs, clock, call):
         pages = all_pages(call, "list_work_items", status="failed", limit=2, **filters)
         assert [item["job_id"] for page in pages for item in page["work_items"]] == expected, filters
         assert ("scanned" in pages[0]) == bool(filters)
-    for invalid in ({"after": "x"}, {"since": "soon"}, {"eror": "x"}):
+    assert [len(call("list_work_items", state=state)["work_items"]) for state in ("dead", "pending")] == [5, 0]
+    in_seconds, two_states = {"since": clock() // 1_000_000}, {"state": "dead", "status": "done"}
+    for invalid in ({"after": "x"}, {"since": "soon"}, {"eror": "x"}, in_seconds, two_states):
         assert call("list_work_items", **invalid)["error"] == "InvalidArgument"
 
 

@@ -15,7 +15,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, StateAlias
+from telha_queue.server.http.filters import Filter, KindPrefix
 from telha_queue.server.session import Session
 
 MAX_BULK_JOBS = 10_000
@@ -25,7 +25,7 @@ _CURSOR = re.compile(r"([0-9]{1,19})\.(.+)")
 router = APIRouter(prefix="/v1/bulk", tags=["bulk actions"], responses=openapi_errors())
 
 
-class BulkFilter(StateAlias, models.RequestBody):
+class BulkFilter(Filter, models.RequestBody):
     """Selects the jobs that satisfy every field that is set."""
 
     kind: KindPrefix | Annotated[list[KindPrefix], Field(min_length=1)] | None = Field(

@@ -37,6 +37,7 @@ class Filter(BaseModel):
     """The fields of a `JobFilter` as a request spells them. Subclasses add `kind`, whose type differs."""
 
     status: AnyStatus | None = Field(None, description="failed, runnable, running or done, or a job state.")
+    state: AnyStatus | None = Field(None, description="Alias of `status`; pass only one.")
     scope: str | None = Field(
         None, description="`system`, a tenant UUID, `tenant/space` or a name. Defaults to all accessible."
     )
@@ -54,8 +55,11 @@ class Filter(BaseModel):
     )
 
     def job_state(self) -> JobState | None:
-        """Return the selected state, or None for all."""
-        return None if self.status is None else parse.STATES[self.status]
+        """Return the selected state, or None for all. Raises InvalidArgument."""
+        if self.status is not None and self.state is not None:
+            raise InvalidArgument("specify status or state, not both")
+        name = self.status or self.state
+        return None if name is None else parse.STATES[name]
 
     def job_filter(self, session: Session, kinds: KindArgument, now_us: int) -> JobFilter:
         """Resolve the default scope and relative times. Raises InvalidArgument."""
@@ -74,17 +78,6 @@ class Filter(BaseModel):
             id_prefix=self.id_prefix,
             idempotency_key=self.idempotency_key,
         )
-
-
-class StateAlias(Filter):
-    """A filter that also accepts `state` for `status`."""
-
-    state: AnyStatus | None = Field(None, description="Alias of `status`; pass only one.")
-
-    def job_state(self) -> JobState | None:
-        if self.status is not None and self.state is not None:
-            raise InvalidArgument("specify status or state, not both")
-        return super().job_state() if self.state is None else parse.STATES[self.state]
 
 
 class Listing(Filter):
@@ -146,9 +139,4 @@ def _time_of(name: str, value: int | str | None, now_us: int) -> int | None:
             return parse.time_of(value, now_us)
         except InvalidArgument as error:
             raise InvalidArgument(f"{name}: {error}") from None
-    at_us = int(value)
-    if 0 < at_us < now_us // 100:  # Seconds or milliseconds would mean 1970, and silently match every job or none.
-        raise InvalidArgument(
-            f"{name}: {at_us} is too small for microseconds since the Unix epoch; use a unit, such as 5m, or ISO 8601"
-        )
-    return at_us
+    return int(value)

@@ -26,6 +26,7 @@ State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
 AnyStatus = Literal["runnable", "running", "done", "failed", "pending", "leased", "completed", "dead"]
 _TIME = "Microseconds since the Unix epoch."
+_TIME_OR_ISO = "ISO 8601 (UTC by default), or microseconds since the Unix epoch."
 
 
 def violations_text(details: Sequence[Mapping[str, Any]]) -> str:
@@ -154,14 +155,17 @@ class NewWorkItem(RequestBody):
     payload_base64: str | None = Field(None, description="Binary payload. Pass at most one of the three payloads.")
     priority: int = Field(128, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS)
+    not_before: int | str | None = Field(None, description=f"Alternative to `delay_secs`. {_TIME_OR_ISO}")
     idempotency_key: str | None = Field(None, min_length=1, max_length=MAX_IDEMPOTENCY_KEY_BYTES)
     max_attempts: int | None = Field(None, ge=1, le=MAX_ATTEMPTS)
     expires_secs: float | None = Field(None, gt=0, le=MAX_SECS)
+    expires_at: int | str | None = Field(None, description=f"Alternative to `expires_secs`. {_TIME_OR_ISO}")
     headers: dict[str, str] | None = None
     unique: UniqueKey | None = None
     depends_on: list[str] = Field([], max_length=MAX_DEPENDENCIES, description="Ids of jobs that must complete first.")
     dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
+    source: Any = Field(None, description="Ignored. `telha jobs export` describes the original job here.")
 
 
 class Stored(WorkItem):

@@ -18,7 +18,7 @@ from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, Listing, Page, StateAlias, key_of, keyed_page
+from telha_queue.server.http.filters import KindPrefix, Listing, Page, key_of, keyed_page
 from telha_queue.server.session import Session
 
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
@@ -29,7 +29,7 @@ _BINARY_RESPONSE: dict[str, Any] = {"content": {_OCTET_STREAM: {"schema": {"type
 _EMPTY_RESPONSE: dict[str, Any] = {"description": "The job has no result."}
 
 
-class ListQuery(Listing, StateAlias):
+class ListQuery(Listing):
     """The query parameters of a job list."""
 
     kind: list[KindPrefix] = Field([], description="Kind prefix; may be repeated.")
