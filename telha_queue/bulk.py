@@ -96,9 +96,17 @@ def action_of(name: str) -> Action:
 
 
 class Bulk:
-    """One run of a bulk action. `after` is the cursor returned by a previous run."""
+    """One run of a bulk action. It starts behind the cursor `after`, and ends with the job at the cursor `through`."""
 
-    def __init__(self, engine: Engine, now_us: Clock, action: str, which: JobFilter, after: str | None) -> None:
+    def __init__(
+        self,
+        engine: Engine,
+        now_us: Clock,
+        action: str,
+        which: JobFilter,
+        after: str | None,
+        through: str | None = None,
+    ) -> None:
         self._action = action_of(action)
         states = self._action.states
         self._selection = selection = Selection(which, now_us(), states)
@@ -110,7 +118,8 @@ class Bulk:
             selection.created_before_us = min(max(now_us(), engine.last_seen_us()) + 1, MAX_TIME_US)
         self._engine = engine
         self._now_us = now_us
-        self._after = None if after is None else self._read_cursor(after)
+        self._after = None if after is None else self._read_cursor("after", after)
+        self._through = None if through is None else self._read_cursor("through", through)
         self._groups: dict[tuple[Scope, str], int] = {}
         self._first: list[JobRecord] = []
 
@@ -151,8 +160,19 @@ class Bulk:
         else:
             jobs = self._by_key()
         for position, job in jobs:
+            if self._is_past_end(position):
+                return
             if selection.matches(job) and (self._action.is_for_archived or not job.is_archived):
                 yield position, job
+
+    def _is_past_end(self, position: bytes) -> bool:
+        if self._through is None:
+            return False
+        if self._selection.reads_newest_first:
+            return position < self._through
+        state_index = self._selection.states.index
+        here, end = ((state_index(JobState(key[SCOPE_BYTES])), key) for key in (position, self._through))
+        return here > end
 
     def _by_key(self) -> Candidates:
         """Yield the jobs one state at a time, in key order."""
@@ -173,12 +193,12 @@ class Bulk:
         if len(self._first) < MAX_SAMPLE_JOBS:
             self._first.append(job)
 
-    def _read_cursor(self, after: str) -> bytes:
-        """Return the position or key to resume after, and restore the cutoff time of the first run."""
-        match = _CURSOR.fullmatch(exact_text(after) or "")
+    def _read_cursor(self, label: str, cursor: str) -> bytes:
+        """Return the position or key that a cursor holds, and restore the cutoff time of the first run."""
+        match = _CURSOR.fullmatch(exact_text(cursor) or "")
         if match is None or not self._is_valid_place(match["place"]):
             raise InvalidArgument(
-                f"after must come from a BulkReport for the same action and filter, not {short_repr(after)}"
+                f"{label} must come from a BulkReport for the same action and filter, not {short_repr(cursor)}"
             )
         if match["cutoff"]:
             self._selection.created_before_us = min(int(match["cutoff"]), MAX_TIME_US)

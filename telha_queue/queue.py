@@ -745,6 +745,7 @@ class Queue(QueueBase):
         limit: int | None = None,
         per_second: float | None = None,
         after: str | None = None,
+        through: str | None = None,
     ) -> BulkReport:
         """Apply an action to every job that matches a `JobFilter`.
 
@@ -757,10 +758,13 @@ class Queue(QueueBase):
         `limit` stops after that many jobs; to continue, from any process, pass the report's `after`. A filter with
         `since`, `id_prefix` or `idempotency_key` is processed newest first, and can also start at the `after` of a
         `search`. `per_second` caps the rate, measured on the queue's clock.
+
+        `through` ends the action with the job at that cursor. To change only the jobs that a dry run matched, however
+        often the call is repeated, use the same `JobFilter.as_of` and pass the dry run's `after` as `through`.
         """
         self._now_us()  # raises StoreForked in a forked child
         check.flag("dry_run", dry_run)
-        bulk = Bulk(self._engine, self._now_us, action, which, after)
+        bulk = Bulk(self._engine, self._now_us, action, which, after, through)
         return bulk.run(check.audit_detail(actor, reason), dry_run, limit, per_second)
 
     def operate_many(self, action: str, jobs: Iterable[JobRecord], *, actor: str = "", reason: str = "") -> JobRecords:

@@ -24,7 +24,6 @@ if TYPE_CHECKING:
     from telha_queue.queue import Queue
     from telha_queue.scope import Scope
 
-_PAST_TENSE = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
 _FILTER_PARAMS = ("every", *filters.FILTER_PARAMS, "older_secs")
 _EXECUTION_PARAMS = ("dry_run", "limit", "per_second", "after")
 
@@ -72,12 +71,12 @@ class BulkRequest:
 
     def _print(self, report: BulkReport, names: scopes.ScopeNames) -> None:
         if self.options["dry_run"]:
-            click.echo(f"{report.matched} would be {_PAST_TENSE[self.action]}")
+            click.echo(f"{report.matched} would be {describe.PAST_TENSES[self.action]}")
             if report.matched:
                 tables.show(_groups_table(report, names), _first_matches_table(report))
             return
         skipped = f", {report.refused} skipped because they changed concurrently" if report.refused else ""
-        click.echo(f"{report.done} {_PAST_TENSE[self.action]}{skipped}")
+        click.echo(f"{report.done} {describe.PAST_TENSES[self.action]}{skipped}")
 
     def _as_json(self, report: BulkReport, names: scopes.ScopeNames) -> dict[str, Any]:
         return {

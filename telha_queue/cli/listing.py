@@ -17,8 +17,9 @@ from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, scopes, waiting
+from telha_queue.render.paging import JobPage
 from telha_queue.render.text import age
-from telha_queue.search import JobFilter, SearchPage, Selection
+from telha_queue.search import JobFilter, Selection
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -104,13 +105,13 @@ def drain(page: list[JobRecord]) -> Iterator[JobRecord]:
         yield page.pop()
 
 
-def _list(queue: Queue, which: JobFilter, ready: bool, limit: int, after: UUID | None) -> SearchPage:
+def _list(queue: Queue, which: JobFilter, ready: bool, limit: int, after: UUID | None) -> JobPage:
     matches = in_queue_order(queue, which, ready, None if after is None else queue.find(after).key)
     jobs = list(islice(matches, limit))
-    return SearchPage(jobs, None if next(matches, None) is None else str(jobs[-1].job_id), len(jobs))
+    return JobPage(jobs, None if next(matches, None) is None else str(jobs[-1].job_id))
 
 
-def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> SearchPage:
+def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> JobPage:
     """Collect up to `limit` matches, stopping at the first call that reaches the bound on examined jobs."""
     jobs: list[JobRecord] = []
     scanned = 0
@@ -119,7 +120,7 @@ def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> Se
         jobs += page.jobs
         after, scanned = page.after, scanned + page.scanned
         if after is None or len(jobs) == limit or len(page.jobs) < PAGE_JOBS:
-            return SearchPage(jobs, after, scanned)
+            return JobPage(jobs, after, scanned)
 
 
 def _table(

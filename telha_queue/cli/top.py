@@ -21,7 +21,7 @@ from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses, schedules
 from telha_queue.render.text import clipped, duration, printable
-from telha_queue.render.workers import LeaseHolder, holders_of, kinds_label, scope_label
+from telha_queue.render.workers import MAX_LEASED_JOBS, LeaseHolder, holders_of, kinds_label, rows_of, scope_label
 from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
 
 if TYPE_CHECKING:
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 _Sample = TypeVar("_Sample")
 
 _MAX_ROWS = 20
-_MAX_LEASED_JOBS = 500  # read per poll to identify the active workers
 _MAX_KINDS_CHARS = 60
 _PIPE_CHARS = 1000  # console width in a pipe, wide enough that nothing wraps
 
@@ -106,7 +105,7 @@ class QueueSample(NamedTuple):
 def sample_queue(queue: Queue) -> QueueSample:
     """Read the queue's counts, workers, schedules and pauses."""
     now_us, since = queue.now_us(), queue.oldest_ready()
-    leased = queue.list(state=JobState.LEASED, limit=_MAX_LEASED_JOBS)
+    leased = queue.list(state=JobState.LEASED, limit=MAX_LEASED_JOBS)
     wait_us = 0 if since is None else max(now_us - since, 0)
     kinds, ready = queue.counts_by_kind(), None
     if sum(by_state[JobState.PENDING] for by_state in kinds.values()) <= counts.MAX_READY_SCAN_JOBS:
@@ -171,24 +170,16 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
 
 def _workers_table(now: QueueSample, report: WorkerReport) -> Table:
     """List the lease holders with the kinds that they are running, then the other workers with all their kinds."""
-    rows = [
-        (
-            holder.worker_id,
-            str(holder.jobs),
-            duration(max(now.now_us - holder.first_us, 0)),
-            ", ".join(kind for kind, _ in holder.kinds.most_common(3)),
-        )
-        for holder in now.holders
-    ]
-    holder_ids = {holder.worker_id for holder in now.holders}
-    has_all_leases = now.total[JobState.LEASED] < _MAX_LEASED_JOBS  # they are more recent than the announcements
-    for worker in report.workers:
-        if worker.worker_id not in holder_ids:
-            running = "idle" if has_all_leases or not worker.running else str(worker.running)
-            rows.append((worker.worker_id, running, "-", clipped(kinds_label(worker), _MAX_KINDS_CHARS)))
+    rows = rows_of(report.workers, now.holders)
+    has_all_leases = now.total[JobState.LEASED] < MAX_LEASED_JOBS  # they are more recent than the announcements
     table = _table("worker", "running", "longest", "kinds")
-    for row in rows[:_MAX_ROWS]:
-        _add_row(table, *row)
+    for worker_id, info, leases in rows[:_MAX_ROWS]:
+        if leases is not None:
+            kinds = ", ".join(kind for kind, _ in leases.kinds.most_common(3))
+            _add_row(table, worker_id, leases.jobs, duration(max(now.now_us - leases.first_us, 0)), kinds)
+        elif info is not None:
+            running = "idle" if has_all_leases or not info.running else info.running
+            _add_row(table, worker_id, running, "-", clipped(kinds_label(info), _MAX_KINDS_CHARS))
     if len(rows) > _MAX_ROWS:
         _add_row(table, f"and {len(rows) - _MAX_ROWS:,} more", "", "", "")
     return table

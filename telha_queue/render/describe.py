@@ -13,6 +13,8 @@ from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
 from telha_queue.scope import Scope
 
+PAST_TENSES = {"retry": "retried", "cancel": "cancelled", "archive": "archived", "purge": "purged"}
+"""What each bulk action did to a job."""
 _PREVIEW_CHARS = 200
 _ALLOWED_WHITESPACE = "\t\n\r"
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from telha_queue.job import Exact
 from telha_queue.limits import Limit, LimitUsage
-from telha_queue.render import scopes
+from telha_queue.render import kinds, scopes
 from telha_queue.render.text import duration, plural
 from telha_queue.scope import Scope
 
@@ -26,10 +25,8 @@ def rules(limit: Limit) -> str:
 
 def target(limit: Limit) -> str:
     """Describe the jobs that a limit matches, such as "mail, sync:* in scope acme". An asterisk marks a prefix."""
-    kinds = "all jobs"
-    if limit.kinds is not None:
-        kinds = ", ".join(kind if isinstance(kind, Exact) else f"{kind}*" for kind in limit.kinds) or "no jobs"
-    return kinds if limit.scope is None else f"{kinds} in scope {scopes.label(limit.scope)}"
+    jobs = "all jobs" if limit.kinds is None else kinds.label(limit.kinds) or "no jobs"
+    return jobs if limit.scope is None else f"{jobs} in scope {scopes.label(limit.scope)}"
 
 
 def key_label(usage: LimitUsage) -> str:
@@ -53,11 +50,10 @@ def usage_cells(limit: Limit, usage: LimitUsage) -> tuple[str, str, str]:
 
 def as_json_of(limit: Limit) -> dict[str, Any]:
     """Return a limit as a JSON object. A null scope or kinds matches all; a null bound is not limited."""
-    kinds = [{"kind": str(kind), "exact": isinstance(kind, Exact)} for kind in limit.kinds or ()]
     return {
         "name": limit.name,
         **scopes.as_json(limit.scope),
-        "kinds": None if limit.kinds is None else kinds,
+        "kinds": kinds.as_json(limit.kinds),
         "by": limit.by,
         "running": limit.running,
         "rate": None if limit.rate is None else {"starts": limit.rate[0], "secs": limit.rate[1]},

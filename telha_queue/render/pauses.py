@@ -14,7 +14,7 @@ from telha_queue.scope import Scope
 _MAX_SUGGESTIONS = 3
 
 
-class Pausable(Protocol):
+class KindCountSource(Protocol):
     """The methods of a queue or a server session that show what a pause could match."""
 
     def counts_by_kind(self, scope: Scope | None, /) -> dict[str, dict[JobState, int]]: ...
@@ -32,7 +32,7 @@ def as_json_of(pause: Pause) -> dict[str, Any]:
     return {**scopes.as_json(pause.scope), "kind": pause.kind, "at": pause.at, "actor": pause.actor}
 
 
-def unmatched_warning(queue: Pausable, scope: Scope | None, kind: str | None) -> str | None:
+def unmatched_warning(queue: KindCountSource, scope: Scope | None, kind: str | None) -> str | None:
     """Return a warning if a pause matches no live job in any state, with similar names if there are any.
 
     Reads only counts. Returns None if the pause matches a job, or if the caller may not read the counts.

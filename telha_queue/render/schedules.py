@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 from telha_queue.job import JobRecord, JobState, last_error
 from telha_queue.render import scopes
 from telha_queue.render.text import duration
-from telha_queue.render.workers import Observable, leased_at
+from telha_queue.render.workers import WorkerStatusSource, leased_at
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
 
@@ -51,7 +51,7 @@ class ScheduleStatus(NamedTuple):
     """None if no run was found."""
 
 
-def schedules(queue: Observable, scope: Scope | None = None) -> list[ScheduleStatus]:
+def schedules(queue: WorkerStatusSource, scope: Scope | None = None) -> list[ScheduleStatus]:
     """Return the periodic tasks of a scope, or of all scopes, sorted by kind and scope.
 
     `queue` is a `Queue` or a server `Session`. The ticks that workers announce are looked up by idempotency key, four
@@ -93,7 +93,9 @@ def schedules(queue: Observable, scope: Scope | None = None) -> list[ScheduleSta
     return sorted(statuses, key=lambda status: (status.kind, str(status.scope), status.schedule))
 
 
-def _look_up(queue: Observable, key: _Key, times_us: set[int], ticks: defaultdict[_Key, _Ticks], now_us: int) -> None:
+def _look_up(
+    queue: WorkerStatusSource, key: _Key, times_us: set[int], ticks: defaultdict[_Key, _Ticks], now_us: int
+) -> None:
     """Add the jobs of announced ticks, latest first, until one has run. Many workers may each announce an older one."""
     kind, scope, text = key
     for tick_us in sorted(times_us, reverse=True):

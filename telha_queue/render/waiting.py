@@ -15,13 +15,13 @@ UNBLOCKED = "for a worker, or for the jobs ahead of it"
 """Completes "waiting ..." for a pending job without any wait reason."""
 
 
-class Explainable(Protocol):
+class WaitReasonSource(Protocol):
     """A queue or a server session."""
 
     def why_waiting(self, job: JobRecord, /) -> list[WaitReason]: ...
 
 
-def reasons_of(queue: Explainable, job: JobRecord) -> list[WaitReason] | None:
+def reasons_of(queue: WaitReasonSource, job: JobRecord) -> list[WaitReason] | None:
     """Return a job's wait reasons, or None if it is not pending or the server is too old to report them."""
     try:
         return queue.why_waiting(job) if job.state == JobState.PENDING else None
@@ -45,7 +45,7 @@ def explain(reason: WaitReason, now_us: int) -> str:
     return phrases.get(reason.reason, f"because of {reason.reason}")  # a newer server may report other reasons
 
 
-def notes(queue: Explainable, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
+def notes(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
     """Name the pause and limits that hold back each pending job of a list. Its other reasons are in its record."""
     by_job: dict[UUID, str] = {}
     cache: dict[object, str] = {}

@@ -7,16 +7,18 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple, Protocol
 
 from telha_queue.job import Exact, JobRecord, JobState
-from telha_queue.render import scopes
+from telha_queue.render import kinds, scopes
 from telha_queue.reports import WORKER_HEARTBEAT_SECS, WorkerInfo
 from telha_queue.scope import Scope
 
 UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
 """How long a ready job must wait, with no job of its kind completing, before the kind counts as unserved."""
+MAX_LEASED_JOBS = 500
+"""Limit on the leased jobs that a monitor reads to find their holders."""
 _SAMPLED_JOBS = 200
 
 
-class Observable(Protocol):
+class WorkerStatusSource(Protocol):
     """The methods common to a queue and a server session from which workers and schedules are described."""
 
     def now_us(self) -> int: ...
@@ -62,6 +64,25 @@ class LeaseHolder(NamedTuple):
     """Earliest lease deadline."""
 
 
+class WorkerRow(NamedTuple):
+    """A worker that announces itself, holds leases, or both."""
+
+    worker_id: str
+    info: WorkerInfo | None
+    leases: LeaseHolder | None
+
+
+def rows_of(announced: Iterable[WorkerInfo], holders: Iterable[LeaseHolder]) -> list[WorkerRow]:
+    """Combine announced workers with lease holders, which include dead workers and plain `lease_next` loops.
+
+    The rows are sorted by their number of leases, highest first, and then by worker id.
+    """
+    unlisted = {holder.worker_id: holder for holder in holders}
+    rows = [WorkerRow(info.worker_id, info, unlisted.pop(info.worker_id, None)) for info in announced]
+    rows += [WorkerRow(worker_id, None, holder) for worker_id, holder in unlisted.items()]
+    return sorted(rows, key=lambda row: (-row.leases.jobs if row.leases else 0, row.worker_id))
+
+
 def holders_of(leased: Iterable[JobRecord]) -> list[LeaseHolder]:
     """Group leased jobs by worker, busiest worker first."""
     by_worker: dict[str, list[JobRecord]] = {}
@@ -85,7 +106,7 @@ def leased_at(job: JobRecord) -> int:
     return next((event.at for event in reversed(job.events) if event.transition == "leased"), job.created_at)
 
 
-def unserved_kinds(queue: Observable, scope: Scope | None = None) -> list[UnservedKind]:
+def unserved_kinds(queue: WorkerStatusSource, scope: Scope | None = None) -> list[UnservedKind]:
     """Return the kinds in a scope, or in all scopes, that have waiting jobs and no worker, longest wait first.
 
     `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
@@ -106,7 +127,7 @@ def unserved_kinds(queue: Observable, scope: Scope | None = None) -> list[Unserv
 
 
 def _without_listed_worker(
-    queue: Observable, scope: Scope | None
+    queue: WorkerStatusSource, scope: Scope | None
 ) -> Iterator[tuple[str, Scope | None, dict[JobState, int]]]:
     """Yield the kinds that have pending jobs and no listed worker, each with the affected scope and its counts."""
     everywhere: list[WorkerInfo] = []  # workers that serve the whole selection
@@ -125,8 +146,8 @@ def _without_listed_worker(
         else:
             yield kind, scope, counts
     for each in queue.scopes() if served_in_part else ():
-        if kinds := {kind for kind in served_in_part if not _is_served(kind, by_scope.get(each, ()))}:
-            yield from ((kind, each, counts) for kind, counts in queue.counts_by_kind(each).items() if kind in kinds)
+        if lacking := {kind for kind in served_in_part if not _is_served(kind, by_scope.get(each, ()))}:
+            yield from ((kind, each, counts) for kind, counts in queue.counts_by_kind(each).items() if kind in lacking)
 
 
 def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:
@@ -134,7 +155,7 @@ def _is_served(kind: str, workers: Iterable[WorkerInfo]) -> bool:
 
 
 def _waiting(
-    queue: Observable, kind: str, scope: Scope | None, counts: dict[JobState, int], now_us: int
+    queue: WorkerStatusSource, kind: str, scope: Scope | None, counts: dict[JobState, int], now_us: int
 ) -> UnservedKind | None:
     """Describe a kind that has no listed worker, unless no job has waited long enough or one is running."""
     ready_at_us = queue.oldest_ready(scope, Exact(kind)) if counts[JobState.PENDING] else None
@@ -154,7 +175,7 @@ def scope_label(scope: Scope | None) -> str:
 
 def kinds_label(worker: WorkerInfo) -> str:
     """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix."""
-    return ", ".join(kind if isinstance(kind, Exact) else f"{kind}*" for kind in worker.kinds or ("",))
+    return kinds.label(worker.kinds or ("",))
 
 
 def load_label(worker: WorkerInfo) -> str:
@@ -167,7 +188,7 @@ def worker_json(worker: WorkerInfo) -> dict[str, Any]:
     return {
         "worker_id": worker.worker_id,
         **scopes.as_json(worker.scope),
-        "kinds": worker.kinds and [{"kind": str(kind), "exact": isinstance(kind, Exact)} for kind in worker.kinds],
+        "kinds": kinds.as_json(worker.kinds),
         "concurrency": worker.concurrency,
         "running": worker.running,
         "started_at": worker.started_at,

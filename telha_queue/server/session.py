@@ -217,11 +217,14 @@ class Session(Operations):
         dry_run: bool = False,
         limit: int | None = None,
         after: str | None = None,
+        through: str | None = None,
     ) -> BulkReport:
         """Apply an action to every job that matches a filter. A filter without a scope requires all scopes."""
         self.principal.require_scope(which.scope)
         actor = self.principal.actor(actor) or self.principal.name
-        return self._target.bulk(action, which, actor=actor, reason=reason, dry_run=dry_run, limit=limit, after=after)
+        return self._target.bulk(
+            action, which, actor=actor, reason=reason, dry_run=dry_run, limit=limit, after=after, through=through
+        )
 
     def find(self, job_id: UUID) -> JobRecord:
         """Find a job in the caller's scopes. Raises the same JobNotFound for unknown and inaccessible jobs."""

@@ -132,6 +132,22 @@ def test_bulk_stops_at_limit_and_resumes_from_cursor(queue, reopen, engine):
     assert sorted(states(queue, dead)) == [JobState.PENDING] * 5 + [JobState.DEAD] * 4
 
 
+@pytest.mark.parametrize("order", ["key", "time", "id"])
+def test_bulk_ends_at_the_cursor_of_its_dry_run(queue, clock, order):
+    for scope in (ACME, GLOBEX):  # in key order, the first scope's leased job follows the second scope's pending jobs
+        jobs = queue.enqueue_many(scope, [JobSpec("embed")] * 3)
+        queue.lease_next(scope, worker_id="w")
+    fields = {"key": {}, "time": {"since": queue.now_us()}, "id": {"id_prefix": jobs[0].job_id.hex[:8]}}[order]
+    clock.advance(1)
+    which = JobFilter(as_of=queue.now_us(), **fields)
+    preview = queue.bulk("cancel", which, actor="alice", dry_run=True, limit=4)
+    clock.advance(1)
+    assert [queue.bulk("cancel", which, actor="alice", through=preview.after).done for _ in range(2)] == [4, 0]
+    assert {job.job_id for job in queue.list(state=JobState.DEAD)} == {job.job_id for job in preview.first}
+    with pytest.raises(InvalidArgument, match="through must come from a BulkReport"):
+        queue.bulk("cancel", which, actor="alice", through="x")
+
+
 def test_bulk_pagination_covers_every_state(queue):
     queue.enqueue_many(ACME, [JobSpec("embed")] * 4)
     queue.lease_many(ACME, 2, worker_id="w")

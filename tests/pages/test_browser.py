@@ -206,11 +206,14 @@ def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queu
 
 
 def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queue: Queue) -> None:
-    queue.enqueue_many(ACME, [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
-    page = open_page("/jobs?state=pending", java_script_enabled=False)
+    queue.enqueue_many(Scope.named("acme "), [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
+    page = open_page("/jobs?scope=acme+&state=pending", java_script_enabled=False)
     page.get_by_text("Filter", exact=True).click()
-    page.get_by_label("Kind prefix").fill("mail")
+    page.get_by_label("Kind prefix").fill(" mail ")
     page.get_by_label("Exact kind").check()
+    page.get_by_label("Since").fill("yesterday")
+    page.get_by_role("button", name="Apply filter").click()
+    expect(page.get_by_role("main").get_by_role("alert")).to_contain_text("Since: invalid time 'yesterday'")
     page.get_by_label("Since").fill("1h")
     page.get_by_role("button", name="Apply filter").click()
     page.get_by_role("link", name="Cancel matching").click()
@@ -271,6 +274,7 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
             "/login",
             "/jobs/x",
             "/unknown",
+            "/jobs?since=yesterday",
         ),
     ]
 

@@ -162,6 +162,16 @@ def test_retry_keeps_the_filter_of_its_page(client: DashboardClient, queue: Queu
     assert dead_ids(queue) == {job.job_id for job in others}
 
 
+def test_retry_covers_jobs_found_by_id_or_key(client: DashboardClient, queue: Queue, clock) -> None:
+    jobs = [queue.enqueue(Scope.named(name), "mail", idempotency_key="order-7") for name in "abc"]
+    for index in (2, 0, 1):  # Searches by id and key are in id order, unlike the times of death.
+        clock.advance(secs=60)
+        queue.fail(queue.lease_next(jobs[index].scope, worker_id="w"), "no", retryable=False)
+    for page in ("/dead?key=order-7", f"/dead?id={jobs[0].job_id.hex[:8]}"):
+        assert "most recent 0.0 ms ago" in client.text_of(page)
+        assert client.preview(client.link(page, "Retry 3 jobs…"))[0] == "Retry 3 jobs"
+
+
 def test_every_cause_can_be_reached(client: DashboardClient, make_dead_job, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(dead, "PAGE_CAUSES", 2)
     jobs = [str(make_dead_job(error=error).job_id) for error in "xyz"]

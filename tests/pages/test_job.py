@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
 from telha_queue import JobSpec, Queue, Unique
@@ -89,6 +91,17 @@ def test_rejected_copy_keeps_the_input(client: DashboardClient, queue: Queue) ->
         assert (response.status_code, message in response.text) == (422, True), message
         assert 'value="new group"' in response.text
     assert queue.list() == [job]
+
+
+def test_form_submitted_twice_enqueues_one_copy(client: DashboardClient, queue: Queue) -> None:
+    job = queue.cancel(ACME, queue.enqueue(ACME, "mail", unique=Unique("ann")).job_id)
+    first, second = (
+        re.search(r'"form_id" value="(\w+)"', client.get(f"/jobs/{job.job_id}/copy").text)[1] for _ in "12"
+    )
+    assert len({copy_of(client, job, form_id=first, unique="1").headers["location"] for _ in range(2)}) == 1
+    copy_of(client, job, form_id=first, priority="7")
+    copy_of(client, job, form_id=second, priority="7")
+    assert [each.priority for each in queue.list() if each != job] == [7, 7, 128]
 
 
 @pytest.mark.parametrize("until", ["done", "leased", 60])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from html import unescape
 from uuid import uuid4
 
 import pytest
@@ -50,11 +52,11 @@ def wanted(queue: Queue, clock):
 
 def test_every_filter_selects(client: DashboardClient, wanted) -> None:
     queries = "kind=sy", "kind=sync&exact=1", "scope=globex", "group=eu", "error=torn", "cause=disk … is torn"
-    queries += "worker=host-b", "header=user=ann", f"id={wanted.job_id.hex[:10].upper()}", "key=+order-7+", "until=5m"
+    queries += "worker=host-b", "header=user=ann", f"id={wanted.job_id.hex[:10].upper()}", "key=order-7", "until=5m"
     for query in queries:
         assert client.job_ids(f"/jobs?state=Dead&{query}") == client.job_ids(f"/dead?{query}") == ids(wanted), query
     assert client.job_ids("/jobs?kind=sy&exact=1") == []
-    assert len(client.job_ids("/jobs?kind=&exact=1&group=+&since=&id=")) == 2
+    assert len(client.job_ids("/jobs?kind=&exact=1&group=&since=+&id=+")) == 2
 
 
 def test_invalid_filter_is_explained(client: DashboardClient) -> None:
@@ -70,6 +72,37 @@ def test_invalid_filter_is_explained(client: DashboardClient) -> None:
         assert (response.status_code, message in response.text) == (422, True), query
 
 
+def test_invalid_field_is_shown_in_the_form(client: DashboardClient) -> None:
+    for name, label, fields in (
+        ("since", "Since", {"since": "yesterday"}),
+        ("until", "Until", {"since": "1m", "until": "1h"}),
+        ("id", "Job id prefix", {"id": '"12'}),
+        ("scope", "Scope", {"scope": "01936f2e-7c1a-7abc-8def-01"}),
+        ("group", "Group", {"group": "x" * 256}),
+    ):
+        for path in ("/jobs", "/dead"):
+            response = client.get(path, params={"kind": "mail", **fields})
+            assert (response.status_code, f"<b>{label}:</b>" in response.text) == (422, True), (path, name)
+            values = re.findall(r'<input name="(\w+)" value="([^"]+)"', response.text)
+            assert {field: unescape(value) for field, value in values} == {"kind": "mail", **fields}
+            assert re.findall(r'name="(\w+)"[^>]* aria-invalid', response.text) == [name]
+            assert 'data-live=""' in response.text  # a live update would reload the page endlessly
+
+
+def test_filter_form_trims_only_what_was_typed(client: DashboardClient) -> None:
+    fields = {"from": "/dead?scope=acme+&group=+&error=x&page=2", "scope": "acme ", "group": " ", "kind": " mail "}
+    assert client.get("/filter", params=fields).headers["location"] == "/dead?scope=acme+&kind=mail&group=+"
+    assert client.get("/filter?scope=+acme+&from=//other.example").headers["location"] == "/jobs?scope=acme"
+
+
+def test_search_box_finds_a_cause_as_it_is_displayed(client: DashboardClient, make_dead_job) -> None:
+    job = make_dead_job(error="row 7:\tno  such column \nmore")
+    make_dead_job(error="row 7: no such column")
+    displayed = "row …:\\tno such column"
+    assert displayed in client.text_of("/dead")
+    assert client.job_ids(client.get("/find", params={"q": displayed}).headers["location"]) == ids(job)
+
+
 def test_search_box_finds_each_field(client: DashboardClient, queue: Queue, wanted) -> None:
     def found(text: str) -> str:
         return client.get("/find", params={"q": text}).headers["location"]
@@ -78,6 +111,7 @@ def test_search_box_finds_each_field(client: DashboardClient, queue: Queue, want
         "syn": "kind=syn",
         "globex": "scope=globex",
         "is torn": "error=is+torn",
+        "disk … is torn": "state=dead&cause=disk+%E2%80%A6+is+torn",
         "host-b": "worker=host-b",
         "user=ann": "header=user%3Dann",
     }.items():
@@ -94,7 +128,7 @@ def test_search_box_finds_each_field(client: DashboardClient, queue: Queue, want
 def test_search_box_offers_every_field_that_matches(client: DashboardClient, queue: Queue, wanted) -> None:
     other = queue.enqueue(ACME, "disk:check")
     assert client.job_ids("/find?q=disk") == ids(other, wanted)
-    assert client.link("/find?q=disk", "List jobs by error") == "/jobs?error=disk"
+    assert client.link("/find?q=disk", "List these jobs") == "/jobs?kind=disk"
 
 
 def test_search_states_its_bound_and_continues(
@@ -107,4 +141,4 @@ def test_search_states_its_bound_and_continues(
     assert "No jobs match" not in text
     assert client.job_ids(client.link("/jobs?error=torn", "Search older jobs")) == ids(wanted)
     assert client.job_ids(client.link("/jobs?kind=sync", "Queue order")) == ids(wanted)
-    assert "Search older jobs by" in client.get("/find?q=torn").text
+    assert "Search older jobs:" in client.get("/find?q=torn").text

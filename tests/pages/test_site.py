@@ -220,7 +220,8 @@ def test_tenant_isolation(
         assert "secret" not in text
         assert "globex" not in text
     assert client.get(f"/jobs/{own.job_id}").status_code == 200
-    assert client.get("/jobs?scope=globex").status_code == 403
+    denied = client.get("/jobs?scope=globex")
+    assert (denied.status_code, "<b>Scope:</b>" in denied.text) == (403, True)
     for text in ("globex", "secret", foreign.job_id, foreign.job_id.hex[:-1]):
         assert client.get(f"/find?q={text}").status_code == 404
     assert client.submit_form("/", "/bulk/retry?scope=globex").status_code == 403

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from functools import partial
 from uuid import UUID
 
 import pytest
 
-from telha_queue import JobState
+from telha_queue import JobSpec, JobState
 from telha_queue.server.access import Permission
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_http import make_dead_job
@@ -31,7 +32,7 @@ def test_preview_then_retry_one_cause(jobs, http_client, rows):
     assert {group["scope_name"]: group["matched"] for group in preview["groups"]} == {"acme": 2, "globex": 2}
     assert {job["job_id"] for job in preview["sample"]} == wanted
     assert rows(jobs) == before
-    result = act(client, "retry", filter=which, as_of=preview["as_of"], reason="fixed")
+    result = act(client, "retry", filter=which, preview=preview["preview"], reason="fixed")
     assert (result["matched"], result["done"], result["skipped"]) == (4, 4, 0)
     assert (ids_in(jobs, JobState.PENDING), ids_in(jobs, JobState.DEAD)) == (wanted, {other})
     assert jobs.find(UUID(min(wanted))).events[-1].detail == "by owner: fixed"
@@ -43,13 +44,12 @@ def test_confirmation_excludes_jobs_that_died_after_the_preview(jobs, http_clien
     running = jobs.lease_next(ACME, worker_id="w")
     make_dead_job(jobs)
     filters = {"kind": "ingest:"}, {"kind": "ingest:", "until": "2100-01-01"}, {"since": "5s"}
-    as_of = act(http_client(), action, filter=filters[0], dry_run=True)["as_of"]
+    client = http_client()
+    token = act(client, action, filter=filters[0], dry_run=True)["preview"]
     clock.advance(10)
     later = {str(jobs.fail(running, "boom", retryable=False).job_id), make_dead_job(jobs)}
-    assert [act(http_client(), action, filter=each, as_of=as_of, dry_run=True)["matched"] for each in filters] == [
-        1
-    ] * 3
-    assert act(http_client(), action, filter=filters[2], as_of=as_of)["done"] == 1
+    assert [act(client, action, filter=each, preview=token, dry_run=True)["matched"] for each in filters] == [1] * 3
+    assert act(client, action, filter=filters[2], preview=token)["done"] == 1
     assert ids_in(jobs, JobState.DEAD) == later
 
 
@@ -60,8 +60,42 @@ def test_confirmation_excludes_jobs_enqueued_after_the_preview(jobs, http_client
     preview = act(http_client(), "cancel", all=True, dry_run=True)
     clock.advance(1)
     later = jobs.enqueue(ACME, "x")
-    assert act(http_client(), "cancel", all=True, as_of=preview["as_of"])["done"] == preview["matched"] == 2
+    assert act(http_client(), "cancel", all=True, preview=preview["preview"])["done"] == preview["matched"] == 2
     assert ids_in(jobs, JobState.PENDING) == {str(later.job_id)}
+
+
+def test_confirmation_excludes_older_jobs_that_became_pending(jobs, http_client, clock):
+    retried = UUID(make_dead_job(jobs))
+    jobs.enqueue(ACME, "x")
+    running, shown = jobs.lease_next(ACME, worker_id="w"), jobs.enqueue(ACME, "x")
+    cancel = partial(act, http_client(), "cancel", filter={"state": "pending"})
+    token = cancel(dry_run=True)["preview"]
+    clock.advance(1)
+    jobs.retry(ACME, retried)
+    jobs.fail(running, "transient")
+    assert cancel(preview=token)["done"] == 1
+    assert ids_in(jobs, JobState.DEAD) == {str(shown.job_id)}
+
+
+@pytest.mark.parametrize("which", [{"scope": "acme"}, {"since": "1m"}], ids=["by key", "by time"])
+def test_repeated_confirmation_changes_only_its_batch(jobs, http_client, clock, which):
+    jobs.enqueue_many(ACME, [JobSpec("x")] * 5)
+    cancel, after = partial(act, http_client(), "cancel", filter=which), None
+    for count in (2, 2, 1):
+        preview, before = cancel(dry_run=True, limit=2, after=after), ids_in(jobs, JobState.DEAD)
+        clock.advance(25)
+        results = [cancel(preview=preview["preview"]) for _ in range(2)]
+        assert [(result["done"], result["skipped"]) for result in results] == [(count, 0), (0, count)]
+        assert ids_in(jobs, JobState.DEAD) - before == {job["job_id"] for job in preview["sample"]}
+        after = preview["next"]
+        assert [result["next"] for result in results] == [after] * 2
+    assert after is None
+
+
+def test_confirming_an_empty_preview_changes_nothing(jobs, http_client):
+    token = act(http_client(), "cancel", all=True, dry_run=True)["preview"]
+    jobs.enqueue(ACME, "x")  # in the same microsecond
+    assert act(http_client(), "cancel", all=True, preview=token)["done"] == 0
 
 
 @pytest.mark.parametrize("which", [{"scope": "acme"}, {"since": "1m"}], ids=["by key", "by time"])
@@ -90,7 +124,8 @@ def test_empty_or_misspelled_filter_changes_nothing(jobs, http_client, rows):
         *({"filter": each} for each in filters),
         *(None, {}, {"kind": "x"}, {"all": False}, {"filter": {"scope": "acme", "eror": "x"}}),
         *({"all": True} | each for each in ({"dryrun": True}, {"dry_run": "true"}, {"limit": 10_001})),
-        *({"all": True, "after": each} for each in ("", "x", "1.x")),
+        *({"all": True, "after": each} for each in ("", "x", "1~0", f"{jobs.now_us()}~~~1")),
+        *({"all": True, "preview": each} for each in ("", "x", jobs.now_us(), f"{jobs.now_us()}~", "1~~0~1")),
         {"filter": {"status": "failed", "state": "pending"}},
     ]
     for action in ACTIONS:

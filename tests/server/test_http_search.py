@@ -151,5 +151,5 @@ def test_enqueue_search_and_retry_on_postgres(postgres_url, http_client):
         preview = client.post("/v1/bulk/retry", json=body | {"dry_run": True}).json()
         queue.fail(first, "boom", retryable=False)
         assert ids_of(client, since="1h", limit=1) == [str(first.job_id), str(second.job_id)]
-        assert client.post("/v1/bulk/retry", json=body | {"as_of": preview["as_of"]}).json()["done"] == 1
+        assert client.post("/v1/bulk/retry", json=body | {"preview": preview["preview"]}).json()["done"] == 1
         assert ids_of(client, idempotency_key=second.idempotency_key, state="pending") == [str(second.job_id)]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 import re
 from contextlib import suppress
-from typing import Annotated, NamedTuple
+from typing import Annotated
 
 from pydantic import BaseModel, Field
 
@@ -13,6 +13,7 @@ from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import KEY_BYTES, JobRecords, JobState, KindArgument
 from telha_queue.render import parse
+from telha_queue.render.paging import JobPage
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
 from telha_queue.server.http.models import AnyStatus
@@ -22,15 +23,6 @@ KindPrefix = Annotated[str, Field(min_length=1, max_length=MAX_KIND_BYTES)]
 Text = Annotated[str, Field(min_length=1)]
 _TIME = "A duration before now (`5m`, `1h`, `7d`), ISO 8601, or microseconds since the Unix epoch."
 _SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key")
-
-
-class Page(NamedTuple):
-    """One page of a list or a search."""
-
-    jobs: JobRecords
-    next: str | None
-    scanned: int | None = None
-    """The number of jobs that a search examined; None for a plain list."""
 
 
 class Filter(BaseModel):
@@ -89,14 +81,14 @@ class Listing(Filter):
     )
     after: str | None = Field(None, description="The `next` cursor of the previous page, with the same filters.")
 
-    def page(self, session: Session, kinds: KindArgument, limit: int) -> Page:
+    def page(self, session: Session, kinds: KindArgument, limit: int) -> JobPage:
         """Search if `newest` or a field that only a search evaluates is set. Otherwise list in key order."""
         which = self.job_filter(session, kinds, session.now_us())
         searched = [name for name in _SEARCH_FIELDS if getattr(self, name) is not None]
         if self.newest or searched:
             if self.ready:
                 raise InvalidArgument(f"ready cannot be combined with {' or '.join(searched) or 'newest'}")
-            return Page(*session.search(which, limit=limit, after=self.after))
+            return JobPage(*session.search(which, limit=limit, after=self.after))
         jobs = session.list(
             which.scope,
             state=which.state,
@@ -115,9 +107,9 @@ def scope_of(session: Session, text: str | None) -> Scope | None:
     return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
 
 
-def keyed_page(jobs: JobRecords, limit: int) -> Page:
+def keyed_page(jobs: JobRecords, limit: int) -> JobPage:
     """Return a page whose cursor is the key of its last job."""
-    return Page(jobs, base64.urlsafe_b64encode(jobs[-1].key).decode() if len(jobs) == limit else None)
+    return JobPage(jobs, base64.urlsafe_b64encode(jobs[-1].key).decode() if len(jobs) == limit else None)
 
 
 def key_of(cursor: str | None) -> bytes | None:

@@ -120,8 +120,8 @@ class BulkResult(BaseModel):
     dry_run: bool
     matched: int = Field(description="Jobs that matched the filter, at most `limit`.")
     done: int = Field(description="Jobs that were changed; 0 in a dry run.")
-    skipped: int = Field(description="Matches that were not changed, typically because their state changed first.")
-    as_of: int = Field(description=f"Jobs that ended, or if unfinished were enqueued, later are excluded. {_TIME}")
+    skipped: int = Field(description="Previewed or matching jobs that had changed, or could not be changed.")
+    preview: str | None = Field(description="The token that confirms this dry run; null if it was not a dry run.")
     next: str | None = Field(description="Cursor to pass as `after` if `limit` was reached; null when finished.")
     groups: list[BulkGroup] = Field(description="The matches by scope and kind, for the first 1,000 such pairs.")
     sample: list[WorkItem] = Field(description="The first 10 matches, as they were before the action.")

@@ -13,12 +13,13 @@ from telha_queue.causes import cause_of
 from telha_queue.job import JobRecord
 from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, parse, waiting
+from telha_queue.render.paging import JobPage
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, Listing, Page, key_of, keyed_page
+from telha_queue.server.http.filters import KindPrefix, Listing, key_of, keyed_page
 from telha_queue.server.session import Session
 
 router = APIRouter(prefix="/v1/work-items", tags=["work items"])
@@ -119,7 +120,7 @@ def _job_response(job: JobRecord) -> JSONResponse:
     return JSONResponse(describe.as_json(job, job.scope))
 
 
-def _page_response(page: Page) -> JSONResponse:
+def _page_response(page: JobPage) -> JSONResponse:
     items = [describe.as_json(job, job.scope) | {"cause": cause_of(job) or None} for job in page.jobs]
-    document = {"items": items, "next": page.next}
+    document = {"items": items, "next": page.after}
     return JSONResponse(document if page.scanned is None else {**document, "scanned": page.scanned})

@@ -105,7 +105,7 @@ def list_work_items(session: Session, args: ListWorkItems) -> dict[str, Any]:
     """Return one page of the matching jobs."""
     page = args.page(session, args.kind, args.limit)
     items = [_job_fields(job, _SUMMARY_FIELDS) for job in page.jobs]
-    result = {"work_items": items, "has_more": page.next is not None, "next": page.next}
+    result = {"work_items": items, "has_more": page.after is not None, "next": page.after}
     return result if page.scanned is None else {**result, "scanned": page.scanned}
 
 

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterable
 
 from telha_queue.causes import cause_of
-from telha_queue.job import JobRecord, listed_at
+from telha_queue.job import JobRecord, listed_at, position_of
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
 
@@ -44,7 +44,7 @@ class Cause:
         """The parameters of a bulk action on exactly these jobs.
 
         Jobs just beyond the sample may have died in the same microsecond as its last one. A bulk action with `since`
-        also runs newest first, so `count` excludes them.
+        runs in the same order as the search that read the sample, so `count` excludes them.
         """
         since, until = iso_time(self.times_us[-1]), iso_time(self.times_us[0] + 1)
         return {"cause": self.text, "since": since, "until": until, "count": self.jobs}
@@ -63,13 +63,13 @@ class Cause:
 
 
 def causes_of(dead: Iterable[JobRecord], now_us: int) -> list[Cause]:
-    """Group dead jobs, given newest first, by normalized error.
+    """Group dead jobs by normalized error.
 
     Causes are sorted by their jobs of the last five minutes, then of the last hour, then by all their jobs, so that no
     number of old failures can hide a new one.
     """
     causes: dict[str, Cause] = {}
-    for job in dead:
+    for job in sorted(dead, key=position_of, reverse=True):  # a search by id or key is in id order
         text = cause_of(job)
         if text not in causes:
             causes[text] = Cause(text)

@@ -11,6 +11,7 @@ from urllib.parse import parse_qsl, urlencode
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobRecord
 from telha_queue.render import parse, scopes
+from telha_queue.render.describe import PAST_TENSES
 from telha_queue.scope import Scope
 from telha_queue.server.access import Permission
 from telha_queue.server.pages.history import Histories
@@ -18,7 +19,9 @@ from telha_queue.server.session import Session
 
 ACTOR = "dashboard"
 """Actor recorded for changes made without a token."""
-NOTICES = ("retried", "cancelled", "archived", "refused")
+BULK_ACTIONS = ("retry", "cancel", "archive")
+"""The bulk actions that the dashboard offers."""
+NOTICES = (*(PAST_TENSES[action] for action in BULK_ACTIONS), "refused")
 """Query parameters with which any page reports the result of a bulk action."""
 _LOCAL_URL = re.compile(r"/(?![/\\])[^\x00-\x1f\x7f]*")
 """A path on this host. Browsers read a backslash as a slash, and skip tabs and line breaks."""
@@ -30,6 +33,8 @@ class Page(NamedTuple):
     template: str
     variables: Mapping[str, Any]
     status: int = 200
+    ctx: PageContext | None = None
+    """Replaces the request's context, if that has a scope that cannot be shown."""
 
 
 class Redirect(NamedTuple):
@@ -58,14 +63,17 @@ class PageContext:
         self._params = params
         self._prefix = prefix
 
-    def param(self, name: str, *, strip: bool = True, default: str = "") -> str:
-        """Return a form, query or path parameter."""
-        value = self._params.get(name, default)
-        return value.strip() if strip else value
+    def param(self, name: str, default: str = "") -> str:
+        """Return a form, query or path parameter unchanged. Outer spaces are significant in stored names."""
+        return self._params.get(name, default)
+
+    def typed(self, name: str) -> str:
+        """Return a parameter that the user typed, without outer spaces."""
+        return self.param(name).strip()
 
     def integer(self, name: str) -> int | None:
         """Return a parameter as a whole number, or None if it is empty. Raises InvalidArgument."""
-        text = self.param(name)
+        text = self.typed(name)
         if text and not re.fullmatch(r"-?[0-9]{1,18}", text):
             raise InvalidArgument(f"{name} must be a whole number, not {short_repr(text)}")
         return int(text) if text else None

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import base64
+import hashlib
+import json
 import re
+import secrets
 from typing import NamedTuple
 
 from telha_queue.config import MAX_HEADERS
@@ -41,7 +44,7 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
     """Enqueue the copy. If it is rejected, show the form again with the user's input."""
     job = requested_job(ctx)
     original = _fields_of(job)
-    fields = {name: ctx.param(name, strip=False, default=value) for name, value in original.items()}
+    fields = {name: ctx.param(name, value) for name, value in original.items()}
     values = {name: value if value == original[name] else value.strip() for name, value in fields.items()}
     try:
         priority = ctx.integer("priority")
@@ -50,6 +53,7 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
             values["kind"],
             _edited_payload(job, fields["payload"]),
             priority=job.priority if priority is None else priority,
+            idempotency_key=_idempotency_key(ctx.param("form_id"), fields),
             max_attempts=ctx.with_params(**values).integer("max_attempts"),
             headers=_headers(values, _header_rows(job)),
             unique=_unique(job) if values["unique"] else None,
@@ -62,7 +66,13 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
 
 def _form(job: JobRecord, fields: dict[str, str], error: str = "") -> Page:
     variables = {"fields": fields, "payload": _editable(job), "header_rows": _header_rows(job), "error": error}
-    return Page("copy.html", {"job": job, **variables})
+    return Page("copy.html", {"job": job, "form_id": secrets.token_hex(16), **variables})
+
+
+def _idempotency_key(form_id: str, fields: dict[str, str]) -> str | None:
+    """Return a key that is the same if one form is submitted twice, unless it was edited in between."""
+    digest = hashlib.sha256(json.dumps([form_id, fields]).encode()).hexdigest()
+    return f"copy:{digest[:32]}" if form_id else None
 
 
 def _header_rows(job: JobRecord) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from telha_queue.job import JobState, position_of
 from telha_queue.server.pages.causes import causes_of
 from telha_queue.server.pages.context import Page, PageContext
+from telha_queue.server.pages.filter_form import reporting_invalid_fields
 from telha_queue.server.pages.listing import job_after
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.query import filter_of, query_of
@@ -14,18 +15,19 @@ PAGE_JOBS = 1000
 PAGE_CAUSES = 50
 
 
+@reporting_invalid_fields
 def dead_letters(ctx: PageContext) -> Page:
     """Show the newest dead jobs that match the filter, grouped by error."""
-    query, last = query_of(ctx), job_after(ctx)
+    query, last, now_us = query_of(ctx), job_after(ctx), ctx.session.now_us()
     after = ctx.param("after") if last is None else position_of(last).hex()
-    found = ctx.session.search(filter_of(ctx, query | {"state": "dead"}), limit=PAGE_JOBS, after=after or None)
+    found = ctx.session.search(filter_of(ctx, query | {"state": "dead"}, now_us), limit=PAGE_JOBS, after=after or None)
     return Page(
         "dead.html",
         {
             "query": query,
             "after": after,
             "found": found,
-            "causes": page_of(ctx, "page", causes_of(found.jobs, ctx.session.now_us()), PAGE_CAUSES),
+            "causes": page_of(ctx, "page", causes_of(found.jobs, now_us), PAGE_CAUSES),
             "total": ctx.session.counts(ctx.scope)[JobState.DEAD],
         },
     )

@@ -8,8 +8,8 @@ from typing import Any
 from markupsafe import Markup
 
 from telha_queue.causes import headline
-from telha_queue.job import Exact, listed_at
-from telha_queue.render import limits, pauses, schedules, scopes, waiting, workers
+from telha_queue.job import listed_at
+from telha_queue.render import kinds, limits, pauses, schedules, scopes, waiting, workers
 from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 
@@ -41,11 +41,6 @@ def utc(at_us: int) -> str:
     return f"{text[:10]} {text[11:19]} UTC" if text.endswith("Z") else text
 
 
-def kind_pattern(kind: str) -> str:
-    """Format an entry of a kind filter. An asterisk marks a prefix."""
-    return kind if isinstance(kind, Exact) else f"{kind}*"
-
-
 FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
@@ -59,7 +54,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "size": size,
     "scope": scopes.label,
     "scope_or_all": workers.scope_label,
-    "kind_pattern": kind_pattern,
+    "kind_pattern": kinds.pattern,
     "load_label": workers.load_label,
     "next_label": schedules.next_label,
     "pause": pauses.label,

@@ -68,7 +68,7 @@ def retry(ctx: PageContext) -> Redirect:
 def cancel(ctx: PageContext) -> Redirect:
     """Cancel a pending or leased job."""
     job = requested_job(ctx)
-    return Redirect(ctx.job_link(ctx.session.cancel(job.scope, job.job_id, ctx.param("reason"), actor=ACTOR)))
+    return Redirect(ctx.job_link(ctx.session.cancel(job.scope, job.job_id, ctx.typed("reason"), actor=ACTOR)))
 
 
 def run_now(ctx: PageContext) -> Redirect:

@@ -6,50 +6,46 @@ from contextlib import suppress
 from typing import NamedTuple
 
 from telha_queue.bulk import ACTIONS
+from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, JobNotFound
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.render import parse, waiting
-from telha_queue.search import JobFilter, SearchPage
-from telha_queue.server.pages.bulk import OUTCOMES
-from telha_queue.server.pages.context import Page, PageContext, Redirect
-from telha_queue.server.pages.query import ARCHIVED, READY, Query, filter_of, query_of
+from telha_queue.render.paging import JobPage
+from telha_queue.render.text import printable
+from telha_queue.search import JobFilter
+from telha_queue.server.pages.context import BULK_ACTIONS, Page, PageContext, Redirect
+from telha_queue.server.pages.filter_form import reporting_invalid_fields
+from telha_queue.server.pages.query import ARCHIVED, READY, filter_of, query_of
 
 PAGE_JOBS = 50
 _EXAMPLE_JOBS = 3
 _QUEUE_ORDER_FIELDS = ("state", "kind", "exact", "group")
 """The parameters that `Queue.list` supports in its default order."""
-_SEARCHES = {
-    "id": "Job id prefix",
-    "key": "Idempotency key",
-    "kind": "Kind prefix",
-    "scope": "Scope",
-    "error": "Error",
-    "worker": "Worker",
-    "header": "Header",
-}
-"""The parameters that the search box tries, with their labels."""
+_SEARCHES = ("id", "key", "kind", "scope", "error", "cause", "worker", "header")
+"""The parameters that the search box tries."""
+_SAMPLED_DEAD_JOBS = 1000
 
 
 class Result(NamedTuple):
     """The jobs that match the text of the search box in one field."""
 
     name: str
-    label: str
     link: str
-    found: SearchPage
+    found: JobPage
     has_jobs: bool
 
 
+@reporting_invalid_fields
 def job_list(ctx: PageContext) -> Page:
     """Show one page of the jobs that match the filter: newest first, or else in queue order."""
     query, last = query_of(ctx), job_after(ctx)
-    which, is_ready = filter_of(ctx, query), query.get("state") == READY
+    which, is_ready = filter_of(ctx, query, ctx.session.now_us()), query.get("state") == READY
     if ctx.param("order") not in ("", "queue"):
         raise InvalidArgument("order must be queue, or be omitted to list the newest jobs first")
     is_queue_order = is_ready or last is not None or ctx.param("order") == "queue"
     unsupported = [name for name in query if name not in _QUEUE_ORDER_FIELDS]
     if not is_queue_order:
-        found = ctx.session.search(which, limit=PAGE_JOBS, after=ctx.param("after") or None)
+        found = JobPage(*ctx.session.search(which, limit=PAGE_JOBS, after=ctx.param("after") or None))
     elif unsupported or (ctx.param("after") and last is None):
         name = unsupported[0] if unsupported else "this value of after"
         raise InvalidArgument(f"{name} applies only to lists that are newest first, not to ready jobs or order=queue")
@@ -72,13 +68,15 @@ def job_list(ctx: PageContext) -> Page:
 
 def find(ctx: PageContext) -> Page | Redirect:
     """Look for the text of the search box in every field. If only one matches, go straight to its jobs."""
-    text = ctx.param("q")
+    text = ctx.typed("q")
     if not text:
         return Redirect(ctx.link("/jobs"))
     with suppress(InvalidArgument, JobNotFound):  # an idempotency key, a scope or a header may be a UUID too
         return Redirect(ctx.job_link(ctx.session.find(parse.job_id_of(text))))
-    results = []
+    results: list[Result] = []
     for name in _SEARCHES:
+        if name == "cause" and any(result.name == "error" and result.has_jobs for result in results):
+            continue  # a cause without variable parts is a substring of its errors
         with suppress(InvalidArgument):  # the text is not a valid value of this field
             results.append(_result(ctx, name, text))
     matches = [result for result in results if result.has_jobs]
@@ -98,7 +96,7 @@ def job_after(ctx: PageContext) -> JobRecord | None:
     return ctx.session.find(job_id)
 
 
-def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, is_ready: bool) -> SearchPage:
+def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, is_ready: bool) -> JobPage:
     jobs = ctx.session.list(
         which.scope,
         state=which.state,
@@ -109,35 +107,35 @@ def _in_queue_order(ctx: PageContext, which: JobFilter, last: JobRecord | None, 
         group=which.group,
         ready=is_ready,
     )
-    return SearchPage(jobs[:PAGE_JOBS], str(jobs[-2].job_id) if len(jobs) > PAGE_JOBS else None, len(jobs))
+    return JobPage(jobs[:PAGE_JOBS], str(jobs[-2].job_id) if len(jobs) > PAGE_JOBS else None)
 
 
 def _actions(which: JobFilter) -> list[str]:
     """Return the bulk actions that can apply to jobs of the selected state."""
     return [
         name
-        for name in OUTCOMES
+        for name in BULK_ACTIONS
         if which.state in (None, *ACTIONS[name].states) and (ACTIONS[name].is_for_archived or not which.archived)
     ]
 
 
-def _search(ctx: PageContext, query: Query) -> SearchPage:
-    return ctx.session.search(filter_of(ctx, query), limit=_EXAMPLE_JOBS)
-
-
 def _result(ctx: PageContext, name: str, text: str) -> Result:
     """Search one field. Kinds and scopes have exact counts, which tell whether a search can find anything."""
-    found = SearchPage([], None, 0)
+    query = {"state": "dead", "cause": _stored_cause(ctx, text)} if name == "cause" else {name: text}
+    session, link = ctx.session, ctx.link("/jobs", **query)
     if name == "scope":
-        scope = parse.scope_of(text)
-        has_jobs = ctx.session.principal.can_access(scope) and any(ctx.session.counts(scope).values())
-        if has_jobs:
-            found = ctx.session.search(JobFilter(scope), limit=_EXAMPLE_JOBS)
-    elif name == "kind":
-        has_jobs = any(ctx.session.counts(ctx.scope, text).values())
-        if has_jobs:
-            found = _search(ctx, {name: text})
+        which = JobFilter(scope := parse.scope_of(text))
+        is_counted = session.principal.can_access(scope) and any(session.counts(scope).values())
     else:
-        found = _search(ctx, {name: text})
-        has_jobs = bool(found.jobs)
-    return Result(name, _SEARCHES[name], ctx.link("/jobs", **{name: text}), found, has_jobs)
+        which = filter_of(ctx, query, session.now_us())
+        is_counted = name == "kind" and any(session.counts(ctx.scope, text).values())
+    if name in ("scope", "kind") and not is_counted:
+        return Result(name, link, JobPage([], None), has_jobs=False)
+    found = JobPage(*session.search(which, limit=_EXAMPLE_JOBS))
+    return Result(name, link, found, is_counted or bool(found.jobs))
+
+
+def _stored_cause(ctx: PageContext, text: str) -> str:
+    """Return the recent cause that is displayed as `text`, or else `text`. Pages escape and collapse whitespace."""
+    dead = ctx.session.list(ctx.scope, state=JobState.DEAD, newest=True, limit=_SAMPLED_DEAD_JOBS)
+    return next((cause for cause in map(cause_of, dead) if printable(cause).split() == text.split()), text)

@@ -20,16 +20,15 @@ def pauses(ctx: PageContext) -> Page:
 
 def pause(ctx: PageContext) -> Redirect:
     """Pause a scope, a kind, or a kind in one scope."""
-    ctx.session.pause(*_pause_target(ctx, strip=True), actor=ACTOR)
+    ctx.session.pause(*_pause_target(ctx.typed("paused_scope"), ctx.typed("kind")), actor=ACTOR)
     return Redirect(ctx.link("/pauses"))
 
 
 def resume(ctx: PageContext) -> Redirect:
     """Remove a pause. Its form holds the stored names, in which outer spaces are significant."""
-    ctx.session.resume(*_pause_target(ctx, strip=False))
+    ctx.session.resume(*_pause_target(ctx.param("paused_scope"), ctx.param("kind")))
     return Redirect(ctx.link("/pauses"))
 
 
-def _pause_target(ctx: PageContext, *, strip: bool) -> tuple[Scope | None, str | None]:
-    scope, kind = ctx.param("paused_scope", strip=strip), ctx.param("kind", strip=strip)
+def _pause_target(scope: str, kind: str) -> tuple[Scope | None, str | None]:
     return parse.scope_of(scope) if scope else None, kind or None

@@ -13,6 +13,7 @@ ARCHIVED = "archived"
 READY = "ready"
 """Value of the state filter that selects the pending jobs that could be leased now."""
 LABELS = {
+    "scope": "Scope",
     "kind": "Kind prefix",
     "group": "Group",
     "error": "Error contains",
@@ -24,12 +25,12 @@ LABELS = {
     "since": "Since",
     "until": "Until",
 }
-FIELDS = (*LABELS, "exact")
+FIELDS = (*(name for name in LABELS if name != "scope"), "exact")
 """The filter's parameters, in addition to `scope` and `state`."""
 PERIODS = {"5m": "5 minutes", "1h": "1 hour", "24h": "24 hours", "7d": "7 days"}
 """Values of `since` that are offered as links, with their labels."""
-_VERBATIM = ("group", "cause")
-"""Links fill these with stored text, in which outer spaces are significant."""
+_PARSED = ("id", "since", "until")
+"""These are trimmed. The other fields are compared with stored text, in which outer spaces are significant."""
 
 Query = dict[str, str]
 """Filter parameters by name, without empty ones."""
@@ -37,15 +38,15 @@ Query = dict[str, str]
 
 def query_of(ctx: PageContext) -> Query:
     """Read the filter's parameters from a request. Raises InvalidArgument for an unknown state."""
-    query = {"state": _state_name(ctx.param("state") or ctx.param("status"))}
+    query = {"state": _state_name(ctx.typed("state") or ctx.typed("status"))}
     for name in FIELDS:
-        query[name] = ctx.param(name, strip=name not in _VERBATIM and not (name == "kind" and ctx.param("exact")))
-    return {name: value for name, value in query.items() if value.strip() and (name != "exact" or query["kind"])}
+        query[name] = ctx.typed(name) if name in _PARSED else ctx.param(name)
+    return {name: value for name, value in query.items() if value and (name != "exact" or query["kind"])}
 
 
-def filter_of(ctx: PageContext, query: Query) -> JobFilter:
-    """Convert parameters to a filter in the selected scope. Raises InvalidArgument for an invalid time."""
-    now_us, state, kind = ctx.session.now_us(), query.get("state", ""), query.get("kind")
+def filter_of(ctx: PageContext, query: Query, now_us: int) -> JobFilter:
+    """Convert parameters to a filter in the selected scope, with times relative to `now_us`. Raises InvalidArgument."""
+    state, kind = query.get("state", ""), query.get("kind")
     since, until = (parse.time_of(query[name], now_us) if name in query else None for name in ("since", "until"))
     return JobFilter(
         ctx.scope,

@@ -27,7 +27,7 @@ from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.proxy import prefix_of, route_path
-from telha_queue.server.pages import bulk, copies, dead, jobs, limits, listing, overview, pauses, workers
+from telha_queue.server.pages import bulk, copies, dead, filter_form, jobs, limits, listing, overview, pauses, workers
 from telha_queue.server.pages.causes import RECENT_US
 from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.filters import FILTERS
@@ -43,12 +43,13 @@ ViewResult = Page | Redirect | Download
 GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]] = {
     "/": (overview.overview, ("kinds_page", "scopes_page")),
     "/find": (listing.find, ("q",)),
+    "/filter": (filter_form.apply, filter_form.PARAMETERS),
     "/jobs": (listing.job_list, ("state", "status", *FIELDS, "order", "after")),
     "/jobs/{job_id}": (jobs.show, ("dependencies_page", "dependents_after")),
     "/jobs/{job_id}/copy": (copies.copy_form, ()),
     "/jobs/{job_id}/contents": (jobs.download, ("what",)),
     "/dead": (dead.dead_letters, (*FIELDS, "after", "page")),
-    "/dead/retry": (bulk.preview_dead, ("kind", "error")),
+    "/dead/retry": (bulk.preview_dead, ("kind", "error")),  # kept for compatibility
     "/bulk/{action}": (bulk.preview, ("state", *FIELDS, *bulk.PARAMETERS)),
     "/workers": (workers.worker_list, ("page", "kinds_page")),
     "/schedules": (workers.schedule_list, ("page",)),
@@ -62,7 +63,7 @@ POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
     "/jobs/{job_id}/run": jobs.run_now,
     "/jobs/{job_id}/priority": jobs.set_priority,
     "/jobs/{job_id}/copy": copies.enqueue_copy,
-    "/dead/retry": bulk.confirm_dead,
+    "/dead/retry": bulk.confirm_dead,  # kept for compatibility
     "/bulk/{action}": bulk.confirm,
     "/pauses": pauses.pause,
     "/pauses/resume": pauses.resume,
@@ -176,7 +177,7 @@ class Site:
             if isinstance(result, Download):
                 attachment = {"Content-Disposition": f'attachment; filename="{result.name}"'}
                 return Response(result.data, 200, HEADERS | attachment, "application/octet-stream")
-            return self._render(request, result, ctx)
+            return self._render(request, result, result.ctx or ctx)
         except Unauthenticated:
             next_url = f"{route_path(request)}?{request.url.query}" if request.method == "GET" else "/"
             return RedirectResponse(f"{prefix_of(request)}/login?{urlencode({'next': next_url})}", 303, HEADERS)

@@ -8,24 +8,13 @@ from typing import NamedTuple
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render.schedules import SAMPLED_JOBS, schedules
-from telha_queue.render.workers import LeaseHolder, UnservedKind, holders_of, unserved_kinds
-from telha_queue.reports import WorkerInfo
+from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, WorkerRow, holders_of, rows_of, unserved_kinds
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.paging import page_of
 
 PAGE_ROWS = 50
 PAGE_KINDS = 5
 """Few, because the unserved kinds are listed above the workers."""
-MAX_LEASED_JOBS = 500
-"""Limit on the leased jobs that are read to find their holders."""
-
-
-class WorkerRow(NamedTuple):
-    """A worker that announces itself, holds leases, or both."""
-
-    worker_id: str
-    info: WorkerInfo | None
-    leases: LeaseHolder | None
 
 
 class Fleet(NamedTuple):
@@ -39,7 +28,7 @@ class Fleet(NamedTuple):
 
 
 def fleet_of(ctx: PageContext) -> Fleet:
-    """Combine the announced workers with the lease holders, which include dead workers and plain `lease_next` loops."""
+    """Read the workers and the unserved kinds of the selected scope."""
     session, scope = ctx.session, ctx.scope
     try:
         announced, unserved = session.workers(scope), unserved_kinds(session, scope)
@@ -47,9 +36,7 @@ def fleet_of(ctx: PageContext) -> Fleet:
         announced, unserved = [], []
     leased = session.list(scope, state=JobState.LEASED, limit=MAX_LEASED_JOBS)
     leased_jobs = session.counts(scope)[JobState.LEASED] if len(leased) == MAX_LEASED_JOBS else len(leased)
-    holders = {holder.worker_id: holder for holder in holders_of(leased)}
-    rows = [WorkerRow(info.worker_id, info, holders.pop(info.worker_id, None)) for info in announced]
-    rows += [WorkerRow(worker_id, None, holder) for worker_id, holder in holders.items()]
+    rows = rows_of(announced, holders_of(leased))
     return Fleet(sorted(rows, key=lambda row: row.worker_id), unserved, len(leased), leased_jobs)
 
 

@@ -1,0 +1,94 @@
+"""Bulk actions in batches that can be previewed and then confirmed, for the HTTP API and the dashboard.
+
+A dry run returns a token that holds its time, its first and last position and its number of matches. With the token, an
+action changes only the previewed jobs that are unchanged since. It can therefore be repeated, even concurrently, and
+the server stores nothing.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import NamedTuple
+
+from telha_queue.bulk import BulkReport
+from telha_queue.errors import InvalidArgument, short_repr
+from telha_queue.search import JobFilter
+from telha_queue.server.session import Session
+
+MAX_JOBS = 10_000
+"""The number of jobs that one request changes at most."""
+_CURSOR = re.compile(r"(?P<as_of>[0-9]{1,19})~(?P<after>[0-9a-f.]*)")
+_PREVIEW = re.compile(_CURSOR.pattern + r"~(?P<through>[0-9a-f.]*)~(?P<jobs>[0-9]{1,5})")
+
+
+class BatchResult(NamedTuple):
+    """The result of one request."""
+
+    report: BulkReport
+    skipped: int
+    """Jobs that were previewed, or without a preview matched, but were not changed. 0 in a dry run."""
+    preview: str | None
+    """The token that confirms a dry run; None after an action."""
+    next: str | None
+    """The cursor of the next batch, or None if this one is the last."""
+
+
+class Batch(NamedTuple):
+    """A range of the jobs that match a filter, at one point in time."""
+
+    as_of_us: int
+    """Relative times count back from here, and jobs that were enqueued or changed later are excluded."""
+    after: str | None = None
+    through: str | None = None
+    previewed: int | None = None
+    """The number of jobs that the preview showed, or None if there was no preview."""
+
+    def run(
+        self,
+        session: Session,
+        action: str,
+        which: JobFilter,
+        *,
+        limit: int,
+        dry_run: bool,
+        actor: str | None = None,
+        reason: str = "",
+    ) -> BatchResult:
+        """Preview or apply an action. `limit` applies only to a batch that has not been previewed."""
+        end_us = max(self.as_of_us + 1, which.since or 0)  # implied by as_of, but lets an index skip the newer jobs
+        which = which._replace(as_of=self.as_of_us, until=end_us if which.until is None else min(which.until, end_us))
+        report = session.bulk(
+            action,
+            which,
+            actor=actor,
+            reason=reason,
+            dry_run=dry_run or self.previewed == 0,
+            limit=limit if self.previewed is None else max(self.previewed, 1),
+            after=self.after,
+            through=self.through,
+        )
+        expected, last = (report.matched, report.after) if self.previewed is None else (self.previewed, self.through)
+        following = last and f"{self.as_of_us}~{last}"
+        if dry_run:
+            return BatchResult(
+                report, 0, f"{self.as_of_us}~{self.after or ''}~{last or ''}~{report.matched}", following
+            )
+        return BatchResult(report, expected - report.done, None, following)
+
+
+def batch_of(session: Session, preview: str | None, cursor: str | None) -> Batch:
+    """Return the batch of a `BatchResult.preview`, or else the one at a `BatchResult.next`, or else the first one.
+
+    Raises InvalidArgument for a malformed token or cursor.
+    """
+    now_us = max(session.now_us(), session.last_seen_us())
+    if preview is not None:
+        if not (match := _PREVIEW.fullmatch(preview)):
+            raise InvalidArgument(f"preview must be the 'preview' value of a dry run, not {short_repr(preview)}")
+        jobs = min(int(match["jobs"]), MAX_JOBS)
+        return Batch(min(int(match["as_of"]), now_us), match["after"] or None, match["through"] or None, jobs)
+    if cursor is None:
+        return Batch(now_us)
+    if not (match := _CURSOR.fullmatch(cursor)):
+        raise InvalidArgument(f"{short_repr(cursor)} is not a cursor; pass the 'next' value of the previous response")
+    return Batch(min(int(match["as_of"]), now_us), match["after"])
