@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -32,16 +34,28 @@ def directory(tmp_path: Path) -> Path:
     return tmp_path
 
 
+@pytest.fixture(scope="module")
+def close_later() -> Iterator[Callable[[ExitStack], None]]:
+    """Closes servers while the next test runs, because uvicorn sleeps for up to 0.2 seconds when it stops."""
+    closing: list[Future[None]] = []
+    with ThreadPoolExecutor() as pool:
+        yield lambda stack: closing.append(pool.submit(stack.close))
+    for future in closing:
+        future.result()
+
+
 @pytest.fixture
-def server(queue: Queue, directory: Path) -> Iterator[str]:
+def server(queue: Queue, directory: Path, close_later: Callable[[ExitStack], None]) -> Iterator[str]:
     """The base URL of a running server."""
-    with Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")) as server:
-        yield server.listeners[0].address
+    stack = ExitStack()
+    server = stack.enter_context(Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")))
+    yield server.listeners[0].address
+    close_later(stack)
 
 
 @pytest.fixture
 def client(server: str) -> Iterator[DashboardClient]:
-    with DashboardClient(base_url=server, timeout=TIMEOUT_SECS) as client:
+    with DashboardClient(base_url=server, timeout=TIMEOUT_SECS, verify=False) as client:  # skips loading CAs
         yield client
 
 

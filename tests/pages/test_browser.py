@@ -28,6 +28,11 @@ TimeoutError: no answer from the parser within 300 s"""
 LONG_ERROR = ERROR.replace("parse\n", "parse\n" + "    return parse(page)\n" * 60)
 HEBREW = "\u05d3\u05d5\u05d0\u05e8"
 VIEWPORTS = {"desktop": {"width": 1280, "height": 720}, "phone": {"width": 390, "height": 664}}
+SHORT_TIMERS = """{
+  const original = window.setTimeout;
+  window.setTimeout = (run, ms, ...rest) => original(run, ms >= 1000 && ms < 20000 ? ms / 10 : ms, ...rest);
+}"""
+"""Shortens the pauses of live.js between refreshes and reconnections, but not its timeouts."""
 
 expect.set_options(timeout=TIMEOUT_MS)
 
@@ -46,6 +51,11 @@ def browser() -> Iterator[Browser]:
         browser.close()
 
 
+@pytest.fixture(autouse=True)
+def fast_polling(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("telha_queue.server.pages.live.POLL_SECS", 0.1)
+
+
 @pytest.fixture
 def open_page(browser: Browser, server: str) -> Iterator[Callable[..., Page]]:
     """Open a page in a new context: `open_page("/jobs", color_scheme="dark")`. Script errors fail the test."""
@@ -54,6 +64,7 @@ def open_page(browser: Browser, server: str) -> Iterator[Callable[..., Page]]:
 
     def go(path: str, **options: object) -> Page:
         context = browser.new_context(base_url=server, **options)
+        context.add_init_script(SHORT_TIMERS)
         contexts.append(context)
         page = context.new_page()
         page.set_default_timeout(TIMEOUT_MS)
@@ -81,6 +92,7 @@ def complete_next(queue: Queue) -> JobRecord:
 
 
 @pytest.mark.parametrize("has_scripts", [True, False], ids=["scripts", "no scripts"])
+@pytest.mark.matrix(keep=["scripts"])
 def test_find_inspect_and_retry_dead_job(
     has_scripts: bool, open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -112,6 +124,7 @@ def test_live_updates_and_persistent_toggle(open_page: Callable[..., Page], queu
     expect(live).to_have_attribute("aria-pressed", "false")
 
 
+@pytest.mark.matrix
 def test_live_refresh_keeps_details_expanded_or_collapsed(
     open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -179,6 +192,7 @@ def test_focused_button_stays_with_its_job(
 
 def test_lost_connection_is_announced_until_the_server_returns(browser: Browser, queue: Queue, directory: Path) -> None:
     with browser.new_context() as context:
+        context.add_init_script(SHORT_TIMERS)
         page = context.new_page()
         with Server(queue, directory, ServerSettings(grpc=None, http="127.0.0.1:0")) as server:
             address = server.listeners[0].address
@@ -191,6 +205,7 @@ def test_lost_connection_is_announced_until_the_server_returns(browser: Browser,
             expect(page.get_by_text("Connection lost")).to_have_count(0)
 
 
+@pytest.mark.matrix
 def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queue: Queue) -> None:
     page = open_page("/login")
     for payload in (b"\na\r\nb\rc\n ", "\ufeffé\x85\u2028</textarea>&amp;".encode(), bytes(range(256)), b""):
@@ -243,8 +258,8 @@ def test_right_to_left_name_does_not_reorder_its_count(open_page: Callable[..., 
 
 
 @pytest.fixture
-def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]) -> list[str]:
-    """The path of every page, with contents that exercise its optional parts and its layout."""
+def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]) -> dict[str, list[str]]:
+    """The path of every page, by group, with contents that exercise its optional parts and its layout."""
     long_name = "billing.invoices.generate_monthly_statement_for_customer"
     job = make_dead_job("ingest:pdf", LONG_ERROR, payload=b'{"path": "q3.pdf"}')
     make_dead_job("ingest:pdf", LONG_ERROR)
@@ -262,31 +277,26 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
     schedule = enqueue_ticks(queue, "backup", ERROR)
     clock.advance(secs=11)
     queue.announce_worker(None, [long_name, HEBREW], worker_id="host-b:7", started_at=1, schedules=[schedule])
-    return [
-        *("/", "/?scope=acme&retried=2", "/jobs", "/jobs?kind=i", "/dead", "/find?q=in", "/bulk/retry"),
-        *(f"/jobs/{each.job_id}" for each in (job, blocked, delayed)),
-        *(
-            f"/jobs/{delayed.job_id}/copy",
-            "/workers",
-            "/schedules",
-            "/pauses",
-            "/limits",
-            "/login",
-            "/jobs/x",
-            "/unknown",
-            "/jobs?since=yesterday",
-        ),
-    ]
+    return {
+        "incident": ["/", "/dead", f"/jobs/{job.job_id}"],
+        "fix": ["/jobs?kind=i", "/bulk/retry"],
+        "other": [
+            *("/?scope=acme&retried=2", "/jobs", "/jobs?since=yesterday", "/find?q=in"),
+            *(f"/jobs/{blocked.job_id}", f"/jobs/{delayed.job_id}", f"/jobs/{delayed.job_id}/copy"),
+            *("/workers", "/schedules", "/pauses", "/limits", "/login", "/jobs/x", "/unknown"),
+        ],
+    }
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix(keep=["phone-light"])
+@pytest.mark.parametrize("group", ["incident", "fix", "other"])
+@pytest.mark.matrix(keep=["incident-phone-light", "fix-desktop-dark"])
 def test_pages_are_accessible_and_fit_the_screen(
-    scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], all_pages: list[str]
+    group: str, scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], all_pages: dict[str, list[str]]
 ) -> None:
-    page = open_page("/", color_scheme=scheme, viewport=viewport)
-    for path in all_pages:
+    page = open_page("/login", color_scheme=scheme, viewport=viewport)
+    for path in all_pages[group]:
         page.goto(path)
         page.locator("details").evaluate_all("all => all.forEach((details) => (details.open = true))")
         found = Axe().run(page)

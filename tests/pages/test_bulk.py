@@ -93,6 +93,7 @@ def test_outer_spaces_in_links_select_other_jobs(client: DashboardClient, queue:
 
 
 @pytest.mark.parametrize("action", ["retry", "archive"])
+@pytest.mark.matrix(keep=["retry"])
 def test_preview_pins_a_relative_time_range(
     client: DashboardClient, queue: Queue, clock, make_dead_jobs, action: str
 ) -> None:

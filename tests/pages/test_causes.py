@@ -80,6 +80,7 @@ def dead_ids(queue: Queue) -> set[object]:
 
 
 @pytest.mark.parametrize("page", ["/", "/dead"])
+@pytest.mark.matrix(keep=["/"])
 def test_recent_causes_come_first(client: DashboardClient, clock, make_dead_jobs, page: str) -> None:
     for count, error, secs in ((40, "yesterday", 7200), (20, "earlier", 1200), (2, "rare", 10), (3, "common", 10)):
         make_dead_jobs(count, error=f"{error} fault")
@@ -126,6 +127,7 @@ def test_samples_are_labelled(client: DashboardClient, make_dead_jobs) -> None:
         ("50% & more + less #a", "50% "),
     ],
 )
+@pytest.mark.matrix(keep=["mailbox*"])
 def test_retry_changes_only_the_jobs_of_its_cause(
     client: DashboardClient, queue: Queue, clock, make_dead_jobs, error: str, similar: str
 ) -> None:

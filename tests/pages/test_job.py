@@ -72,6 +72,7 @@ def test_copy_applies_edits_and_keeps_the_rest(client: DashboardClient, queue: Q
     ],
     ids=["LF", "CRLF", "cleared", "binary", "large"],
 )
+@pytest.mark.matrix(keep=["CRLF", "binary"])
 def test_edited_payload_keeps_its_format(client: DashboardClient, queue: Queue, payload, submitted, expected) -> None:
     copy_of(client, queue.enqueue(ACME, "mail", payload), payload=submitted)
     assert [job.payload for job in queue.list()] == [payload, expected]
@@ -105,6 +106,7 @@ def test_form_submitted_twice_enqueues_one_copy(client: DashboardClient, queue: 
 
 
 @pytest.mark.parametrize("until", ["done", "leased", 60])
+@pytest.mark.matrix(keep=["done"])
 def test_copy_never_resolves_to_the_original(client: DashboardClient, queue: Queue, clock, until) -> None:
     job = queue.enqueue(ACME, "mail", idempotency_key="order-7", unique=Unique("ann", until, "replace"))
     assert copy_of(client, job, unique="1").status_code == 409

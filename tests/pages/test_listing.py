@@ -29,6 +29,7 @@ def test_newest_first_by_end_time(client: DashboardClient, queue: Queue, clock) 
 
 
 @pytest.mark.parametrize("query", ["kind=mail", "order=queue", "state=ready"])
+@pytest.mark.matrix(keep=["kind=mail", "order=queue"])
 def test_pages_cover_all_jobs(client: DashboardClient, queue: Queue, query: str) -> None:
     jobs = ids(*queue.enqueue_many(ACME, [JobSpec("mail")] * 120))
     path, pages = f"/jobs?{query}", []
