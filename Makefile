@@ -108,7 +108,7 @@ bench-limits: rocksdb build ## Benchmark leases under limits on both engines (3 
 
 .PHONY: bench-dashboard
 bench-dashboard: export TELHA_ROCKSDB = bundled
-bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (5 minutes): make bench-dashboard [ARGS=--quick]
+bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6 minutes): make bench-dashboard [ARGS=--quick]
 	@$(SYSTEM) bundled postgresql
 	@$(PY) -m bench.dashboard $(ARGS)
 
