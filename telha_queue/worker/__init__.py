@@ -16,6 +16,7 @@ from telha_queue.worker.lanes import Lane
 from telha_queue.worker.periodic import periodic
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, Retry
 from telha_queue.worker.task import BytesTask, Task, task
+from telha_queue.worker.typed import TYPED
 from telha_queue.worker.worker import Worker
 
 __all__ = [
@@ -31,6 +32,7 @@ __all__ = [
     "Permanent",
     "Released",
     "Retry",
+    "TYPED",
     "Task",
     "Worker",
     "periodic",

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable, Collection
 from typing import Any, Protocol, runtime_checkable
 
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
@@ -41,6 +42,13 @@ class ResultCodec(Codec, Protocol):
     def encode_result(self, value: Any) -> bytes: ...
 
     def decode_result(self, result: bytes) -> Any: ...
+
+
+@runtime_checkable
+class CodecFactory(Protocol):
+    """Creates a codec for each task, for example from the annotations of its handler."""
+
+    def for_handler(self, function: Callable[..., Any], parameters: Collection[str]) -> Codec: ...
 
 
 class JsonCodec:

@@ -28,7 +28,7 @@ from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
-from telha_queue.worker.codecs import BadPayload, Codec, ResultCodec
+from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.cron import Recurrence
 from telha_queue.worker.job import Job
 
@@ -180,13 +180,15 @@ class Task(_Task[R], Generic[P, R]):
         limits: Limits,
         defaults: dict[str, Any],
         keeps_result: bool,
-        codec: Codec,
+        codec: Codec | CodecFactory,
     ) -> None:
         super().__init__(kind, function, limits, defaults, keeps_result)
+        self._signature = _payload_signature(function)
+        if isinstance(codec, CodecFactory):
+            codec = codec.for_handler(function, self._signature.parameters.keys())
         self.codec = codec
         if keeps_result and not isinstance(codec, ResultCodec):
             raise ConfigError(f"codec {codec.name} must define encode_result and decode_result to use keeps_result")
-        self._signature = _payload_signature(function)
 
     def __call__(self, job: Job, *args: P.args, **kwargs: P.kwargs) -> R:
         return self.function(job, *args, **kwargs)
@@ -252,7 +254,7 @@ def task(
 def task(
     kind: str,
     *,
-    codec: Codec,
+    codec: Codec | CodecFactory,
     process: bool = ...,
     timeout_secs: float | None = ...,
     progress_secs: float | None = ...,
@@ -267,7 +269,7 @@ def task(
 def task(
     kind: str,
     *,
-    codec: Codec | None = None,
+    codec: Codec | CodecFactory | None = None,
     process: bool = False,
     timeout_secs: float | None = None,
     progress_secs: float | None = None,

@@ -1,0 +1,1 @@
+"""Integrations with other frameworks. Each needs its framework installed, and uses only the public API."""

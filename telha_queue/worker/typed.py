@@ -1,0 +1,171 @@
+"""The TYPED codec: JSON that pydantic encodes and validates according to a handler's annotations."""
+
+from __future__ import annotations
+
+import inspect
+import math
+import sys
+from collections.abc import Callable, Collection
+from datetime import datetime
+from functools import cached_property
+from types import SimpleNamespace
+from typing import TYPE_CHECKING, Any, get_type_hints
+
+from telha_queue.errors import ConfigError, InvalidType, short_repr
+from telha_queue.worker.extras import import_extra
+
+if TYPE_CHECKING:
+    from pydantic import ConfigDict, TypeAdapter
+
+_CONFIG: ConfigDict = {
+    "extra": "forbid",
+    "ser_json_bytes": "base64",
+    "val_json_bytes": "base64",
+    "ser_json_inf_nan": "strings",
+}
+_MAX_REPORTED_ERRORS = 3
+
+
+class Typed:
+    """Creates a `TypedCodec` for each task. Requires the `typed` extra."""
+
+    def for_handler(self, function: Callable[..., Any], parameters: Collection[str]) -> TypedCodec:
+        import_extra("pydantic", "typed")
+        return TypedCodec(function, parameters)
+
+
+class TypedCodec:
+    """Encodes the arguments and the result of one handler.
+
+    Encoding raises InvalidType for a value that does not match its annotation, or that the handler would not receive
+    unchanged. Annotations are evaluated on first use, so they may name classes that are defined after the task.
+    """
+
+    name = "valid JSON for the task's annotations"
+
+    def __init__(self, function: Callable[..., Any], parameters: Collection[str]) -> None:
+        self._function = function
+        self._parameters = parameters
+
+    def encode(self, arguments: dict[str, Any]) -> bytes:
+        adapter = self._arguments
+        try:
+            return _encode(adapter, dict(arguments))
+        except ValueError as error:
+            failure = f"the arguments of {self._label}: {_explain(error, 0)}"
+        for name, value in arguments.items():  # not every error of pydantic has a location
+            try:
+                _encode(adapter, {name: value})
+            except ValueError as error:
+                failure = f"argument {name} of {self._label}: {_explain(error, 1)}"
+                break
+        raise InvalidType(failure)
+
+    def decode(self, payload: bytes) -> dict[str, Any]:
+        adapter = self._arguments
+        try:
+            return adapter.validate_json(payload)
+        except ValueError as error:
+            raise ValueError(_explain(error, 0)) from None
+
+    def encode_result(self, value: Any) -> bytes:
+        adapter = self._result
+        try:
+            return _encode(adapter, (value,))[1:-1]
+        except ValueError as error:
+            raise InvalidType(f"the return value of {self._label}: {_explain(error, 1)}") from None
+
+    def decode_result(self, result: bytes) -> Any:
+        return self._result.validate_json(b"[" + result + b"]")[0]
+
+    @property
+    def _label(self) -> str:
+        return getattr(self._function, "__qualname__", None) or short_repr(self._function)
+
+    @cached_property
+    def _arguments(self) -> TypeAdapter[dict[str, Any]]:
+        from pydantic import with_config
+        from typing_extensions import TypedDict
+
+        # Missing arguments are left to the handler's signature, which knows their defaults.
+        fields = {name: self._annotation(name) for name in self._parameters}
+        arguments = TypedDict("Arguments", fields, total=False)  # type: ignore[misc]
+        return self._adapter(with_config(_CONFIG)(arguments), None)
+
+    @cached_property
+    def _result(self) -> TypeAdapter[tuple[Any]]:
+        # The tuple is needed because an adapter for a dataclass or a model accepts no configuration.
+        return self._adapter(tuple[self._annotation("return")], _CONFIG)  # type: ignore[misc]
+
+    def _adapter(self, annotation: Any, config: ConfigDict | None) -> TypeAdapter[Any]:
+        from pydantic import PydanticUserError, TypeAdapter
+
+        try:
+            return TypeAdapter(annotation, config=config)
+        except PydanticUserError as error:
+            reason = error.message.partition(". ")[0]
+            raise ConfigError(f"{self._label} has an annotation that codec=TYPED does not support: {reason}") from None
+
+    def _annotation(self, name: str) -> Any:
+        """Evaluate one annotation. The others may use names that are imported only for type checkers."""
+        function = inspect.unwrap(self._function)
+        function = function if inspect.isroutine(function) else type(function).__call__
+        try:
+            holder = SimpleNamespace(__annotations__={name: _raw_annotations(function).get(name, Any)})
+            return get_type_hints(holder, getattr(function, "__globals__", {}), include_extras=True)[name]
+        except NameError as error:
+            raise ConfigError(
+                f"cannot evaluate the annotation of {name} in {self._label}: {error}; define it at module level"
+            ) from None
+
+
+def _raw_annotations(function: Callable[..., Any]) -> dict[str, Any]:
+    if sys.version_info >= (3, 14):
+        from annotationlib import Format, get_annotations
+
+        return get_annotations(function, format=Format.FORWARDREF)
+    return inspect.get_annotations(function)
+
+
+def _encode(adapter: TypeAdapter[Any], value: Any) -> bytes:
+    """Validate and encode a value, and check that it survives decoding. Raises ValueError."""
+    valid = adapter.validate_python(value, strict=True)
+    encoded = adapter.dump_json(valid, by_alias=True, round_trip=True, warnings="error")
+    sent, received = (
+        adapter.dump_python(each, round_trip=True, serialize_as_any=True, warnings=False)
+        for each in (valid, adapter.validate_json(encoded))
+    )
+    if not _is_same(sent, received):
+        raise ValueError("it would not be decoded unchanged; annotate it with its exact type")
+    return encoded
+
+
+def _is_same(sent: Any, received: Any) -> bool:
+    """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
+    if isinstance(sent, (list, tuple)) and isinstance(received, (list, tuple)):
+        return len(sent) == len(received) and all(map(_is_same, sent, received))
+    if isinstance(sent, dict) and isinstance(received, dict):
+        return sent.keys() == received.keys() and all(_is_same(item, received[key]) for key, item in sent.items())
+    if isinstance(sent, datetime) and isinstance(received, datetime):
+        return sent.isoformat() == received.isoformat()
+    if isinstance(sent, float) and isinstance(received, float) and math.isnan(sent):
+        return math.isnan(received)
+    return bool(sent == received)
+
+
+def _explain(error: ValueError, skipped_levels: int) -> str:
+    """Summarize an error in one line, without the values, which may be confidential."""
+    from pydantic import ValidationError
+
+    if not isinstance(error, ValidationError):
+        return " ".join(str(error).partition(", input_value=")[0].split())
+    parts = []
+    for detail in error.errors(include_url=False)[:_MAX_REPORTED_ERRORS]:
+        location = ".".join(map(str, detail["loc"][skipped_levels:]))
+        actual = "" if detail["type"] in ("missing", "json_invalid") else f" (got {type(detail['input']).__name__})"
+        parts.append(f"{location}{': ' if location else ''}{detail['msg']}{actual}")
+    return "; ".join(parts)
+
+
+TYPED = Typed()
+"""Encodes arguments and results as JSON, and validates them against the handler's annotations."""
