@@ -687,11 +687,22 @@ def progress(fraction: float, text: str | None) -> tuple[int, str | None]:
     return round(fraction * PROGRESS_SCALE), None if text is None else detail(text, "text")
 
 
-def failure_info(error: str, retryable: bool, delay_secs: float | None, cause: str) -> FailureInfo:
+def failure_info(
+    error: str, retryable: bool, delay_secs: float | None, cause: str, default_max_attempts: int | None = None
+) -> FailureInfo:
     """Validate the arguments of `Queue.fail`."""
     cause_code = choice("cause", cause, CAUSES)
     delay_us = None if delay_secs is None else duration_us("delay_secs", delay_secs)
-    return FailureInfo(error_text(error), flag("retryable", retryable), delay_us, cause_code)
+    return FailureInfo(
+        error_text(error), flag("retryable", retryable), delay_us, cause_code, attempt_limit(default_max_attempts)
+    )
+
+
+def attempt_limit(default_max_attempts: int | None) -> int | None:
+    """Validate the optional attempt limit of a failure."""
+    if default_max_attempts is None:
+        return None
+    return integer("default_max_attempts", default_max_attempts, 1, MAX_ATTEMPTS)
 
 
 def failures(items: Failures, default_retryable: bool) -> tuple[list[LeaseToken], list[FailureInfo]]:
@@ -703,9 +714,8 @@ def failures(items: Failures, default_retryable: bool) -> tuple[list[LeaseToken]
             failure = Failure(*item, default_retryable) if type(item) is tuple and len(item) == 2 else item
             if not isinstance(failure, Failure) or len(failure) != len(Failure._fields):
                 raise InvalidType(f"a failure must be a Failure or a (lease, error) pair, not {type(item).__name__}")
-            lease, message, retryable, delay_secs, cause = failure
-            lease_tokens.append(token(lease))
-            infos.append(failure_info(message, retryable, delay_secs, cause))
+            lease_tokens.append(token(failure.lease))
+            infos.append(failure_info(*failure[1:]))
         except InvalidArgument as error:
             raise _with_prefix(f"failure {len(infos)}", error) from None
     return lease_tokens, infos

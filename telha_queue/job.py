@@ -110,6 +110,7 @@ class Failure(NamedTuple):
     retryable: bool = True
     delay_secs: float | None = None
     cause: str = "error"
+    default_max_attempts: int | None = None
 
 
 class Exact(str):

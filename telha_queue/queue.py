@@ -417,14 +417,17 @@ class Queue(QueueBase):
         retryable: bool = True,
         delay_secs: float | None = None,
         cause: str = "error",
+        default_max_attempts: int | None = None,
     ) -> JobRecord:
         """Record a failed attempt. The returned job is either pending with a backoff delay or dead.
 
         The job dies if `retryable` is false or it has no attempts left. `error` is recorded in the event trail,
         truncated to 4 KiB. `delay_secs` overrides the backoff; 0 makes the job due now. `cause="timeout"` becomes
         the `dead_reason` if the job dies. `cause="crash"` also counts a crash, as if the lease had expired.
+
+        `default_max_attempts` first becomes the job's `max_attempts`, unless it has one.
         """
-        failure = check.failure_info(error, retryable, delay_secs, cause)
+        failure = check.failure_info(error, retryable, delay_secs, cause, default_max_attempts)
         return self._engine.fail(token(lease), failure, self._now_us())
 
     def fail_many(self, failures: Failures, *, retryable: bool = True, atomic: bool = False) -> Outcomes:

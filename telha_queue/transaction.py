@@ -108,9 +108,10 @@ class Transaction:
         retryable: bool = True,
         delay_secs: float | None = None,
         cause: str = "error",
+        default_max_attempts: int | None = None,
     ) -> None:
         """Record a failed attempt."""
-        failure = check.failure_info(error, retryable, delay_secs, cause)
+        failure = check.failure_info(error, retryable, delay_secs, cause, default_max_attempts)
         self._add_fenced(lease, Command(Operation.FAIL, **failure._asdict()))
 
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> None:

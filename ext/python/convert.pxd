@@ -92,11 +92,12 @@ cdef inline int read_result(bytes result, Command* command) except -1:
 
 cdef inline int read_failure(failure, Command* command) except -1:
     """Read the arguments of a FAIL command."""
-    detail, retryable, delay_us, cause = failure
+    detail, retryable, delay_us, cause, default_max_attempts = failure
     command.detail = borrow_utf8(detail)
     command.retryable = retryable
     command.delay_us = -1 if delay_us is None else delay_us
     command.cause = <Cause><int>cause
+    command.default_max_attempts = -1 if default_max_attempts is None else default_max_attempts
     return 0
 
 

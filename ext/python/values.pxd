@@ -3,7 +3,7 @@
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
 from cpython.long cimport PyLong_Check
 from cpython.unicode cimport PyUnicode_AsUTF8AndSize, PyUnicode_DecodeUTF8
-from libc.stdint cimport INT64_MAX, UINT64_MAX, UINT8_MAX, int16_t, int64_t, uint64_t
+from libc.stdint cimport INT64_MAX, UINT32_MAX, UINT64_MAX, UINT8_MAX, int16_t, int64_t, uint64_t
 from libcpp.string cimport string
 
 from record.backoff cimport Policy
@@ -67,6 +67,8 @@ cdef inline int read_command(command, Command* out) except -1:
     out.accept_late = bool(command.accept_late)
     out.delay_us = -1 if command.delay_us is None else checked_time("delay_us", command.delay_us)
     out.cause = <Cause><int>checked_uint("cause", command.cause, CAUSE_CRASH)
+    attempts = command.default_max_attempts
+    out.default_max_attempts = -1 if attempts is None else <int64_t>checked_uint("attempts", attempts, UINT32_MAX)
     out.not_before = -1 if command.not_before is None else checked_time("not_before", command.not_before)
     out.priority = -1 if command.priority is None else <int16_t>checked_uint("priority", command.priority, UINT8_MAX)
     out.durable = bool(command.durable)

@@ -53,6 +53,7 @@ cdef struct Command:
     bint accept_late
     int64_t delay_us  # -1 selects the default: no delay for RELEASE, backoff for FAIL
     Cause cause
+    int64_t default_max_attempts  # FAIL: the attempt limit to give a job that has none, or -1
     int64_t not_before  # RESCHEDULE: -1 leaves it unchanged, 0 clears it
     int16_t priority  # RESCHEDULE: -1 leaves it unchanged
     bint durable  # CHECKPOINT: store in durable_continuation, which outlives the lease
@@ -80,7 +81,7 @@ cdef inline Command make_command(Operation operation) noexcept nogil:
     command.worker_id = command.detail = command.continuation = command.result = nil
     command.lease_generation = 0
     command.ttl_us = 0
-    command.delay_us = -1
+    command.delay_us = command.default_max_attempts = -1
     command.cause = CAUSE_ERROR
     command.retryable = True
     command.accept_late = False

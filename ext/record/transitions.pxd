@@ -169,6 +169,8 @@ cdef inline int _fail(
         return LEASE_CONFLICT
     cdef bint has_crashed = command.cause == CAUSE_CRASH
     cdef const char* reason = b"not_retryable"
+    if job.max_attempts < 0:
+        job.max_attempts = command.default_max_attempts
     count_failed_attempt(job, has_crashed)
     if command.retryable:
         reason = dead_reason_for(job, has_crashed, policy)

@@ -668,6 +668,7 @@ def _failure(lease: Any, loss: FailureInfo) -> Any:
         retryable=loss.retryable,
         delay_us=loss.delay_us,
         cause=loss.cause.name.lower(),
+        default_max_attempts=loss.default_max_attempts,
     )
 
 
@@ -708,7 +709,9 @@ _CHANGES: dict[Operation, Callable[[JobUpdate, Command], Any]] = {
     ),
     Operation.FAIL: lambda change, command: _failure(
         _lease_of(change, command),
-        FailureInfo(command.detail or "", command.retryable, command.delay_us, command.cause),
+        FailureInfo(
+            command.detail or "", command.retryable, command.delay_us, command.cause, command.default_max_attempts
+        ),
     ),
     Operation.RELEASE: lambda change, command: messages.ReleaseRequest(
         lease=_lease_of(change, command), delay_us=command.delay_us

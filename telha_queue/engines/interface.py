@@ -74,6 +74,7 @@ class FailureInfo(NamedTuple):
     delay_us: int | None
     """Overrides the backoff."""
     cause: Cause
+    default_max_attempts: int | None = None
 
 
 class JobUpdate(NamedTuple):

@@ -91,6 +91,8 @@ class Command(NamedTuple):
     """SETTLE and RETRY: the packed ids of the dependencies that still block the job afterwards."""
     is_dead: bool = False
     """SETTLE: whether the dependency died instead of completing. `detail` holds its id as text."""
+    default_max_attempts: int | None = None
+    """FAIL: the attempt limit to give a job that has none."""
 
 
 class Policy(NamedTuple):
@@ -193,6 +195,8 @@ def _fail(record: RecordFields, command: Command, now_us: int, policy: Policy) -
     if not _owns_lease(record, command):
         return Rejection.LEASE_CONFLICT
     has_crashed = command.cause == Cause.CRASH
+    if record.max_attempts is None:
+        record = record._replace(max_attempts=command.default_max_attempts)
     failed = _count_failed_attempt(record, has_crashed)
     reason = _dead_reason_for(failed, has_crashed, policy) if command.retryable else "not_retryable"
     if reason is not None:

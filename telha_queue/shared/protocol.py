@@ -17,7 +17,7 @@ from telha_queue.engines.interface import Engine
 from telha_queue.errors import ConfigError
 
 SOCKET_NAME = "shared.sock"
-PROTOCOL = 2
+PROTOCOL = 3
 """Increment when the encoding, or the arguments or result of an existing method, change."""
 
 

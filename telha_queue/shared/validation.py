@@ -238,9 +238,11 @@ def _distinct_records(values: list[JobRecord]) -> list[JobRecord]:
 
 
 def _failure(failure: FailureInfo) -> FailureInfo:
-    detail, retryable, delay_us, cause = failure
+    detail, retryable, delay_us, cause, attempts = failure
     delay_us = None if delay_us is None else _duration(delay_us)
-    return FailureInfo(check.detail(detail), check.flag("retryable", retryable), delay_us, Cause(cause))
+    return FailureInfo(
+        check.detail(detail), check.flag("retryable", retryable), delay_us, Cause(cause), check.attempt_limit(attempts)
+    )
 
 
 def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
@@ -282,6 +284,7 @@ def _update(limit_bytes: int, update: JobUpdate) -> JobUpdate:
         accept_late=check.flag("accept_late", given.accept_late) and operation is Operation.COMPLETE,
         delay_us=check_optional(_duration, given.delay_us),
         cause=Cause(given.cause),
+        default_max_attempts=check.attempt_limit(given.default_max_attempts),
         durable=check.flag("durable", given.durable),
     )
     if result is not None:

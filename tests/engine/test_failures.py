@@ -170,3 +170,23 @@ def test_fail_and_fail_many_reject_invalid_options(queue, lease_job, fail, asser
     lease = lease_job(queue)
     with assert_rejected(queue, InvalidArgument):
         fail(queue, lease, **options)
+
+
+@pytest.mark.parametrize(("own", "default", "attempts"), [(None, 2, 2), (None, 7, 7), (3, 1, 3)])
+def test_default_max_attempts_applies_only_to_a_job_without_a_limit(queue, own, default, attempts):
+    def fail_once(job):
+        return queue.fail(job, "boom", delay_secs=0, default_max_attempts=default)
+
+    def fail_in_batch(job):
+        return queue.fail_many([Failure(job, "boom", delay_secs=0, default_max_attempts=default)])[0]
+
+    def fail_in_transaction(job):
+        with queue.transaction() as tx:
+            tx.fail(job, "boom", delay_secs=0, default_max_attempts=default)
+        return tx.jobs[0]
+
+    for fail in (fail_once, fail_in_batch, fail_in_transaction):
+        queue.enqueue(ACME, "embed", max_attempts=own)
+        while leased := queue.lease_next(ACME, worker_id="w"):
+            job = fail(leased)
+        assert (job.dead_reason, job.attempts, job.max_attempts) == ("attempts", attempts, attempts)

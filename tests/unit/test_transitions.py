@@ -92,6 +92,7 @@ def test_transition_guards_match_reference(state, operation):
             "result_bytes": st.none() | st.integers(0, MAX_TIME_US),
             "waits_for": st.none() | ids,
             "is_dead": st.booleans(),
+            "default_max_attempts": st.none() | uint32,
         }
     ),
 )
