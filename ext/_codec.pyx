@@ -16,7 +16,7 @@ from python.values cimport (
     append_record, append_value, bytes_or_none, checked_bytes, checked_uint, headers_of, ids_of, int_or_none,
     make_error, read_command, read_policy, read_values, require_length, text_or_none,
 )
-from record.command cimport APPLIED, COALESCE, CoalescedFields, Command
+from record.command cimport APPLIED, COALESCE, CoalescedFields, Command, make_command
 from record.record cimport (
     Bytes, RecordView, Row, archived_row_of, decode, finished_at_us, is_nil, kOk, kProgressScale, kUnsupportedVersion,
     matches_key, nil, row_of,
@@ -476,7 +476,7 @@ def step(bytes value not None, command, now_us, policy):
     The reference implementation is telha_queue/model/transitions.py.
     """
     cdef RecordView before
-    cdef Command c_command
+    cdef Command c_command = make_command(COALESCE)  # read_command() replaces every field
     cdef backoff.Policy c_policy = read_policy(policy)
     cdef CoalescedFields coalesced
     cdef string headers
