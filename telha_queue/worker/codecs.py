@@ -111,7 +111,9 @@ def _unencodable(codec: str, error: Exception) -> InvalidArgument:
         return InvalidArgument(
             f"{codec} strings must be UTF-8, not {short_repr(error.object)}; pass a file name as os.fsencode(name)"
         )
-    return (InvalidType if isinstance(error, TypeError) else InvalidArgument)(f"cannot encode as {codec}: {error}")
+    if isinstance(error, TypeError):
+        return InvalidType(f"cannot encode as {codec}: {error}; for other types, annotate the task and use codec=TYPED")
+    return InvalidArgument(f"cannot encode as {codec}: {error}")
 
 
 def _require_string_keys(value: Any) -> None:

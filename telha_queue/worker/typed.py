@@ -64,9 +64,12 @@ class TypedCodec:
     def decode(self, payload: bytes) -> dict[str, Any]:
         adapter = self._arguments
         try:
-            return adapter.validate_json(payload)
+            arguments = adapter.validate_json(payload)
         except ValueError as error:
             raise ValueError(_explain(error, 0)) from None
+        if arguments is None:
+            raise ValueError("the payload must be an object, not null")
+        return arguments
 
     def encode_result(self, value: Any) -> bytes:
         adapter = self._result
@@ -83,25 +86,24 @@ class TypedCodec:
         return getattr(self._function, "__qualname__", None) or short_repr(self._function)
 
     @cached_property
-    def _arguments(self) -> TypeAdapter[dict[str, Any]]:
-        from pydantic import with_config
+    def _arguments(self) -> TypeAdapter[dict[str, Any] | None]:
         from typing_extensions import TypedDict
 
         # Missing arguments are left to the handler's signature, which knows their defaults.
         fields = {name: self._annotation(name) for name in self._parameters}
         arguments = TypedDict("Arguments", fields, total=False)  # type: ignore[misc]
-        return self._adapter(with_config(_CONFIG)(arguments), None)
+        return self._adapter(arguments | None)
 
     @cached_property
     def _result(self) -> TypeAdapter[tuple[Any]]:
-        # The tuple is needed because an adapter for a dataclass or a model accepts no configuration.
-        return self._adapter(tuple[self._annotation("return")], _CONFIG)  # type: ignore[misc]
+        return self._adapter(tuple[self._annotation("return")])  # type: ignore[misc]
 
-    def _adapter(self, annotation: Any, config: ConfigDict | None) -> TypeAdapter[Any]:
+    def _adapter(self, annotation: Any) -> TypeAdapter[Any]:
+        """A class must be wrapped in a union or a tuple, because its own adapter would accept no configuration."""
         from pydantic import PydanticUserError, TypeAdapter
 
         try:
-            return TypeAdapter(annotation, config=config)
+            return TypeAdapter(annotation, config=_CONFIG)
         except PydanticUserError as error:
             reason = error.message.partition(". ")[0]
             raise ConfigError(f"{self._label} has an annotation that codec=TYPED does not support: {reason}") from None

@@ -1,0 +1,152 @@
+"""codec=TYPED: arguments and results follow the handler's annotations."""
+
+from __future__ import annotations
+
+import json
+import math
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
+from enum import Enum
+from pathlib import Path
+from threading import Lock
+from typing import Annotated, Any, Literal
+from uuid import UUID
+from zoneinfo import ZoneInfo
+
+import pytest
+from pydantic import BaseModel, Field, SecretStr
+
+from telha_queue import JobState, Scope
+from telha_queue.errors import ConfigError, InvalidType
+from telha_queue.job import last_error
+from telha_queue.worker import TYPED, BadPayload, Job, Worker, task
+
+ACME = Scope.named("acme")
+NOON = datetime(2026, 3, 1, 12, 0, 0, 5, UTC)
+
+
+@task("invoice", codec=TYPED, keeps_result=True)
+def invoice(job: Job, order: Order, *, due: datetime, copies: int = 1) -> Order:  # Order is defined below
+    return Order(order.id, order.total * copies, [*order.files, Path(due.date().isoformat())])
+
+
+@dataclass
+class Order:
+    id: UUID
+    total: Decimal
+    files: list[Path]
+
+
+@dataclass
+class RushOrder(Order):
+    courier: str = "bike"
+
+
+class Colour(Enum):
+    RED = "red"
+
+
+class Customer(BaseModel):
+    name: str = Field(alias="fullName")
+    since: date
+
+
+ORDER = Order(UUID(int=7), Decimal("10.10"), [Path("/in/a.pdf")])
+
+
+def codec_of(annotation):
+    def handler(job, value): ...
+
+    handler.__annotations__ = {"job": "ImportedOnlyForTypeCheckers", "value": annotation, "return": annotation}
+    return task("k", codec=TYPED)(handler).codec
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value"),
+    [
+        (datetime, NOON),
+        (datetime, NOON.replace(tzinfo=None)),
+        (timedelta, timedelta(days=-1, microseconds=1)),
+        (UUID, UUID(int=7)),
+        (Decimal, Decimal("0.10000000000000000000000000000001")),
+        (Colour, Colour.RED),
+        (Path, Path("a/b.pdf")),
+        (bytes, b"\xff\0"),
+        (float, math.inf),
+        (Order | None, ORDER),
+        (Customer, Customer(fullName="Ann", since=NOON.date())),
+        (dict[int, tuple[Colour, set[UUID]]], {3: (Colour.RED, {UUID(int=1)})}),
+        (Any, {"plain": [1, None]}),
+    ],
+)
+def test_values_arrive_with_their_type(annotation, value):
+    codec = codec_of(annotation)
+    payload = codec.encode({"value": value})
+    assert list(json.loads(payload)) == ["value"]
+    for received in (codec.decode(payload)["value"], codec.decode_result(codec.encode_result(value))):
+        assert (received, type(received)) == (value, type(value))
+
+
+def test_harmless_conversions_are_accepted():
+    def round_trip(annotation, value):
+        codec = codec_of(annotation)
+        return codec.decode(codec.encode({"value": value}))["value"]
+
+    ambiguous = datetime(2026, 10, 25, 2, 30, fold=1, tzinfo=ZoneInfo("Europe/Berlin"))
+    assert round_trip(datetime, ambiguous).isoformat() == "2026-10-25T02:30:00+01:00"
+    assert round_trip(Sequence[int], (1, 2)) == [1, 2]
+    assert round_trip(float, 3) == 3
+    assert math.isnan(round_trip(float, math.nan))
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value", "reason"),
+    [
+        (datetime, "2026-03-01", "valid datetime"),
+        (int, "3", "valid integer"),
+        (int, None, "got NoneType"),
+        (list[UUID], [UUID(int=1), 2], "1: "),
+        (Literal["a"], "b", "'a'"),
+        (Annotated[int, Field(gt=0)], 0, "greater than 0"),
+        (Order, Order(UUID(int=7), 10.1, []), "[Dd]ecimal"),
+        (Order, RushOrder(UUID(int=7), Decimal(1), []), "would not be decoded unchanged"),
+        (Any, NOON, "would not be decoded unchanged"),
+        (Any, Lock(), "serialize"),
+        (SecretStr, SecretStr("hunter2"), "would not be decoded unchanged"),
+        (str, "\udc80", "surrogate|unicode"),
+    ],
+)
+def test_mismatch_names_the_argument(annotation, value, reason):
+    codec = codec_of(annotation)
+    with pytest.raises(InvalidType, match=f"^argument value of .*handler: .*({reason})"):
+        codec.encode({"value": value})
+    with pytest.raises(InvalidType, match=r"^the return value of"):
+        codec.encode_result(value)
+
+
+def test_mismatch_enqueues_nothing_and_hides_the_value(queue):
+    with pytest.raises(TypeError, match="argument due of invoice") as raised:
+        invoice.enqueue(queue, ACME, ORDER, due="hunter2")
+    assert "hunter2" not in str(raised.value)
+    assert queue.list() == []
+
+
+@pytest.mark.parametrize(("annotation", "message"), [("Undefined", "value in .*Undefined"), (Job, "does not support")])
+def test_unusable_annotation_is_a_configuration_error(annotation, message):
+    with pytest.raises(ConfigError, match=message):
+        codec_of(annotation).encode({"value": None})
+
+
+def test_worker_decodes_arguments_and_stores_typed_results(queue):
+    typed = invoice.enqueue(queue, ACME, ORDER, due=NOON, copies=3)
+    foreign = queue.enqueue(ACME, "invoice", typed.payload.replace(b'"copies":3', b'"copies":"many"'))
+    with Worker(queue, tasks=[invoice]) as worker:
+        assert worker.wait_idle()
+    expected = Order(ORDER.id, Decimal("30.30"), [Path("/in/a.pdf"), Path("2026-03-01")])
+    assert invoice.result_of(queue.get(ACME, typed.job_id)) == expected
+    rejected = queue.get(ACME, foreign.job_id)
+    assert (rejected.state, rejected.attempts) == (JobState.DEAD, 1)
+    assert last_error(rejected).startswith(BadPayload.__name__)
+    assert "copies: Input should be a valid integer" in last_error(rejected).splitlines()[0]
