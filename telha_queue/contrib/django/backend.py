@@ -1,0 +1,129 @@
+"""The task backend."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Collection, Iterator
+from functools import cached_property
+from typing import Any
+from uuid import UUID
+
+from django.core import checks
+from django.core.exceptions import ImproperlyConfigured
+from django.db import connections
+
+from telha_queue import JobState, Queue, Scope, worker
+from telha_queue.contrib.django.catalog import MAX_KINDS, Catalog, common_kind, load_catalog
+from telha_queue.contrib.django.execution import run_attempt
+from telha_queue.contrib.django.framework import (
+    BaseTaskBackend,
+    InvalidTask,
+    Task,
+    TaskResult,
+    TaskResultDoesNotExist,
+    signals,
+)
+from telha_queue.contrib.django.options import Options, parse_options
+from telha_queue.contrib.django.results import PRIORITY_OFFSET, UnknownTask, build_result, encode_call, load_result
+from telha_queue.errors import ConfigError, JobNotFound
+
+
+class TelhaBackend(BaseTaskBackend):
+    """Stores Django tasks in a shared directory, on a queue server or in PostgreSQL. It connects on first use."""
+
+    supports_async_task = True
+    supports_defer = True
+    supports_get_result = True
+    supports_priority = True
+
+    @property
+    def queue(self) -> Queue:
+        """This process's `Queue`. Do not close it."""
+        return self._options.open_queue()
+
+    @property
+    def scope(self) -> Scope:
+        """The scope of this backend's jobs."""
+        return self._options.scope
+
+    def enqueue(self, task: Task[..., Any], args: Any, kwargs: Any) -> TaskResult[Any]:
+        """Store a task. With the option DATABASE, it joins that connection's open transaction."""
+        self.validate_task(task)
+        if self._catalog.find(task.module_path) is None:
+            raise InvalidTask(f"a worker could not find {task.module_path}; assign the task to a name in its module")
+        payload, kind = encode_call(task, args, kwargs), self._catalog.kind_of(task)
+        queue, database = self.queue, self._options.database
+        if database is not None and not connections[database].get_autocommit():
+            queue = queue.using(connections[database])
+        handler = self._handler(kind).options(
+            priority=PRIORITY_OFFSET - int(task.priority),
+            not_before=None if task.run_after is None else max(0, round(task.run_after.timestamp() * 1_000_000)),
+            max_attempts=self._options.max_attempts,
+            group=task.module_path if kind == common_kind(task.queue_name) else None,  # shows the task in listings
+        )
+        job, call = handler.enqueue(queue, self.scope, payload), json.loads(payload)
+        result = build_result(job, task, call["args"], call["kwargs"], self.alias)
+        signals.task_enqueued.send(type(self), task_result=result)
+        return result
+
+    def get_result(self, result_id: str) -> TaskResult[Any]:
+        """Read a task's current result. Raises TaskResultDoesNotExist, also if the task is no longer defined."""
+        try:
+            job_id = UUID(str(result_id))
+        except ValueError:
+            raise TaskResultDoesNotExist(result_id) from None
+        try:
+            return load_result(self.queue.get(self.scope, job_id), self._catalog, self.alias)
+        except (JobNotFound, UnknownTask, worker.BadPayload) as error:
+            raise TaskResultDoesNotExist(result_id) from error
+
+    def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:
+        """Create a `Worker`, with these `settings`, for the given queues or else all QUEUES. Raises ConfigError."""
+        names = sorted(queue_names or self.queues)
+        if not names:
+            raise ConfigError(f"QUEUES of backend {self.alias!r} is empty, so name the queues that the worker runs")
+        if self.queues and (unknown := [name for name in names if name not in self.queues]):
+            raise ConfigError(f"unknown queue {unknown[0]!r}; QUEUES has {', '.join(sorted(self.queues))}")
+        counts = self.queue.counts_by_kind(self.scope)
+        unfinished = [kind for kind, count in counts.items() if count[JobState.PENDING] or count[JobState.LEASED]]
+        handlers = [self._handler(kind) for kind in self._catalog.worker_kinds(names, unfinished)]
+        return worker.Worker(self.queue, tasks=handlers, scope=self.scope, rules=self._options.rules, **settings)
+
+    def check(self, **kwargs: Any) -> Iterator[checks.CheckMessage]:
+        """Check the settings and import the task modules, without opening the queue."""
+        try:
+            kinds_needed = self._catalog.kinds_needed
+        except ImproperlyConfigured as error:
+            yield checks.Error(str(error), id="telha_queue.E001")
+            return
+        for name in sorted(self.queues):
+            try:
+                self._handler(common_kind(name))
+            except ConfigError as error:
+                yield checks.Error(f"TASKS[{self.alias!r}]: cannot use queue {name!r}: {error}", id="telha_queue.E002")
+        if kinds_needed > MAX_KINDS:
+            yield checks.Warning(
+                f"TASKS[{self.alias!r}] has {kinds_needed} tasks and queues, but a worker has at most {MAX_KINDS} job "
+                "kinds, so the tasks of each queue share one kind",
+                hint="Tasks run as usual. To pause or limit a single task by its kind, move it to another backend.",
+                id="telha_queue.W001",
+            )
+
+    @cached_property
+    def _options(self) -> Options:
+        """Validated on first use, so that a mistake is reported by the system checks and not by `@task`."""
+        return parse_options(self.alias, self.options)
+
+    @property
+    def _catalog(self) -> Catalog:
+        return load_catalog(self.alias, frozenset(self.queues), self._options.task_modules)
+
+    def _handler(self, kind: str) -> worker.BytesTask[bytes]:
+        return worker.task(kind, keeps_result=True)(self._run)
+
+    def _run(self, job: worker.Job) -> bytes:
+        try:
+            result = load_result(job.record, self._catalog, self.alias)
+        except UnknownTask as error:  # during a deployment, the next attempt may reach a newer worker
+            raise worker.Retry(str(error)) from None
+        return run_attempt(job, result, self._options.rules, type(self))

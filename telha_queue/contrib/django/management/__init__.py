@@ -1,0 +1,1 @@
+"""Management commands, which Django finds by this package's name."""

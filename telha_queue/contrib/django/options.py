@@ -1,0 +1,106 @@
+"""Validates a backend's OPTIONS and opens the queue that they describe."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
+
+from telha_queue import Queue, QueueConfig, Scope, connect
+from telha_queue.errors import JobError
+from telha_queue.worker import ErrorRules
+
+_TYPES: dict[str, tuple[type, ...]] = {
+    "PATH": (str, os.PathLike),
+    "ADDRESS": (str,),
+    "TOKEN": (str,),
+    "TLS": (bool, str),
+    "PATIENCE_SECS": (int, float),
+    "CONFIG": (QueueConfig,),
+    "SCOPE": (str,),
+    "DATABASE": (str,),
+    "MAX_ATTEMPTS": (int,),
+    "RETRY_ON": (list, tuple),
+    "TASK_MODULES": (list, tuple),
+}
+_CONNECTION_OPTIONS = ("TOKEN", "TLS", "PATIENCE_SECS")
+_LOCATION_OPTIONS = ("PATH", "ADDRESS", "CONFIG", *_CONNECTION_OPTIONS)
+
+_queues: dict[tuple[int, str], tuple[dict[str, Any], Queue]] = {}
+"""The open queue of each process id and alias, with its options. Django creates a backend per thread or request."""
+
+
+@dataclass(frozen=True, slots=True)
+class Options:
+    """The validated OPTIONS of one backend."""
+
+    alias: str
+    location: dict[str, Any] = field(repr=False)
+    """The arguments of `Queue.open` or `connect`. They may contain credentials."""
+    scope: Scope
+    database: str | None
+    max_attempts: int | None
+    rules: ErrorRules
+    task_modules: tuple[str, ...]
+
+    def open_queue(self) -> Queue:
+        """Return this process's queue, opening it on first use. Thread-safe. It is closed at exit."""
+        key = os.getpid(), self.alias  # a connection to a server does not survive a fork
+        if key in _queues and _queues[key][0] != self.location:  # override_settings
+            _queues.pop(key)[1].close()
+        if key not in _queues:
+            queue = Queue.open(**self.location, shared=True) if "path" in self.location else connect(**self.location)
+            if _queues.setdefault(key, (self.location, queue))[1] is not queue:  # a lock could be held during a fork
+                queue.close()
+        return _queues[key][1]
+
+
+def parse_options(alias: str, options: Mapping[str, Any]) -> Options:
+    """Validate OPTIONS without opening the queue. None means the default. Raises ImproperlyConfigured."""
+    given = {name: value for name, value in options.items() if value is not None}
+    try:
+        _validate(given)
+        return Options(
+            alias,
+            {name.lower(): given[name] for name in _LOCATION_OPTIONS if name in given},
+            Scope.named(given.get("SCOPE", "django" if alias == "default" else f"django-{alias}")),
+            given.get("DATABASE"),
+            given.get("MAX_ATTEMPTS"),
+            ErrorRules(transient=tuple(given.get("RETRY_ON", ())), transient_texts=(), unknown="dead"),
+            tuple(given.get("TASK_MODULES", ())),
+        )
+    except (JobError, ValueError) as error:
+        raise ImproperlyConfigured(f"TASKS[{alias!r}]['OPTIONS']: {error}") from None
+
+
+def _validate(options: Mapping[str, Any]) -> None:
+    for name, value in options.items():
+        if name not in _TYPES:
+            raise ValueError(f"unknown option {name!r}; the options are {', '.join(_TYPES)}")
+        if not isinstance(value, _TYPES[name]):
+            expected = " or ".join(each.__name__ for each in _TYPES[name])
+            raise ValueError(f"{name} must be {expected}, not {type(value).__name__}")
+    if ("PATH" in options) == ("ADDRESS" in options):
+        raise ValueError("set either PATH, for a directory, or ADDRESS, for a server or PostgreSQL")
+    if "PATH" in options:
+        if not os.path.isabs(options["PATH"]):  # processes with different working directories would not share it
+            raise ValueError(f"PATH must be absolute, not {os.fspath(options['PATH'])!r}; start it with BASE_DIR")
+        if misplaced := [name for name in _CONNECTION_OPTIONS if name in options]:
+            raise ValueError(f"{misplaced[0]} applies only to an ADDRESS; remove it")
+    if "DATABASE" in options:
+        if not options.get("ADDRESS", "").lstrip().lower().startswith("postgres"):
+            raise ValueError("DATABASE needs a postgresql:// ADDRESS; with other queues, use transaction.on_commit")
+        if options["DATABASE"] not in settings.DATABASES:
+            raise ValueError(f"DATABASE must be a key of DATABASES, not {options['DATABASE']!r}")
+    if options.get("MAX_ATTEMPTS", 1) < 1:
+        raise ValueError(f"MAX_ATTEMPTS must be at least 1, not {options['MAX_ATTEMPTS']}")
+    for each in options.get("RETRY_ON", ()):
+        if not (isinstance(each, type) and issubclass(each, BaseException)):
+            raise ValueError(f"RETRY_ON must contain exception classes, not {each!r}")
+    for each in options.get("TASK_MODULES", ()):
+        if not (isinstance(each, str) and all(part.isidentifier() for part in each.split("."))):
+            raise ValueError(f"TASK_MODULES must contain module names such as 'shop.jobs', not {each!r}")
