@@ -113,15 +113,13 @@ def parse_error(detail: str) -> TaskError:
 
 def _errors(events: Sequence[JobEvent]) -> list[TaskError]:
     errors: list[TaskError] = []
-    worker_id = raised = None
+    raised = None
     for event in events:
         transition, detail = event.transition, event.detail or ""
         if transition == "stats" and detail.startswith(_ERROR_PREFIX):
             raised = parse_error(detail)
-        elif transition == "leased":
-            worker_id = detail
-        elif transition == "reaped" or (transition == "dead" and detail == worker_id):
-            errors.append(_aborted(f"the lease of {detail} expired"))
+        elif transition == "reaped":
+            errors.append(_aborted(f"lease of {detail} expired"))
         elif transition in ("failed", "dead"):
             errors.append(raised or _aborted(detail))
         elif transition in ("cancelled", "expired"):
