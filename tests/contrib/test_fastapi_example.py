@@ -1,0 +1,127 @@
+"""docs/examples/fastapi_app.py."""
+
+import runpy
+import socket
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from pathlib import Path
+from uuid import UUID, uuid4
+
+import httpx2
+import pytest
+from fastapi.testclient import TestClient
+
+from telha_queue import Queue, Scope
+from telha_queue.errors import StoreClosed
+from telha_queue.server import Server, ServerSettings
+from telha_queue.testing import run_due
+
+EXAMPLES = Path(__file__).parents[2] / "docs" / "examples"
+TIMEOUT_SECS = 20
+DOCUMENT = {"pages": ["To be or", "not to be"]}
+COUNTS = {"to": 2, "be": 2, "or": 1, "not": 1}
+
+
+@pytest.fixture(scope="module")
+def example():
+    return runpy.run_path(str(EXAMPLES / "fastapi_app.py"))
+
+
+@pytest.fixture
+def location(request, shared_path, monkeypatch):
+    """Select a new queue through the environment."""
+    monkeypatch.delenv("TELHA_SERVER", raising=False)
+    with ExitStack() as stack:
+        match getattr(request, "param", "directory"):
+            case "directory":
+                monkeypatch.setenv("TELHA_QUEUE_PATH", str(shared_path))
+            case "postgres":
+                monkeypatch.setenv("TELHA_SERVER", request.getfixturevalue("postgres_url"))
+            case "server":
+                queue = stack.enter_context(Queue.open(shared_path))
+                server = stack.enter_context(Server(queue, shared_path, ServerSettings(http=None)))
+                monkeypatch.setenv("TELHA_SERVER", server.listeners[0].address)
+        yield
+
+
+@pytest.fixture
+def client(example, location):
+    with TestClient(example["app"]) as client:
+        queue = client.app_state["queue"]
+        yield client
+    with pytest.raises(StoreClosed):
+        queue.counts()
+
+
+@pytest.mark.parametrize("location", ["directory", "server", "postgres"], indirect=True)
+def test_accepts_and_reports_progress_and_result(example, client):
+    queue = client.app_state["queue"]
+    response = client.post("/counts", json=DOCUMENT)
+    url = response.headers["Location"]
+    assert (response.status_code, response.json()["status_url"], response.json()["state"]) == (202, url, "pending")
+
+    lease = queue.lease_next_any(worker_id="worker")
+    queue.progress(lease, 0.5, "page 1 of 2")
+    expected = {"status_url": url, "state": "leased", "progress": 0.5, "progress_text": "page 1 of 2"}
+    assert client.get(url).json() == expected | {"result": None, "error": None}
+    queue.release(lease)
+
+    run_due(queue, [example["count_words"]])
+    expected |= {"state": "completed", "progress": 1, "progress_text": "page 2 of 2"}
+    assert client.get(url).json() == expected | {"result": COUNTS, "error": None}
+
+
+def test_rejections_and_failure(example, client):
+    queue, key = client.app_state["queue"], {"Idempotency-Key": "a"}
+    first, repeated = (client.post("/counts", json=DOCUMENT, headers=key).json() for _ in range(2))
+    assert first == repeated
+    assert client.post("/counts", json={"pages": []}, headers=key).status_code == 409
+    assert client.post("/counts", json=DOCUMENT, headers={"Idempotency-Key": "k" * 256}).status_code == 422
+    assert client.post("/counts", json={"pages": ["x" * 2**20]}).status_code == 413
+    queue.set_limit("backlog", waiting=1)
+    assert client.post("/counts", json=DOCUMENT).status_code == 429
+    queue.remove_limit("backlog")
+    for job_id in uuid4(), queue.enqueue(Scope.named("other"), "count-words").job_id:
+        assert client.get(f"/counts/{job_id}").status_code == 404
+
+    queue.fail(queue.lease_next(example["SCOPE"], worker_id="worker"), "secret", retryable=False)
+    assert client.get(first["status_url"]).json() == first | {"state": "dead", "error": "not_retryable"}
+
+
+@pytest.mark.parametrize("method", ["enqueue", "get"])
+def test_slow_queue_does_not_block_the_event_loop(client, monkeypatch, method):
+    url = client.post("/counts", json=DOCUMENT).headers["Location"]
+    queue, entered, resume = client.app_state["queue"], threading.Event(), threading.Event()
+    original = getattr(queue, method)
+
+    def slow(*args, **kwargs):
+        entered.set()
+        assert resume.wait(TIMEOUT_SECS)
+        return original(*args, **kwargs)
+
+    monkeypatch.setattr(queue, method, slow)
+    with ThreadPoolExecutor(1) as pool:
+        blocked = pool.submit(lambda: client.get(url) if method == "get" else client.post("/counts", json=DOCUMENT))
+        assert entered.wait(TIMEOUT_SECS)
+        assert client.get("/docs").status_code == 200
+        resume.set()
+        assert blocked.result().is_success
+
+
+@pytest.mark.matrix
+def test_with_uvicorn_and_worker(example, location):
+    with socket.create_server(("127.0.0.1", 0)) as listener, ExitStack() as stack:
+        web = f"uvicorn --fd={listener.fileno()} fastapi_app:app"
+        for command in web, "telha_queue.cli worker --create fastapi_app":
+            arguments = [sys.executable, "-m", *command.split()]
+            process = stack.enter_context(subprocess.Popen(arguments, cwd=EXAMPLES, pass_fds=[listener.fileno()]))
+            stack.callback(process.terminate)
+        base_url = "http://{}:{}".format(*listener.getsockname())
+        client = stack.enter_context(httpx2.Client(base_url=base_url, timeout=TIMEOUT_SECS, trust_env=False))
+        url = client.post("/counts", json=DOCUMENT).headers["Location"]
+        with example["open_queue"]() as queue:
+            queue.wait(example["SCOPE"], UUID(url.rpartition("/")[2]), TIMEOUT_SECS)
+        assert client.get(url).json()["result"] == COUNTS
