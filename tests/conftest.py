@@ -196,8 +196,12 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport() -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Add the random seed to each failure report so that the run can be reproduced."""
+    """Add the random seed to each failure report so that the run can be reproduced.
+
+    Lone surrogates in captured output are escaped, because pytest-xdist aborts the whole run if it must send one.
+    """
     report = yield
+    report.sections = [(title, text.encode(errors="backslashreplace").decode()) for title, text in report.sections]
     if report.failed:
         report.sections.append(("Seed", SEED_SETTING))
     return report
