@@ -22,7 +22,7 @@ export PATH=$work/venv/bin:$PATH TELHA_ROCKSDB=system TELHA_BUILD=$work/objects 
 rm -rf "$work/source" && mkdir "$work/source"
 git ls-files -z --cached --others --exclude-standard | tar --null --ignore-failed-read -cT - | tar -xC "$work/source"
 cd "$work/source"
-pip install -qq setuptools Cython gunicorn pytest pytest-timeout
+pip install -qq setuptools Cython gunicorn hypothesis pytest pytest-timeout
 TELHA_COMPILE=0 pip install -qq --no-build-isolation --editable ".[cli,django,postgres,server]"
 python setup.py --quiet build_ext --inplace
 

@@ -67,14 +67,14 @@ class TelhaBackend(BaseTaskBackend):
         return result
 
     def get_result(self, result_id: str) -> TaskResult[Any]:
-        """Read a task's current result. Raises TaskResultDoesNotExist, also if the task is no longer defined."""
+        """Read a task's current result. Raises TaskResultDoesNotExist, also if the task or its queue was removed."""
         try:
             job_id = UUID(str(result_id))
         except ValueError:
             raise TaskResultDoesNotExist(result_id) from None
         try:
             return load_result(self.queue.get(self.scope, job_id), self._catalog, self.alias)
-        except (JobNotFound, UnknownTask, worker.BadPayload) as error:
+        except (JobNotFound, UnknownTask, InvalidTask, worker.BadPayload) as error:
             raise TaskResultDoesNotExist(result_id) from error
 
     def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:

@@ -208,7 +208,7 @@ def test_rejected_enqueue_stores_nothing(location, configure, sent):
     assert backend.queue.list() == sent == []
 
 
-def test_missing_results(backend):
+def test_missing_results(backend, location, configure):
     call = json.dumps({"task": "shop.tasks.echo", "args": [], "kwargs": {}}).encode()
     elsewhere = backend.queue.enqueue(Scope.named("other"), "default:task", call)
     foreign = backend.queue.enqueue(backend.scope, "ingest", b"report.pdf")
@@ -217,6 +217,10 @@ def test_missing_results(backend):
             backend.get_result(result_id)
     work(backend)
     assert backend.queue.counts()[JobState.PENDING] == 2
+
+    in_removed_queue = tasks.send_mail.enqueue()
+    with pytest.raises(TaskResultDoesNotExist):
+        configure(["default"], **location).get_result(in_removed_queue.id)
 
 
 def test_payload_cannot_import_or_call_anything_else(backend, tmp_path, monkeypatch):
