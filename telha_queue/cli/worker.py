@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import os
 import sys
-from contextlib import ExitStack, suppress
-from importlib import import_module
-from traceback import extract_tb
+from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any
 
 import click
 
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import worker_queue
-from telha_queue.cli.exits import LOCKED, CommandError, code_of
+from telha_queue.cli.exits import LOCKED, CommandError
 from telha_queue.cli.options import (
     EnvironmentOption,
     configure_logging,
@@ -22,12 +20,13 @@ from telha_queue.cli.options import (
     path_option,
     server_option,
 )
+from telha_queue.cli.worker_imports import import_target
+from telha_queue.cli.worker_options import policy_options, worker_arguments
 from telha_queue.config import ENV_PREFIX, QueueConfig
-from telha_queue.errors import ConfigError, JobError, StoreLocked
+from telha_queue.errors import ConfigError, StoreLocked
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
-    from telha_queue.scope import Scope
     from telha_queue.worker import Worker
     from telha_queue.worker.supervisor_link import SupervisorLink
 
@@ -58,14 +57,13 @@ MAX_PROCESSES = 512
     help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the queue's setting.",
 )
 @click.option("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
+@policy_options
 @log_option
 @click.argument("target", metavar="MODULE[:NAME]")
 def worker(
     path: str | None,
     create: bool,
-    scope: Scope | None,
     processes: int | None,
-    health: str | None,
     log_format: str,
     target: str,
     **options: Any,
@@ -75,6 +73,8 @@ def worker(
     Runs every @task function in MODULE. NAME selects one task, a list of tasks, or a factory function that takes the
     queue and returns a Worker. A second signal ends the grace period early. Exits with 6 if unfinished jobs were
     released at shutdown, and with 7 after a fatal error.
+
+    A REF is MODULE:NAME, or a name in the tasks' module, or the name of a built-in exception.
     """
     from telha_queue.worker.logs import enable_loggers
     from telha_queue.worker.supervisor_link import SupervisorLink, current_link
@@ -85,11 +85,12 @@ def worker(
     if processes is not None and link is None:
         raise click.exceptions.Exit(_supervise(processes))
     current_link.set(link)
-    source = _import_target(target)
+    source = import_target(target)
+    settings = worker_arguments(options, target.partition(":")[0])
     enable_loggers()
     with ExitStack() as stack:
         queue = _open(stack, path, create, target)
-        instance = _build_worker(queue, source, scope=scope, health=health, **options)
+        instance = _build_worker(queue, source, settings, _explicit_flags(options))
         current_link.set(None)
         code = instance.run() if link is None else _run_supervised(instance, link)
     raise click.exceptions.Exit(code)
@@ -109,7 +110,7 @@ def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     try:
         code = instance.run()
     except ConfigError:
-        link.close(is_rejected=True)
+        link.close(is_rejected=link.is_announced)  # before that, a resource failed to open, which a restart may fix
         raise
     link.close(is_rejected=instance.refusal is not None)
     return code
@@ -127,58 +128,14 @@ def _open(stack: ExitStack, path: str | None, create: bool, target: str) -> Queu
         ) from None
 
 
-def _import_target(target: str) -> object:
-    """Import MODULE[:NAME] and return the named object, or all of the module's tasks."""
-    from telha_queue.worker import BytesTask, Task
-
-    module_name, _, name = target.partition(":")
-    if not all(part.isidentifier() for part in module_name.split(".")):
-        raise CommandError(f"invalid module name {module_name!r}; use the import form, package.module")
-    if module_name.endswith(".py"):
-        raise CommandError(f"{module_name} is a file name; pass the module name, {module_name.removesuffix('.py')}")
-    package = module_name.partition(".")[0]
-    is_local = os.path.exists(f"{package}.py") or os.path.isdir(package)
-    if is_local and package in sys.stdlib_module_names and package in sys.modules:
-        raise CommandError(f"{package} is the name of a standard module; rename your module")
-    with suppress(FileNotFoundError):  # the working directory was deleted
-        sys.path.insert(0, os.getcwd())  # console scripts do not get the current directory on sys.path
-    try:
-        module = import_module(module_name)
-    except ModuleNotFoundError as error:
-        if error.name is None or not f"{module_name}.".startswith(f"{error.name}."):
-            raise _import_error(module_name, error) from error  # the module exists, but one of its imports does not
-        raise CommandError(f"module {module_name} not found") from None
-    except JobError as error:  # usually the module opens the queue on import
-        raise CommandError(f"importing module {module_name} failed: {error}", code_of(error)) from error
-    except Exception as error:  # importing runs arbitrary code
-        raise _import_error(module_name, error) from error
-    if not name:
-        tasks = [value for value in vars(module).values() if isinstance(value, (BytesTask, Task))]
-        if not tasks:
-            raise CommandError(f"module {module_name} has no tasks; decorate a function with @task")
-        return list(dict.fromkeys(tasks))
-    try:
-        return getattr(module, name)
-    except AttributeError:
-        raise CommandError(f"module {module_name} has no attribute {name}") from None
-
-
-def _import_error(module_name: str, error: Exception) -> CommandError:
-    """Describe an import failure by its outermost and innermost source locations."""
-    _, *frames = extract_tb(error.__traceback__)
-    locations = [f"{frame.filename}:{frame.lineno}" for frame in frames if "importlib" not in frame.filename]
-    suffix = "".join(f", at {location}" for location in dict.fromkeys([*locations[:1], *locations[-1:]]))
-    return CommandError(f"importing module {module_name} failed: {type(error).__name__}: {error}{suffix}")
-
-
-def _build_worker(queue: Queue, source: object, **options: Any) -> Worker:
+def _build_worker(queue: Queue, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
     from telha_queue.worker import BytesTask, Task, Worker
 
     if isinstance(source, (BytesTask, Task)):
         source = [source]
     if isinstance(source, (list, tuple)):
-        return Worker(queue, tasks=source, **options)
-    if flags := _explicit_flags():
+        return Worker(queue, tasks=source, **settings)
+    if flags:
         raise CommandError(
             f"{', '.join(flags)} cannot be used with a worker factory; configure the Worker in the factory"
         )
@@ -190,9 +147,12 @@ def _build_worker(queue: Queue, source: object, **options: Any) -> Worker:
     return instance
 
 
-def _explicit_flags() -> list[str]:
-    """Return the worker flags that were passed on the command line."""
+def _explicit_flags(options: dict[str, Any]) -> list[str]:
+    """Return the flags of those `options` that were passed on the command line."""
     context = click.get_current_context()
     command_line = click.core.ParameterSource.COMMANDLINE
-    names = ("scope", "concurrency", "prefetch", "grace_secs", "lease_ttl_secs", "health")
-    return [f"--{name.replace('_', '-')}" for name in names if context.get_parameter_source(name) is command_line]
+    return [
+        "/".join(parameter.opts + parameter.secondary_opts)
+        for parameter in context.command.params
+        if parameter.name in options and context.get_parameter_source(str(parameter.name)) is command_line
+    ]

@@ -15,12 +15,14 @@ from telha_queue.worker.job import Job, Lost
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.periodic import periodic
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, Retry
-from telha_queue.worker.task import BytesTask, Task, task
+from telha_queue.worker.task import BatchTask, BytesBatchTask, BytesTask, Task, task
 from telha_queue.worker.typed import TYPED
 from telha_queue.worker.worker import Worker
 
 __all__ = [
     "BadPayload",
+    "BatchTask",
+    "BytesBatchTask",
     "BytesTask",
     "Codec",
     "ErrorRules",

@@ -15,12 +15,17 @@ import traceback
 from contextlib import suppress
 from multiprocessing.connection import Connection
 from queue import SimpleQueue
+from typing import NamedTuple
 
-from telha_queue.errors import JobError
+from telha_queue.errors import ConfigError, JobError
 from telha_queue.queue import Queue
 from telha_queue.worker import handler, pipe
+from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.hooks import Hooks
+from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
+from telha_queue.worker.outcome import Failed, Outcome, format_error
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -28,11 +33,24 @@ SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 """The parent blocks these signals while spawning; the child unblocks them after installing its handlers."""
 
 
+class ChildSettings(NamedTuple):
+    """What a child needs to know about its worker. `multiprocessing` passes functions and classes by name."""
+
+    task_paths: dict[str, tuple[str, str]]
+    """The module and qualified name of each kind's task."""
+    timed_kinds: frozenset[str]
+    """The kinds that have a timeout, which may come from the worker's policy."""
+    rules: ErrorRules
+    hooks: Hooks
+
+
 class _PipeBackend:
     """`JobBackend` that sends one job's operations to the worker.
 
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
     """
+
+    late = "refuse"  # unused, since completing a job requires `queue`
 
     def __init__(self, channel: _Channel, number: int) -> None:
         self._channel = channel
@@ -88,8 +106,10 @@ class _Channel:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
         self._send_lock = threading.Lock()
-        self.jobs: SimpleQueue[tuple[Job, _PipeBackend]] = SimpleQueue()
-        self._active: tuple[Job, _PipeBackend] | None = None
+        self.calls: SimpleQueue[list[tuple[Job, _PipeBackend]]] = SimpleQueue()
+        """The jobs for each call of a handler. An empty list asks the process to exit."""
+        self._incoming: dict[int, tuple[Job, _PipeBackend]] = {}
+        self._active: dict[int, tuple[Job, _PipeBackend]] = {}
         threading.Thread(target=self._read, daemon=True, name="telha-pipe").start()
 
     def send(self, message: bytes) -> None:
@@ -98,8 +118,8 @@ class _Channel:
 
     def current_job_number(self) -> int:
         """Return the current job's number if called from its handler's context, otherwise NO_JOB."""
-        active = self._active
-        return active[1].number if active is not None and current_job.get() is active[0].record else pipe.NO_JOB
+        record = current_job.get()
+        return next((number for number, (job, _) in self._active.items() if job.record is record), pipe.NO_JOB)
 
     def _read(self) -> None:
         try:
@@ -111,12 +131,16 @@ class _Channel:
             _die()
 
     def _dispatch(self, tag: bytes, number: int, body: bytes) -> None:
-        if tag == pipe.JOB:
+        if tag in (pipe.JOB, pipe.BATCHED_JOB):
             backend = _PipeBackend(self, number)
-            self._active = Job(pipe.decode_job(body), backend), backend
-            self.jobs.put(self._active)
-        elif self._active is not None and self._active[1].number == number:  # ignore messages about earlier jobs
-            job, backend = self._active
+            self._incoming[number] = Job(pipe.decode_job(body), backend), backend
+            if tag == pipe.JOB:
+                self._active, self._incoming = self._incoming, {}
+                self.calls.put(list(self._active.values()))
+        elif tag == pipe.CLOSE:
+            self.calls.put([])
+        elif number in self._active:  # ignore messages about earlier jobs
+            job, backend = self._active[number]
             if tag == pipe.REPLY:
                 backend.deliver_reply(pipe.decode_error(body) if body else None)
             else:
@@ -139,41 +163,65 @@ class _PipeLogHandler(logging.Handler):
             self.handleError(record)
 
 
-def serve(connection: Connection, tasks: dict[str, tuple[str, str]], rules: ErrorRules, log_level: int) -> None:
-    """Run jobs until the pipe closes. `tasks` maps each kind to the module and qualified name of its task."""
+def serve(connection: Connection, settings: ChildSettings, log_level: int) -> None:
+    """Run jobs until the pipe closes or the worker sends CLOSE."""
     _install_signal_handlers()
     try:
         channel = _Channel(connection)
         channel.send(pipe.encode_message(pipe.HELLO, pipe.NO_JOB))
         logging.basicConfig(level=log_level, handlers=[_PipeLogHandler(channel)], force=True)
-        _run_jobs(channel, tasks, rules)
+        _Runner(channel, settings).run()
     except BaseException:  # noqa: BLE001  # exit immediately: leftover handler threads would keep the pipe open
         _die()
+    os._exit(0)
 
 
-def _run_jobs(channel: _Channel, tasks: dict[str, tuple[str, str]], rules: ErrorRules) -> None:
-    pid = os.getpid()
-    task_cache: dict[str, AnyTask] = {}
-    while True:
-        job, backend = channel.jobs.get()
+class _Runner:
+    """Calls handlers in the child's main thread."""
+
+    def __init__(self, channel: _Channel, settings: ChildSettings) -> None:
+        self._channel = channel
+        self._settings = settings
+        self._has_hooks = not settings.hooks.is_empty
+        self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
+        self._tasks: dict[str, AnyTask] = {}
+
+    def run(self) -> None:
+        pid = os.getpid()
+        while call := self._channel.calls.get():
+            outcomes = self._call([job for job, _ in call], call[0][1].number)
+            if os.getpid() != pid:
+                os._exit(0)  # the handler forked and the fork returned; only the original process reports the outcome
+            _flush_output()
+            for (_, backend), outcome in zip(call, outcomes, strict=True):
+                backend.close()
+                self._channel.send(pipe.encode_outcome(backend.number, outcome))
+        self._invoker.lifespan.close()
+        _flush_output()
+
+    def _call(self, jobs: list[Job], first_number: int) -> list[Outcome]:
+        kind, rules = jobs[0].kind, self._settings.rules
         try:
-            if job.kind not in task_cache:
-                task_cache[job.kind] = pipe.import_task(*tasks[job.kind])
-            task = task_cache[job.kind]
-            has_timeout = task.limits.timeout_secs is not None or task.limits.progress_secs is not None
+            if kind not in self._tasks:
+                self._tasks[kind] = pipe.import_task(*self._settings.task_paths[kind])
+            task = self._tasks[kind]
+            needs_invoker = self._has_hooks or task.limits.batch is not None
         except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
-            outcome = classify_exception(error, rules)
-        else:
-            if has_timeout:
-                channel.send(pipe.encode_message(pipe.HELLO, backend.number))
-            outcome = handler.call(task, job, rules, worker_id=None)
-        if os.getpid() != pid:
-            os._exit(0)  # the handler forked and the fork returned; only the original process reports the outcome
-        backend.close()
-        for stream in (sys.stdout, sys.stderr):
-            with suppress(Exception):  # the handler may have closed the stream
-                stream.flush()  # the process is eventually killed, which discards buffered output
-        channel.send(pipe.encode_outcome(backend.number, outcome))
+            return [classify_exception(error, rules)] * len(jobs)
+        try:
+            self._invoker.lifespan.open()
+        except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
+            return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
+        if kind in self._settings.timed_kinds:
+            self._channel.send(pipe.encode_message(pipe.HELLO, first_number))
+        return self._invoker.call(task, jobs) if needs_invoker else [handler.call(task, jobs[0], rules, worker_id=None)]
+
+
+def _flush_output() -> None:
+    """Flush now, because the process may be killed, which discards buffered output."""
+    for stream in (sys.stdout, sys.stderr):
+        with suppress(Exception):  # the handler may have closed the stream
+            stream.flush()
 
 
 def _install_signal_handlers() -> None:

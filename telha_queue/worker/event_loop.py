@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import asyncio
 import threading
-from collections.abc import Callable, Coroutine, Sequence
-from contextvars import Context
+from collections.abc import Callable, Coroutine, Iterator, Sequence
+from concurrent import futures
+from contextlib import AbstractAsyncContextManager, contextmanager, suppress
+from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, Generic, TypeVar
 
@@ -21,7 +23,104 @@ CANCEL_TIMEOUT_SECS = 5.0
 """A handler that is still running this long after cancellation is considered hung."""
 
 
-class EventLoop(Generic[T, R]):
+class LoopThread:
+    """An event loop in a daemon thread, which starts on first use. Thread-safe."""
+
+    def __init__(self, concurrency: int = 1) -> None:
+        self._executor = LoopExecutor(concurrency)
+        self._lock = threading.Lock()
+        self._loop: asyncio.AbstractEventLoop | None = None
+        self._is_stopped = False
+        self._entered: set[asyncio.Task[Any]] = set()
+        """The tasks that hold a context manager for `enter`."""
+
+    @property
+    def is_started(self) -> bool:
+        return self._loop is not None
+
+    def schedule(self, coroutine: Coroutine[Any, Any, T]) -> futures.Future[T]:
+        """Run a coroutine in a copy of the calling thread's context."""
+        return asyncio.run_coroutine_threadsafe(coroutine, self._ensure_started())
+
+    @contextmanager
+    def enter(
+        self, create: Callable[[], AbstractAsyncContextManager[T]], exit_timeout_secs: float | None = None
+    ) -> Iterator[T]:
+        """Use an async context manager from another thread, with its exceptions and its context variables.
+
+        A single asyncio task creates, enters and exits it, as task groups and cancel scopes require.
+        """
+        entered: futures.Future[tuple[T, Context]] = futures.Future()
+        left: futures.Future[BaseException | None] = futures.Future()
+        left.set_running_or_notify_cancel()  # cancelling the task must not cancel this future
+
+        async def hold() -> BaseException | None:
+            task = asyncio.current_task()
+            assert task is not None
+            self._entered.add(task)
+            task.add_done_callback(self._entered.discard)
+            try:
+                async with create() as value:
+                    entered.set_result((value, copy_context()))
+                    if (error := await asyncio.wrap_future(left)) is not None:
+                        raise error
+            except BaseException as error:  # noqa: BLE001  # SystemExit would end the loop
+                return error
+            return None
+
+        exited = self.schedule(hold())
+        either: list[futures.Future[Any]] = [entered, exited]
+        futures.wait(either, return_when=futures.FIRST_COMPLETED)
+        if entered.done():
+            value, context = entered.result()
+            for variable, item in context.items():
+                variable.set(item)
+            try:
+                yield value
+            except BaseException as error:  # noqa: BLE001  # raised below, unless the manager suppresses it
+                left.set_result(error)
+            else:
+                left.set_result(None)
+        if not futures.wait([exited], exit_timeout_secs).done:
+            raise TimeoutError(f"it did not exit within {exit_timeout_secs:g} s")
+        if (remaining := exited.result()) is not None:
+            raise remaining
+
+    def stop(self) -> None:
+        """Cancel all handlers and stop the loop. Does not wait, because a handler may be blocking the loop."""
+        with self._lock:
+            loop, self._is_stopped = self._loop, True
+        if loop is not None:
+            loop.call_soon_threadsafe(self._shutdown, loop)
+
+    def _live_tasks(self) -> list[asyncio.Task[Any]]:
+        return [task for task in self._entered if not task.done()]
+
+    def _shutdown(self, loop: asyncio.AbstractEventLoop) -> None:
+        tasks = self._live_tasks()
+        for task in tasks:
+            task.cancel()
+        loop.call_later(CANCEL_TIMEOUT_SECS if tasks else 0, loop.stop)
+
+    def _ensure_started(self) -> asyncio.AbstractEventLoop:
+        with self._lock:
+            if self._loop is None:
+                if self._is_stopped:
+                    raise RuntimeError("the worker has stopped")
+                self._loop = asyncio.new_event_loop()
+                self._loop.set_default_executor(self._executor)  # closing the loop shuts it down
+                threading.Thread(target=self._run, args=(self._loop,), name="telha-loop", daemon=True).start()
+            return self._loop
+
+    def _run(self, loop: asyncio.AbstractEventLoop) -> None:
+        asyncio.set_event_loop(loop)
+        try:
+            loop.run_forever()
+        finally:
+            loop.close()
+
+
+class EventLoop(LoopThread, Generic[T, R]):
     """Runs `handler` on submitted items in a loop that starts on first use. Thread-safe, also in the loop's thread.
 
     `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is still
@@ -35,13 +134,10 @@ class EventLoop(Generic[T, R]):
         on_done: Callable[[T, R | None], None],
         on_hang: Callable[[T], None],
     ) -> None:
+        super().__init__(concurrency)
         self._handler = handler
         self._on_done = on_done
         self._on_hang = on_hang
-        self._executor = LoopExecutor(concurrency)
-        self._lock = threading.Lock()
-        self._loop: asyncio.AbstractEventLoop | None = None
-        self._is_stopped = False
         self._tasks: dict[T, asyncio.Task[R]] = {}
         """Strong references; asyncio keeps only weak ones."""
 
@@ -65,12 +161,19 @@ class EventLoop(Generic[T, R]):
         if self._loop is not None:
             self._loop.call_soon_threadsafe(self._cancel, item)
 
-    def stop(self) -> None:
-        """Cancel all handlers and stop the loop. Does not wait, because a handler may be blocking the loop."""
-        with self._lock:
-            loop, self._is_stopped = self._loop, True
-        if loop is not None:
-            loop.call_soon_threadsafe(self._shutdown, loop)
+    def wait_for_handlers(self) -> None:
+        """Block until the handlers, which must have been cancelled, have unwound, but at most CANCEL_TIMEOUT_SECS."""
+
+        async def wait() -> None:
+            if self._tasks:
+                await asyncio.wait(self._tasks.values(), timeout=CANCEL_TIMEOUT_SECS)
+
+        if self._tasks:
+            with suppress(TimeoutError):  # a handler is blocking the loop
+                self.schedule(wait()).result(CANCEL_TIMEOUT_SECS)
+
+    def _live_tasks(self) -> list[asyncio.Task[Any]]:
+        return [*self._tasks.values(), *super()._live_tasks()]
 
     def _spawn(self, loop: asyncio.AbstractEventLoop, items: Sequence[T]) -> None:
         for item in items:
@@ -91,25 +194,3 @@ class EventLoop(Generic[T, R]):
     def _check_hung(self, item: T, task: asyncio.Task[R]) -> None:
         if not task.done():
             self._on_hang(item)
-
-    def _shutdown(self, loop: asyncio.AbstractEventLoop) -> None:
-        for task in list(self._tasks.values()):
-            task.cancel()
-        loop.call_later(CANCEL_TIMEOUT_SECS if self._tasks else 0, loop.stop)
-
-    def _ensure_started(self) -> asyncio.AbstractEventLoop:
-        with self._lock:
-            if self._loop is None:
-                if self._is_stopped:
-                    raise RuntimeError("the worker has stopped")
-                self._loop = asyncio.new_event_loop()
-                self._loop.set_default_executor(self._executor)  # closing the loop shuts it down
-                threading.Thread(target=self._run, args=(self._loop,), name="telha-loop", daemon=True).start()
-            return self._loop
-
-    def _run(self, loop: asyncio.AbstractEventLoop) -> None:
-        asyncio.set_event_loop(loop)
-        try:
-            loop.run_forever()
-        finally:
-            loop.close()

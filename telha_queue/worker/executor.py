@@ -14,11 +14,14 @@ from telha_queue.job import Exact
 from telha_queue.model.transitions import backoff_us, policy_for
 from telha_queue.worker import handler, tracing
 from telha_queue.worker.event_loop import EventLoop
+from telha_queue.worker.hooks import Hooks
+from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued, format_error, limit_result_size
 from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.policy import exhausted_outcome
 from telha_queue.worker.process_pool import ProcessPool
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.running_job import RunningJob
@@ -34,7 +37,6 @@ _MIN_LEASE_BATCH = 6
 """The number of slots without a running handler at which one batched lease outweighs the handoff to the poller."""
 _HANDOFF_SECS = 0.005
 """The longest that the poller waits for threads to take a batch."""
-_CANCELLED = Failed("the handler was cancelled")
 
 
 class Executor:
@@ -51,6 +53,7 @@ class Executor:
         *,
         concurrency: int,
         rules: ErrorRules,
+        hooks: Hooks,
         jitter: float,
         worker_id: str,
         batches_leases: bool,
@@ -75,7 +78,9 @@ class Executor:
         self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
         self._loop = EventLoop(concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine)
         self._hung_coroutines = 0
-        self._processes = ProcessPool(tasks, rules)
+        self._processes = ProcessPool(tasks, rules, hooks)
+        self._invoker = Invoker(hooks, rules, worker_id, self._loop)
+        self._has_hooks = not hooks.is_empty
 
     @property
     def abandoned(self) -> int:
@@ -86,6 +91,14 @@ class Executor:
     def is_stuck(self) -> bool:
         """True if the limit on abandoned handlers or on hung `asyncio.to_thread` calls has been reached."""
         return self._threads.abandoned + self._hung_coroutines >= self._concurrency or self._loop.is_stuck
+
+    def open_resources(self) -> None:
+        """Open the lifespan's resources, unless they are open. Raises ConfigError."""
+        self._invoker.lifespan.open()
+
+    def close_resources(self) -> None:
+        """Close the lifespan's resources, if they are open."""
+        self._invoker.lifespan.close()
 
     def start(self, jobs: Sequence[RunningJob]) -> None:
         """Start jobs that already hold a slot."""
@@ -115,12 +128,15 @@ class Executor:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
         if reason == "lost":
             job.mark_lost()
-            return
-        if not self._slots.claim_outcome(job):
-            return
+        elif self._slots.claim_outcome(job):
+            self._time_out(job, reason)
+            self._interrupt(job)
+
+    def _time_out(self, job: RunningJob, reason: str) -> None:
+        """Fail a job whose outcome the caller has claimed, and notify its handler."""
         limits = job.task.limits
         if job.is_starting:
-            obstacle = "its process is still importing the task" if limits.is_process else "the event loop is blocked"
+            obstacle = "its process is still loading the task" if limits.is_process else "the event loop is blocked"
             detail = f"did not start within {_startup_secs(job)} s: {obstacle}"
         elif reason == "timeout":
             detail = f"ran longer than {limits.timeout_secs} s"
@@ -129,6 +145,8 @@ class Executor:
         failed = Failed(f"timeout: the handler {detail}", retryable=limits.retries_timeout, cause="timeout")
         self._writer.put(job, self._add_jitter(job, failed))
         job.handle.lost.set(reason)
+
+    def _interrupt(self, job: RunningJob) -> None:
         if not self._stop_handler(job) and job.thread_id:
             self._abandon_thread(job)
 
@@ -140,10 +158,18 @@ class Executor:
             self._stop_handler(job)
 
     def stop(self) -> None:
-        """Shut down the threads, the event loop and the child processes without waiting for handlers."""
+        """Shut down the threads, the child processes and the event loop, and close the resources.
+
+        It waits for handlers only if there is middleware or a lifespan, and only briefly, for cancelled coroutines.
+        """
         self._threads.stop()
-        self._loop.stop()
-        self._processes.stop()
+        try:
+            self._processes.stop()
+            if self._has_hooks:
+                self._loop.wait_for_handlers()
+                self.close_resources()
+        finally:
+            self._loop.stop()
 
     def _stop_handler(self, job: RunningJob) -> bool:
         """Cancel the coroutine or kill the process of a job that has an outcome. Returns False if it has neither."""
@@ -172,12 +198,16 @@ class Executor:
         if job.task.limits.is_process:
             with tracing.span(job.record, self._worker_id):
                 return tracing.record_outcome(self._processes.run(job, self._on_handler_start))
+        if self._has_hooks:
+            return self._invoker.call(job.task, [job.handle])[0]
         return handler.call(job.task, job.handle, self._rules, self._worker_id)
 
     async def _call_async(self, job: RunningJob) -> Outcome:
         if job.has_outcome:  # it timed out or was released while the loop was blocked
-            return _CANCELLED
+            return handler.CANCELLED
         self._on_handler_start(job)
+        if self._has_hooks:
+            return (await self._invoker.call_async(job.task, [job.handle]))[0]
         return await handler.call_async(job.task, job.handle, self._rules, self._worker_id)
 
     def _on_handler_start(self, job: RunningJob) -> None:
@@ -189,7 +219,7 @@ class Executor:
     def _prepare(self, job: RunningJob) -> Outcome | None:
         """Start the job's timers. Returns an outcome if the handler must be skipped, otherwise None."""
         if job.has_outcome:  # shutdown released it before its thread started
-            return _CANCELLED
+            return handler.CANCELLED
         job.started_ns = time.monotonic_ns()
         if job.backend.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
@@ -198,6 +228,8 @@ class Executor:
             if (skipped := self._scheduler.prepare(job.record)) is not None:
                 return skipped
             limits = job.task.limits
+            if limits.default_max_attempts is not None and (exhausted := exhausted_outcome(job.task, job.record)):
+                return exhausted
             if limits.timeout_secs is not None or limits.progress_secs is not None:
                 job.is_starting = limits.is_process or limits.is_async
                 if job.is_starting:
@@ -213,7 +245,7 @@ class Executor:
         if job.is_hung:
             job.is_hung = False
             self._hung_coroutines -= 1
-        self._submit_outcome(job, _CANCELLED if outcome is None else outcome)
+        self._submit_outcome(job, handler.CANCELLED if outcome is None else outcome)
         next_job = self._release_slot(job)
         if next_job is not None:
             self.start([next_job])

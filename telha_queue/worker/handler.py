@@ -17,6 +17,7 @@ from telha_queue.worker.task import AnyTask
 
 DONE = Done()
 """The outcome of a handler that returned and keeps no result."""
+CANCELLED = Failed("the handler was cancelled")
 
 
 def job_context() -> Context:
@@ -41,6 +42,11 @@ def _call(task: AnyTask, job: Job, rules: ErrorRules, worker_id: str | None) -> 
         return classify_exception(error, rules)
     if result is None and not task.keeps_result:
         return DONE
+    return outcome_of_return(task, result)
+
+
+def outcome_of_return(task: AnyTask, result: object) -> Outcome:
+    """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
     if inspect.iscoroutine(result):
         result.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)

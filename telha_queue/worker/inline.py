@@ -1,22 +1,27 @@
 """A deterministic worker for tests, which runs due jobs sequentially in the calling thread.
 
-It classifies outcomes with the same code as `Worker`, starts no background threads, and can simulate a worker crash.
+It classifies outcomes with the same code as `Worker` and can simulate a worker crash. It starts a background thread
+only for async resources, and for async middleware around a synchronous handler.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable
-from contextlib import suppress
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import ExitStack, suppress
 
 from telha_queue.errors import ConfigError, JobError, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import handler
+from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
+from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.job import Job
 from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, limit_result_size, rejection_failure
 from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.task import AnyTask
 
@@ -31,8 +36,9 @@ class WorkerLost(BaseException):
 class _InlineBackend:
     """`JobBackend` that calls the queue directly."""
 
-    def __init__(self, queue: Queue, record: JobRecord) -> None:
+    def __init__(self, queue: Queue, record: JobRecord, late: str) -> None:
         self.queue = queue
+        self.late = late
         self._record = record
 
     def checkpoint(self, continuation: bytes, durable: bool) -> None:
@@ -59,56 +65,92 @@ def run_due(
     worker_id: str = "test",
     lost_at: str | None = None,
     lost_after: int = 0,
+    middleware: Iterable[Middleware] = (),
+    lifespan: Mapping[str, ResourceFactory] | None = None,
+    applies_max_attempts: bool = False,
+    lease_grace_secs: float | None = None,
+    late: str | None = None,
+    preset: str | None = None,
 ) -> list[JobRecord]:
     """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
     Returns the resulting records in execution order. Also schedules the next tick of each periodic task. Task timeouts
     are not enforced. If `lost_at` is "leased", "handled" or "settled", raises WorkerLost at that point once
     `lost_after` jobs have run.
+
+    The other arguments are those of `Worker`. Resources stay open until the call ends. A batch takes the jobs that are
+    due, without waiting for more.
     """
     if lost_at is not None and lost_at not in CRASH_POINTS:
         raise ConfigError(f"lost_at must be one of {', '.join(CRASH_POINTS)}, not {lost_at!r}")
-    by_kind = {task.kind: task for task in tasks}
+    policy = resolve_policy(
+        preset, rules=rules, applies_max_attempts=applies_max_attempts, lease_grace_secs=lease_grace_secs, late=late
+    )
+    by_kind = {task.kind: policy.apply(task) for task in tasks}
+    loop = LoopThread()
+    invoker = Invoker(validate_hooks(middleware, lifespan), policy.rules, worker_id, loop)
     scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)
-    scheduler.schedule_next()
+    ttl_secs = policy.lease_ttl_secs(None, queue.config)
     results: list[JobRecord] = []
+
+    def lease(count: int, kinds: Iterable[str]) -> list[JobRecord]:
+        return list(queue.lease_many(scope, count, [*map(Exact, kinds)], worker_id=worker_id, lease_ttl_secs=ttl_secs))
 
     def maybe_crash(point: str) -> None:
         if point == lost_at and len(results) >= lost_after:
             raise WorkerLost(point)
 
-    kinds = tuple(map(Exact, by_kind))
-    while records := queue.lease_many(scope, 1, kinds, worker_id=worker_id):
-        record = records[0]
-        maybe_crash("leased")
-        outcome = scheduler.prepare(record)
-        if outcome is None:
-            outcome = _run_handler(queue, by_kind[record.kind], record, rules or ErrorRules(), worker_id)
-        maybe_crash("handled")
-        try:
-            result = _write_outcome(queue, record, limit_result_size(outcome, queue.config.max_payload_bytes))
-        except REJECTIONS as error:
-            result = _write_outcome(queue, record, rejection_failure(outcome, error))
-        maybe_crash("settled")
-        results.append(result)
+    with ExitStack() as cleanup:
+        cleanup.callback(loop.stop)
+        invoker.lifespan.open()
+        cleanup.callback(invoker.lifespan.close)
+        scheduler.schedule_next()
+        while records := lease(1, by_kind):
+            task = by_kind[records[0].kind]
+            if room := (task.limits.batch or 1) - 1:
+                records += lease(room, [task.kind])
+            maybe_crash("leased")
+            skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
+            jobs = [Job(each, _InlineBackend(queue, each, policy.late)) for each in records if not skips[each.job_id]]
+            outcomes = iter(_run_handler(invoker, loop, task, jobs) if jobs else ())
+            maybe_crash("handled")
+            for record in records:
+                result = _settle(queue, task, record, skips[record.job_id] or next(outcomes))
+                maybe_crash("settled")
+                results.append(result)
     return results
 
 
-def _run_handler(queue: Queue, task: AnyTask, record: JobRecord, rules: ErrorRules, worker_id: str) -> Outcome:
-    job = Job(record, _InlineBackend(queue, record))
-    if task.limits.is_async:
-        return handler.job_context().run(asyncio.run, handler.call_async(task, job, rules, worker_id))
-    return handler.call(task, job, rules, worker_id)
+def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+    if not task.limits.is_async:
+        return invoker.call(task, jobs)
+    if loop.is_started:  # async resources are bound to it
+        return handler.job_context().run(loop.schedule, invoker.call_async(task, jobs)).result()
+    return handler.job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
 
 
-def _write_outcome(queue: Queue, record: JobRecord, outcome: Outcome) -> JobRecord:
+async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+    """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt."""
+    outcomes = await invoker.call_async(task, jobs)
+    if (current := asyncio.current_task()) is not None and current.cancelling():
+        raise asyncio.CancelledError
+    return outcomes
+
+
+def _settle(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
+    try:
+        return _write_outcome(queue, task, record, limit_result_size(outcome, queue.config.max_payload_bytes))
+    except REJECTIONS as error:
+        return _write_outcome(queue, task, record, rejection_failure(outcome, error))
+
+
+def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:
     """Write the outcome and return the updated record, or the current record if the lease was lost."""
     try:
         if isinstance(outcome, Done):
-            return queue.complete(record, result=outcome.result)
+            return queue.complete(record, result=outcome.result, late=task.limits.late)
         if isinstance(outcome, Failed):
-            arguments = outcome._asdict()
-            return queue.fail(record, arguments.pop("error"), **arguments)
+            return queue.fail(record, **outcome._asdict(), default_max_attempts=task.limits.default_max_attempts)
         return queue.release(record, delay_secs=outcome.delay_secs)
     except LeaseConflict:
         return queue.get(record.scope, record.job_id)

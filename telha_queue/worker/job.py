@@ -7,10 +7,10 @@ from __future__ import annotations
 
 import asyncio
 import threading
-from collections.abc import Callable, Generator, Mapping
+from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import Protocol
+from typing import Any, Protocol
 from uuid import UUID
 
 from telha_queue._arguments import progress
@@ -36,6 +36,31 @@ class JobBackend(Protocol):
 
     @property
     def queue(self) -> Queue: ...
+
+    @property
+    def late(self) -> str: ...
+
+
+class Resources(Mapping[str, Any]):
+    """A read-only mapping whose KeyError explains where resources come from."""
+
+    def __init__(self, values: dict[str, Any]) -> None:
+        self._values = values
+
+    def __getitem__(self, name: str) -> Any:
+        try:
+            return self._values[name]
+        except KeyError:
+            raise KeyError(f"no resource {name!r}; the worker's lifespan has {list(self._values) or 'none'}") from None
+
+    def __iter__(self) -> Iterator[str]:
+        return iter(self._values)
+
+    def __len__(self) -> int:
+        return len(self._values)
+
+
+NO_RESOURCES: Mapping[str, Any] = Resources({})
 
 
 class Lost:
@@ -108,7 +133,7 @@ def _wake(future: asyncio.Future[None]) -> None:
 class Job:
     """A leased job, as seen by its handler. The worker renews the lease automatically."""
 
-    __slots__ = ("_backend", "is_completed", "lost", "record")
+    __slots__ = ("_backend", "is_completed", "lost", "record", "resources")
 
     def __init__(self, record: JobRecord, backend: JobBackend) -> None:
         self.record = record
@@ -117,6 +142,8 @@ class Job:
         """True once the lease has ended; the handler should then stop. Also: `job.lost.wait(1)`, `await job.lost`."""
         self.is_completed = False
         """True after `completing` has committed. The handler's return value or exception then has no effect."""
+        self.resources = NO_RESOURCES
+        """The resources that the worker's `lifespan` has opened in this process, by name."""
         self._backend = backend
 
     @property
@@ -160,11 +187,11 @@ class Job:
         """Open a `Transaction` that completes this job atomically with the other operations in the block.
 
         Data stored with `put` and enqueued jobs exist if and only if the job is completed. This should be the
-        handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written.
-        Raises JobError in a task with `process=True`.
+        handler's last action. If the lease is lost, the end of the block raises LeaseConflict and nothing is written,
+        unless the worker's `late` setting accepts the completion. Raises JobError in a task with `process=True`.
         """
         with self.queue.transaction() as tx:
-            tx.complete(self.record, result=result)
+            tx.complete(self.record, result=result, late=self._backend.late)
             yield tx
             self._backend.flush_progress()  # progress cannot be written after the commit
         self.is_completed = True

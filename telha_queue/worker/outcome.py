@@ -53,12 +53,12 @@ def limit_result_size(outcome: Outcome, limit_bytes: int) -> Outcome:
 def rejection_failure(outcome: Outcome, error: JobError) -> Failed:
     """Return the failure to record in place of a rejected outcome, which would otherwise count as a crash."""
     if isinstance(outcome, Done):
-        return Failed(f"the result was rejected: {_summarize(error)}", retryable=False)
+        return Failed(f"the result was rejected: {summarize(error)}", retryable=False)
     if isinstance(outcome, Failed):
         original = outcome.error[:_SUMMARY_CHARACTERS]
-        return Failed(f"the failure was rejected: {_summarize(error)}\n{original}", retryable=False)
+        return Failed(f"the failure was rejected: {summarize(error)}\n{original}", retryable=False)
     # Shutdown releases jobs without a delay, and such a job is not at fault.
-    return Failed(f"the release was rejected: {_summarize(error)}", retryable=outcome.delay_secs == 0)
+    return Failed(f"the release was rejected: {summarize(error)}", retryable=outcome.delay_secs == 0)
 
 
 def format_error(error: BaseException) -> str:
@@ -98,7 +98,7 @@ def _related_errors(error: BaseException) -> list[tuple[str, BaseException]]:
 
 
 def _format_section(label: str, error: BaseException, limit: int) -> str:
-    text = label + _summarize(error)[: limit // 2]
+    text = label + summarize(error)[: limit // 2]
     notes = vars(error).get("__notes__")
     if isinstance(notes, (list, tuple)):
         text += "".join(f"\n{note}" for note in notes if isinstance(note, str))[: limit // 4]
@@ -109,7 +109,8 @@ def _format_section(label: str, error: BaseException, limit: int) -> str:
     return f"{text}\n{frames if len(frames) <= remaining else '...' + frames[3 - remaining :]}"
 
 
-def _summarize(error: BaseException) -> str:
+def summarize(error: BaseException) -> str:
+    """Return the type and message of an exception."""
     name, message = type(error).__qualname__, error_message(error)
     return (f"{name}: {message}" if message else name)[:_SUMMARY_CHARACTERS]
 

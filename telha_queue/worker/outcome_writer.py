@@ -220,4 +220,5 @@ class OutcomeWriter:
 def _to_failure(entry: OutcomeEntry) -> Failure:
     outcome = entry.outcome
     assert isinstance(outcome, Failed)
-    return Failure(entry.job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause)
+    limit = entry.job.task.limits.default_max_attempts
+    return Failure(entry.job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause, limit)

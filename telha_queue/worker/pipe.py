@@ -19,8 +19,8 @@ from telha_queue.scope import Scope
 from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued
 from telha_queue.worker.task import AnyTask
 
-# Worker to child.
-JOB, REPLY, LOST = b"j", b"r", b"l"
+# Worker to child. A batch is sent as BATCHED_JOB messages and a final JOB. CLOSE ends the lifespan and the process.
+JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 # Child to worker. HELLO is sent at startup and, with a job number, just before a handler that has a timeout.
 HELLO, CHECKPOINT, STATS, PROGRESS, LOG = b"h", b"c", b"s", b"p", b"o"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"

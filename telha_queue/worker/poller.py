@@ -12,6 +12,7 @@ from telha_queue.job import Exact
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.worker.batch_collector import BatchCollector
 from telha_queue.worker.lanes import Share, matches_any
 from telha_queue.worker.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -46,6 +47,7 @@ class Poller:
         lease_ttl_secs: float | None,
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
+        release: Callable[[RunningJob], None],
         on_error: Callable[[StorageError | None], None],
     ) -> None:
         self._queue = queue
@@ -60,6 +62,8 @@ class Poller:
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
         self._start_jobs = start
+        has_batches = any(task.limits.batch is not None for task in tasks.values())
+        self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_asleep = False
@@ -135,6 +139,13 @@ class Poller:
             return self._found_jobs or not is_finished
 
     def _run(self) -> None:
+        try:
+            self._poll_until_stopped()
+        finally:
+            if self._batches is not None:
+                self._batches.release_all()
+
+    def _poll_until_stopped(self) -> None:
         while not self._stopping.is_set():
             try:
                 self._poll()
@@ -149,6 +160,8 @@ class Poller:
                     log.error("cannot lease jobs; retrying every second: %s", error)
                 self._is_store_up = False
                 self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
+                if self._batches is not None:
+                    self._batches.start_due()
                 self._stopping.wait(_ERROR_RETRY_SECS)
 
     def _poll(self) -> None:
@@ -181,7 +194,7 @@ class Poller:
             self._slots.suspend_prefetch(self._rate_limited_kinds())
             self._limits_read_at = time.monotonic()
         unfilled_kinds: list[Exact] = []
-        found_jobs = False
+        found_jobs = self._batches is not None and self._batches.top_up()
         for share in self._slots.shares:
             self._admit(share, [])  # start prefetched jobs first
             limit, kinds = self._slots.lease_capacity(share)
@@ -197,6 +210,8 @@ class Poller:
                 if leased >= share.total and self._slots.version != version:
                     break  # short jobs must not starve other shares or the scheduler; the next poll follows at once
                 limit, kinds = self._slots.lease_capacity(share)
+        if self._batches is not None:
+            unfilled_kinds += [kind for kind in self._batches.open_kinds if kind not in unfilled_kinds]
         return found_jobs, unfilled_kinds
 
     def _interval_secs(self) -> float:
@@ -221,10 +236,11 @@ class Poller:
             return  # the next poll gets one
         # With lanes, a freed slot may also be due to another share's prefetched job.
         self._wakes_on_capacity = len(unfilled_kinds) < len(self._tasks) or len(self._slots.shares) > 1
+        wait_secs = self._interval_secs() if self._batches is None else self._batches.limit_wait(self._interval_secs())
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():
-                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, self._interval_secs())
+                self._queue.wait_ready(self._scope, unfilled_kinds, ticket, wait_secs)
         finally:
             self._is_asleep = self._wakes_on_capacity = False
 
@@ -243,7 +259,9 @@ class Poller:
         return jobs[0] if jobs else None
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
-        if started := self._slots.add(share, jobs):
+        if self._batches is not None:
+            self._batches.admit(share, jobs)
+        elif started := self._slots.add(share, jobs):
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:

@@ -1,4 +1,4 @@
-"""Process pool for handlers that would otherwise hold the GIL. Each child runs one job at a time.
+"""Process pool for handlers that would otherwise hold the GIL. Each child runs one job, or one batch, at a time.
 
 Children are spawned because forking is unsafe while RocksDB is open. A child that dies costs its job one attempt and
 one crash; one that is killed on timeout costs only the attempt. Either is replaced when the next job arrives.
@@ -14,8 +14,10 @@ import os
 import signal
 import socket
 import threading
+import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from functools import partial
 from multiprocessing import resource_tracker
 from multiprocessing.connection import Connection, wait
 from multiprocessing.process import BaseProcess
@@ -27,13 +29,17 @@ from telha_queue._pidfd import pidfd_open
 from telha_queue._process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
-from telha_queue.worker.child_process import SIGNALS, serve
+from telha_queue.worker.child_process import SIGNALS, ChildSettings, serve
 from telha_queue.worker.environment import shadowing_hint
+from telha_queue.worker.hooks import NO_HOOKS, Hooks
+from telha_queue.worker.lifespan import CLOSE_TIMEOUT_SECS
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
 
 _EXIT_TIMEOUT_SECS = 2.0
 _MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__":`'
@@ -42,21 +48,18 @@ _MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__
 class ProcessPool:
     """The child processes of one worker, started on demand. `Slots` limits how many run at once. Thread-safe."""
 
-    def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules) -> None:
-        self._task_paths = {task.kind: pipe.task_path(task) for task in tasks if task.limits.is_process}
-        self._rules = rules
+    def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules, hooks: Hooks = NO_HOOKS) -> None:
+        task_paths = {task.kind: pipe.task_path(task) for task in tasks if task.limits.is_process}
+        timed_kinds = frozenset(task.kind for task in tasks if task.limits.timeout_secs or task.limits.progress_secs)
+        self._settings = ChildSettings(task_paths, timed_kinds, rules, hooks)
         self._lock = threading.Lock()
         self._idle: list[_Child] = []
         self._all: set[_Child] = set()
         self._is_stopped = False
         self._pid = os.getpid()
-        if self._task_paths:
-            try:
-                ForkingPickler.dumps(rules)
-            except Exception as error:
-                raise ConfigError(
-                    f"with process=True, exception classes in rules must be defined at module level: {error}"
-                ) from error
+        if task_paths:
+            _require_importable("exception classes in rules", rules)
+            _require_importable("middleware and lifespan functions", hooks)
             _live_pools.add(self)
 
     def run(self, job: RunningJob, on_start: Callable[[RunningJob], None] = lambda job: None) -> Outcome:
@@ -64,20 +67,30 @@ class ProcessPool:
 
         If the task has a timeout, `on_start` is called once the child has imported it and is about to run the handler.
         """
-        try:
-            body = pipe.encode_job(job.record)
-        except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
-            return classify_exception(error, self._rules)
-        try:
-            child = self._acquire()
-        except Exception as error:  # noqa: BLE001  # resource limit or missing permission
-            return Failed(f"no process could be started: {format_error(error)}")
-        try:
-            outcome = child.run(job, body, on_start)
-        except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
-            outcome = child.failure_outcome(error)
-        self._release(child)
-        return outcome
+        return self.run_all(job, on_start)[0]
+
+    def run_all(self, holder: RunningJob, on_start: Callable[[RunningJob], None]) -> list[Outcome]:
+        """Like `run`, for a job or a batch. Returns the outcome of each of its `jobs`."""
+        bodies: dict[RunningJob, bytes] = {}
+        outcomes: dict[RunningJob, Outcome] = {}
+        for job in holder.jobs:
+            try:
+                bodies[job] = pipe.encode_job(job.record)
+            except Exception as error:  # noqa: BLE001  # unreadable payload: classify it as if the handler had raised
+                outcomes[job] = classify_exception(error, self._settings.rules)
+        fallback: Outcome = Requeued()
+        if bodies:
+            try:
+                child = self._acquire()
+            except Exception as error:  # noqa: BLE001  # resource limit or missing permission
+                fallback = Failed(f"no process could be started: {format_error(error)}")
+            else:
+                try:
+                    child.run(holder, bodies, outcomes, on_start)
+                except Exception as error:  # noqa: BLE001  # the child may have sent malformed data
+                    fallback = child.failure_outcome(error)
+                self._release(child)
+        return [outcomes.get(job, fallback) for job in holder.jobs]
 
     @property
     def pids(self) -> list[int]:
@@ -85,7 +98,7 @@ class ProcessPool:
             return [child.pid for child in self._all]
 
     def stop(self) -> None:
-        """Kill all children, including those that are running a job."""
+        """Kill all children, including those that are running a job. Idle ones first close their resources."""
         if os.getpid() != self._pid:
             return  # we are in a fork; the children belong to the original process
         with self._lock:
@@ -93,7 +106,15 @@ class ProcessPool:
             children, idle = list(self._all), list(self._idle)
             self._all.clear()
             self._idle.clear()
+        closing = idle if self._settings.hooks.lifespan else []
         for child in children:
+            if child in closing:
+                child.request_exit()
+            else:
+                child.kill()
+        deadline = time.monotonic() + CLOSE_TIMEOUT_SECS
+        for child in closing:
+            child.wait_for_exit(deadline)
             child.kill()
         for child in idle:
             child.close()
@@ -110,7 +131,7 @@ class ProcessPool:
                     return child
                 self._all.discard(child)
                 child.close()
-            child = _Child(self._task_paths, self._rules)
+            child = _Child(self._settings)
             self._all.add(child)
             return child
 
@@ -124,6 +145,13 @@ class ProcessPool:
         if discard:
             child.kill()
             child.close()
+
+
+def _require_importable(subject: str, value: object) -> None:
+    try:
+        ForkingPickler.dumps(value)
+    except Exception as error:
+        raise ConfigError(f"with process=True, {subject} must be defined at module level: {error}") from error
 
 
 _live_pools: WeakSet[ProcessPool] = WeakSet()
@@ -142,13 +170,13 @@ class _Child:
     Owned by the thread that acquired it from the pool. Other threads may only call `kill`.
     """
 
-    def __init__(self, task_paths: dict[str, tuple[str, str]], rules: ErrorRules) -> None:
+    def __init__(self, settings: ChildSettings) -> None:
         reserve_standard_descriptors()
         context = multiprocessing.get_context("spawn")
         self._connection, child_end = context.Pipe()
         self._process = context.Process(
             target=serve,
-            args=(child_end, task_paths, rules, logging.getLogger().getEffectiveLevel()),
+            args=(child_end, settings, logging.getLogger().getEffectiveLevel()),
             daemon=False,  # daemonic processes cannot have children
             name="telha-task",
         )
@@ -174,17 +202,38 @@ class _Child:
         self.pid = self._process.pid
         self._exit_fd = _open_exit_fd(self._process)
 
-    def run(self, job: RunningJob, body: bytes, on_start: Callable[[RunningJob], None]) -> Outcome:
-        """Run one job. Raises an exception of any type if the child dies or sends malformed data."""
+    def run(
+        self,
+        holder: RunningJob,
+        bodies: dict[RunningJob, bytes],
+        outcomes: dict[RunningJob, Outcome],
+        on_start: Callable[[RunningJob], None],
+    ) -> None:
+        """Run one job or batch, and add to `outcomes`. Raises any exception if the child dies or sends bad data."""
         with self._lock:
-            self._job = job
-        job.stop = lambda: self._stop(job)
+            self._job = holder
+        holder.stop = lambda: self._stop(holder)
         try:
-            # A timeout or shutdown may have decided the outcome before `stop` was set.
-            return Requeued() if job.has_outcome else self._communicate(job, body, on_start)
+            if not holder.has_outcome:  # a timeout or shutdown may have decided the outcome before `stop` was set
+                self._receive(self._send(bodies), outcomes, partial(on_start, holder))
         finally:
             with self._lock:
                 self._job = None
+
+    def request_exit(self) -> None:
+        """Ask an idle child to close its resources and exit."""
+        self._outbox.put(pipe.encode_message(pipe.CLOSE, pipe.NO_JOB))
+
+    def wait_for_exit(self, deadline: float) -> None:
+        """Pass on the child's log records until it exits or the monotonic `deadline` passes."""
+        with suppress(Exception):  # EOFError once it has exited, or malformed data
+            while ready := wait([self._connection, self._exit_fd], max(deadline - time.monotonic(), 0)):
+                if self._connection not in ready or time.monotonic() > deadline + _EXIT_TIMEOUT_SECS:
+                    return
+                tag, _, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+                if tag == pipe.LOG:
+                    _log(None, content)
+            log.error("process %d did not close its resources within %g s", self.pid, CLOSE_TIMEOUT_SECS)
 
     def kill(self) -> None:
         """Send SIGKILL and shut down the pipe. Does not wait for the child or for other holders of the pipe."""
@@ -233,30 +282,42 @@ class _Child:
             if self._job is job:
                 self.kill()
 
-    def _communicate(self, job: RunningJob, body: bytes, on_start: Callable[[RunningJob], None]) -> Outcome:
-        self._job_number += 1
-        self._outbox.put(pipe.encode_message(pipe.JOB, self._job_number, body))
-        number = self._job_number
-        job.handle.lost.on_set(lambda: self._send_lost(job, number))
-        while True:
+    def _send(self, bodies: dict[RunningJob, bytes]) -> dict[int, RunningJob]:
+        """Send the jobs for one call of the handler, and return them by number."""
+        jobs = dict(enumerate(bodies, self._job_number + 1))
+        self._job_number += len(jobs)
+        for number, job in jobs.items():
+            tag = pipe.JOB if number == self._job_number else pipe.BATCHED_JOB
+            self._outbox.put(pipe.encode_message(tag, number, bodies[job]))
+        for number, job in jobs.items():
+            job.handle.lost.on_set(partial(self._send_lost, job, number))
+        return jobs
+
+    def _receive(
+        self, jobs: dict[int, RunningJob], outcomes: dict[RunningJob, Outcome], on_start: Callable[[], None]
+    ) -> None:
+        """Serve the child's requests until every job has moved from `jobs` to `outcomes`."""
+        while jobs:
             if self._connection not in wait([self._connection, self._exit_fd]):
                 raise EOFError  # the child is dead, although a grandchild may keep the pipe open
-            tag, message_number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+            tag, number, content = pipe.decode_message(self._connection.recv_bytes(pipe.MAX_MESSAGE_BYTES))
+            job = jobs.get(number)
             if tag == pipe.HELLO:
                 self._has_started = True
-                if message_number == number:
-                    on_start(job)
+                if job is not None:
+                    on_start()
             elif tag == pipe.LOG:
-                _log(job if message_number == number else None, content)
-            elif message_number > number:
-                raise ValueError(f"there is no job {message_number} yet")
-            elif message_number == number:  # ignore messages from leftover threads of earlier handlers
+                _log(job, content)
+            elif number > self._job_number:
+                raise ValueError(f"there is no job {number} yet")
+            elif job is not None:  # ignore messages from leftover threads of earlier handlers
                 outcome = pipe.decode_outcome(tag, content)
-                if outcome is not None:
-                    return outcome
-                self._handle_request(job, tag, content)
+                if outcome is None:
+                    self._handle_request(job, number, tag, content)
+                else:
+                    outcomes[jobs.pop(number)] = outcome
 
-    def _handle_request(self, job: RunningJob, tag: bytes, content: bytes) -> None:
+    def _handle_request(self, job: RunningJob, number: int, tag: bytes, content: bytes) -> None:
         if tag == pipe.PROGRESS:
             job.progress(pipe.decode_progress(content))
             return
@@ -270,7 +331,7 @@ class _Child:
                 job.stats(content.decode())
         except JobError as rejection:
             error = pipe.encode_error(rejection)
-        self._outbox.put(pipe.encode_message(pipe.REPLY, self._job_number, error))
+        self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
 
     def _send_lost(self, job: RunningJob, number: int) -> None:
         self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.handle.lost.reason or "lost").encode()))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
@@ -46,9 +46,14 @@ class RunningJob:
         """True while a job with a timeout waits for its child process or for the event loop."""
         self.thread_id = 0
         """ID of the thread that runs the handler, or 0."""
-        self.backend = QueueBackend(queue, record, held)
+        self.backend = QueueBackend(queue, record, held, task.limits.late)
         self.handle = Job(record, self.backend)
         """The public object passed to the handler."""
+
+    @property
+    def jobs(self) -> Sequence[RunningJob]:
+        """The jobs that share this slot: only this one, unless it is a `RunningBatch`."""
+        return (self,)
 
     def mark_lost(self) -> None:
         """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
@@ -78,12 +83,13 @@ class QueueBackend:
     It must not refer to the `RunningJob`: a cycle would keep each payload in memory until the next garbage collection.
     """
 
-    __slots__ = ("_throttle", "held", "queue", "record")
+    __slots__ = ("_throttle", "held", "late", "queue", "record")
 
-    def __init__(self, queue: Queue, record: JobRecord, held: Held) -> None:
+    def __init__(self, queue: Queue, record: JobRecord, held: Held, late: str) -> None:
         self.queue = queue
         self.record = record
         self.held = held
+        self.late = late
         self._throttle: ProgressThrottle | None = None
 
     def checkpoint(self, continuation: bytes, durable: bool) -> None:

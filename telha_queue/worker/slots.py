@@ -45,6 +45,8 @@ class Slots:
         self._permits = Permits(concurrency, lanes, [task.kind for task in tasks])
         self._prefetch = prefetch
         self.prefetches = prefetch > 0
+        self._batch_kinds = {task.kind for task in tasks if task.limits.batch is not None}
+        self._needs_poller = self.prefetches or bool(self._batch_kinds)
         self._shares_without_prefetch: set[str] = set()
         self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
         self._limits = _limits_by_kind(tasks, processes)
@@ -56,6 +58,7 @@ class Slots:
         self._version = 0
         self.jobs_added = 0
         self.shares: Sequence[Share] = self._permits.shares
+        self.suspend_prefetch(set())
 
     def lease_capacity(self, share: Share) -> tuple[int, tuple[Exact, ...]]:
         """Return how many more jobs the share may lease now, and of which kinds."""
@@ -74,10 +77,11 @@ class Slots:
             return (count, kinds) if count > 0 and kinds else (0, ())
 
     def suspend_prefetch(self, kinds: set[str]) -> None:
-        """Stop prefetching in the shares that serve any of `kinds`, and resume it in the others.
+        """Stop prefetching in the shares that serve any of `kinds` or a batch task, and resume it in the others.
 
         Prefetching only a share's other kinds would starve these, because the backlog takes every freed slot.
         """
+        kinds = kinds | self._batch_kinds
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
@@ -120,11 +124,11 @@ class Slots:
         """Return the kinds from which the thread finishing `job` may lease its next job, keeping the same slot.
 
         Empty if the poller has to decide: during shutdown or backpressure, with `prefetch` (which leases in batches),
-        when the permit is owed to a lane, or when any kind has a concurrency limit.
+        when the permit is owed to a lane, or when any kind has a concurrency limit or runs in batches.
         """
         share = job.share
         with self._lock:
-            is_busy = self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES or self.prefetches
+            is_busy = self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES or self._needs_poller
             is_owed = share is self._permits.general and any(lane.lent for lane in self._permits.lanes)
             if is_busy or is_owed or self._limits or job not in self._running:
                 return ()

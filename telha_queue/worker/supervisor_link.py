@@ -2,7 +2,7 @@
 
 The worker sends lines of JSON, each an object with one key:
 
-    loaded     the worker is built and waits for one byte, START or START_REPORTING
+    loaded     the worker is built, has opened its resources and waits for one byte, START or START_REPORTING
     status     its `Worker.status`, periodically after START_REPORTING
     rejected   the server does not let it lease, which a restart would not fix
 
@@ -41,6 +41,7 @@ class SupervisorLink:
         self._sock = sock
         self.number = number
         self.count = count
+        self.is_announced = False
         self._send_lock = threading.Lock()
         self._reporter: tuple[threading.Thread, threading.Event] | None = None
 
@@ -60,6 +61,7 @@ class SupervisorLink:
 
     def announce(self, worker: WorkerView, health: str | None, grace_secs: float) -> bool:
         """Report that the worker is built, and wait for the supervisor. Returns whether the worker may start."""
+        self.is_announced = True
         self._send(loaded={"health": health, "grace_secs": grace_secs})
         reply = b""
         with suppress(ConnectionError):

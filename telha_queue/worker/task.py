@@ -18,22 +18,27 @@ import inspect
 import sys
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
-from typing import Any, Concatenate, Generic, ParamSpec, Self, TypeVar, overload
+from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, overload
 from uuid import UUID
 
 from telha_queue import _arguments as check
-from telha_queue.config import MAX_KIND_BYTES
+from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
+from telha_queue.worker.batch_signature import single_job_function
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.cron import Recurrence
 from telha_queue.worker.job import Job
 
 P = ParamSpec("P")
 R = TypeVar("R")
+T = TypeVar("T")
+
+BATCH_WAIT_SECS = 0.05
+_MAX_BATCH_WAIT_SECS = 3600
 
 
 class _Unset(Enum):
@@ -45,10 +50,19 @@ class _Unset(Enum):
 _UNSET = _Unset.UNSET
 
 
-class Limits:
-    """A task's timeouts, concurrency limit and execution mode."""
+def check_timeout(name: str, secs: float | None) -> None:
+    """Raise ConfigError unless `secs` is None or a valid time limit for a handler."""
+    if secs is not None and not 0 < secs <= 365 * 86400:
+        raise ConfigError(f"{name} must be positive and at most 365 days, not {secs!r}")
 
-    __slots__ = ("concurrency", "is_async", "is_process", "progress_secs", "retries_timeout", "timeout_secs")
+
+class Limits:
+    """A task's timeouts, concurrency limit and execution mode. A worker uses a copy that includes its `Policy`."""
+
+    __slots__ = (
+        "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process", "late",
+        "progress_secs", "retries_timeout", "timeout_secs",
+    )  # fmt: skip
 
     def __init__(
         self,
@@ -59,10 +73,19 @@ class Limits:
         concurrency: int | None,
         is_async: bool,
         is_process: bool,
+        batch: int | None = None,
+        batch_wait_secs: float | None = None,
     ) -> None:
-        for name, secs in (("timeout_secs", timeout_secs), ("progress_secs", progress_secs)):
-            if secs is not None and not 0 < secs <= 365 * 86400:
-                raise ConfigError(f"{name} must be positive and at most 365 days, not {secs!r}")
+        check_timeout("timeout_secs", timeout_secs)
+        check_timeout("progress_secs", progress_secs)
+        if batch is not None and (type(batch) is not int or not 1 <= batch <= MAX_BATCH_JOBS):
+            raise ConfigError(f"batch must be an integer from 1 to {MAX_BATCH_JOBS}, not {batch!r}")
+        if batch_wait_secs is None:
+            batch_wait_secs = BATCH_WAIT_SECS
+        elif batch is None:
+            raise ConfigError("batch_wait_secs requires a batch size, as in batch=64")
+        elif type(batch_wait_secs) not in (int, float) or not 0 <= batch_wait_secs <= _MAX_BATCH_WAIT_SECS:
+            raise ConfigError(f"batch_wait_secs must be from 0 to {_MAX_BATCH_WAIT_SECS}, not {batch_wait_secs!r}")
         if concurrency is not None and (type(concurrency) is not int or concurrency < 1):
             raise ConfigError(f"task concurrency must be a positive integer, not {concurrency!r}")
         if is_async and is_process:
@@ -73,6 +96,11 @@ class Limits:
         self.concurrency = concurrency
         self.is_async = is_async
         self.is_process = is_process
+        self.batch = batch
+        self.batch_wait_secs = batch_wait_secs
+        self.default_max_attempts: int | None = None
+        """The attempt limit for jobs that have none."""
+        self.late = "refuse"
 
 
 class _Task(Generic[R]):
@@ -132,6 +160,10 @@ class _Task(Generic[R]):
         copy.defaults = {**self.defaults, **{name: value for name, value in overrides.items() if value is not _UNSET}}
         return copy
 
+    def _arguments(self, job: Job) -> dict[str, Any]:
+        """Decode the handler's arguments from the payload."""
+        return {}
+
     def _spec(self, payload: bytes) -> JobSpec:
         """Build a `JobSpec`, adding the current trace context to its headers."""
         spec = JobSpec(self.kind, payload, **self.defaults)
@@ -183,9 +215,9 @@ class Task(_Task[R], Generic[P, R]):
         codec: Codec | CodecFactory,
     ) -> None:
         super().__init__(kind, function, limits, defaults, keeps_result)
-        self._signature = _payload_signature(function)
+        self._signature = _payload_signature(function, is_batch=limits.batch is not None)
         if isinstance(codec, CodecFactory):
-            codec = codec.for_handler(function, self._signature.parameters.keys())
+            codec = codec.for_handler(self._annotated_function(), self._signature.parameters.keys())
         self.codec = codec
         if keeps_result and not isinstance(codec, ResultCodec):
             raise ConfigError(f"codec {codec.name} must define encode_result and decode_result to use keeps_result")
@@ -195,6 +227,13 @@ class Task(_Task[R], Generic[P, R]):
 
     def run(self, job: Job) -> R:
         """Decode the payload and call the handler. Raises BadPayload if it is malformed or has the wrong arguments."""
+        return self.function(job, **self._arguments(job))
+
+    def _annotated_function(self) -> Callable[..., Any]:
+        """Return the function whose annotations describe one job."""
+        return self.function
+
+    def _arguments(self, job: Job) -> dict[str, Any]:
         try:
             arguments = self.codec.decode(job.payload)
         except Exception as error:  # a custom codec can raise anything
@@ -203,7 +242,7 @@ class Task(_Task[R], Generic[P, R]):
             self._signature.bind(**arguments)
         except TypeError as error:
             raise BadPayload(f"the arguments do not fit {self.__qualname__}: {error}") from None
-        return self.function(job, **arguments)
+        return arguments
 
     def encoded(self, returned: object) -> bytes:
         """Encode a return value as the stored result. Codec errors propagate."""
@@ -231,7 +270,45 @@ class Task(_Task[R], Generic[P, R]):
         return self.codec.encode(self._signature.bind(*args, **kwargs).arguments)
 
 
+class BytesBatchTask(BytesTask[R]):
+    """A task without a codec whose handler receives a list of jobs."""
+
+    def __call__(self, jobs: list[Job]) -> R:  # type: ignore[override]
+        return self.function(jobs)
+
+    def run(self, job: Job) -> R:
+        """Call the handler with a batch of one job."""
+        return self.function([job])
+
+
+class BatchTask(Task[P, R]):
+    """A task with a codec whose handler receives a list of jobs and, for each other parameter, a list of their values.
+
+    `enqueue`, `spec` and `result_of` concern a single job.
+    """
+
+    def __call__(self, jobs: list[Job], *args: list[Any], **kwargs: list[Any]) -> R:  # type: ignore[override]
+        return self.function(jobs, *args, **kwargs)
+
+    def run(self, job: Job) -> R:
+        """Decode the payload and call the handler with a batch of one job."""
+        return self.function([job], **{name: [value] for name, value in self._arguments(job).items()})
+
+    def _annotated_function(self) -> Callable[..., Any]:
+        return single_job_function(self.function, self._signature, self.keeps_result)
+
+
 AnyTask = BytesTask[Any] | Task[..., Any]
+
+
+class _BatchDecorator(Protocol):
+    """Type checkers can derive the parameters of `enqueue` only from a handler with one list of values."""
+
+    @overload
+    def __call__(self, function: Callable[[list[Job], list[T]], R], /) -> BatchTask[[T], R]: ...
+
+    @overload
+    def __call__(self, function: Callable[Concatenate[list[Job], ...], R], /) -> BatchTask[..., R]: ...
 
 
 @overload
@@ -266,6 +343,42 @@ def task(
 ) -> Callable[[Callable[Concatenate[Job, P], R]], Task[P, R]]: ...
 
 
+@overload
+def task(
+    kind: str,
+    *,
+    batch: int,
+    batch_wait_secs: float | None = ...,
+    codec: None = None,
+    process: bool = ...,
+    timeout_secs: float | None = ...,
+    progress_secs: float | None = ...,
+    retries_timeout: bool = ...,
+    concurrency: int | None = ...,
+    priority: int = ...,
+    max_attempts: int | None = ...,
+    keeps_result: bool = ...,
+) -> Callable[[Callable[[list[Job]], R]], BytesBatchTask[R]]: ...
+
+
+@overload
+def task(
+    kind: str,
+    *,
+    batch: int,
+    batch_wait_secs: float | None = ...,
+    codec: Codec | CodecFactory,
+    process: bool = ...,
+    timeout_secs: float | None = ...,
+    progress_secs: float | None = ...,
+    retries_timeout: bool = ...,
+    concurrency: int | None = ...,
+    priority: int = ...,
+    max_attempts: int | None = ...,
+    keeps_result: bool = ...,
+) -> _BatchDecorator: ...
+
+
 def task(
     kind: str,
     *,
@@ -278,6 +391,8 @@ def task(
     priority: int = 128,
     max_attempts: int | None = None,
     keeps_result: bool = False,
+    batch: int | None = None,
+    batch_wait_secs: float | None = None,
 ) -> Any:
     """Declare a function as the handler for jobs of `kind`.
 
@@ -287,9 +402,12 @@ def task(
     timeout_secs: time limit for one attempt. Exceeding it stops the attempt and fails it with cause "timeout".
     progress_secs: time limit between calls to `job.progress()`, enforced in the same way.
     retries_timeout: whether the job is retried after either timeout.
-    concurrency: maximum number of running jobs of this kind per worker.
+    concurrency: maximum number of running jobs, or batches, of this kind per worker.
     priority, max_attempts: defaults for jobs enqueued through the task.
     keeps_result: store the return value as the job's result. Without a codec it must be bytes or None.
+    batch: call the handler with a list of up to this many jobs, at most 1,000. It returns None, or a list with a result
+        or an exception for each job. With a codec, each further parameter receives a list with one value per job.
+    batch_wait_secs: how long a partial batch waits for more jobs; 0.05 by default.
 
     Raises ConfigError for invalid settings.
     """
@@ -307,11 +425,13 @@ def task(
             concurrency=concurrency,
             is_async=inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(call),
             is_process=process,
+            batch=batch,
+            batch_wait_secs=batch_wait_secs,
         )
         defaults = {"priority": priority, "max_attempts": max_attempts}
         if codec is None:
-            return BytesTask(kind, function, limits, defaults, keeps_result)
-        return Task(kind, function, limits, defaults, keeps_result, codec)
+            return (BytesTask if batch is None else BytesBatchTask)(kind, function, limits, defaults, keeps_result)
+        return (Task if batch is None else BatchTask)(kind, function, limits, defaults, keeps_result, codec)
 
     if not isinstance(kind, str):
         raise ConfigError(f"@task requires a job kind, as in @task('ingest:pdf'), not {kind!r}")
@@ -322,7 +442,7 @@ def task(
     return decorate
 
 
-def _payload_signature(function: Callable[..., Any]) -> inspect.Signature:
+def _payload_signature(function: Callable[..., Any], *, is_batch: bool) -> inspect.Signature:
     """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
     if sys.version_info >= (3, 14):  # annotations are evaluated on demand, and may use names that are not defined yet
         from annotationlib import Format
@@ -334,4 +454,6 @@ def _payload_signature(function: Callable[..., Any]) -> inspect.Signature:
     for parameter in parameters:
         if parameter.kind in (parameter.POSITIONAL_ONLY, parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
             raise ConfigError(f"{function.__qualname__}: parameter {parameter} must not be positional-only or variadic")
+        if is_batch and parameter.default is not parameter.empty:
+            raise ConfigError(f"parameter {parameter.name} of a batch task receives a list, so remove its default")
     return signature.replace(parameters=parameters)

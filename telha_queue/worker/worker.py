@@ -3,6 +3,7 @@
 A job passes through these components:
 
     Poller          leases it when `Slots` reports free capacity
+    BatchCollector  adds it to a batch, if its task has `batch`
     Executor        runs its handler in the `ThreadPool`, on the `EventLoop` or in the `ProcessPool`
     OutcomeWriter   completes, fails or releases it
 
@@ -21,8 +22,8 @@ import select
 import socket
 import threading
 import time
-from collections.abc import Iterable, Sequence
-from contextlib import closing
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import ExitStack, closing
 from typing import Any, Self
 
 from telha_queue import _arguments as check
@@ -41,16 +42,19 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.announcer import Announcer
+from telha_queue.worker.batch_executor import BatchExecutor
 from telha_queue.worker.counters import Counters
 from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
 from telha_queue.worker.health import HealthServer
+from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.outcome import Failed, Requeued
 from telha_queue.worker.outcome_writer import OutcomeEntry, OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
 from telha_queue.worker.poller import Poller
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.running_job import RunningJob
@@ -75,14 +79,25 @@ class Worker:
     """Runs jobs of the given tasks until it is stopped. Any number of workers may share a queue.
 
     scope: the scope to lease from; None means all scopes.
-    concurrency: maximum number of running jobs. `lanes` reserve part of it for particular kinds.
+    concurrency: maximum number of running jobs; a batch counts as one. `lanes` reserve part of it for particular kinds.
     prefetch: number of extra jobs to lease in advance; useful when a job takes less time than a write. It is
-        suspended for lanes that serve a kind under a rate limit.
+        suspended for lanes that serve a kind under a rate limit, or a batch task.
     processes: maximum number of child processes; defaults to the CPU count.
     rules: which exceptions are retried.
     jitter: each backoff is lengthened by a random fraction of at most this value.
     late: passed to `Queue.complete`.
     health: address of the HTTP health endpoint, "unix:PATH" or a loopback "HOST:PORT".
+    middleware: functions that take a job and return a sync or async context manager, or yield once. The first is the
+        outermost. They see the job's exception before `rules` classifies it, and may replace or suppress it.
+    lifespan: functions like those of `middleware`, but without an argument, by name. Their values are opened before the
+        first lease, appear in `Job.resources`, and are closed after the last job. Each child process opens its own.
+    timeout_secs: the time limit for tasks that have none.
+    retries_timeout: if False, no job is retried after a timeout, whatever its task specifies.
+    applies_max_attempts: apply a task's `max_attempts` to jobs that were enqueued without a limit.
+    lease_grace_secs: the minimum time between the end of a lease's TTL and its reclamation. The worker lengthens its
+        leases by the part that the queue's own `lease_grace_secs` does not cover.
+    preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
+        `lease_grace_secs=60` and `late="accept_if_unclaimed"`.
 
     Raises ConfigError for invalid settings. All methods except `run` may be called from any thread.
     """
@@ -103,17 +118,33 @@ class Worker:
         lease_ttl_secs: float | None = None,
         grace_secs: float = GRACE_SECS,
         reaper: bool = True,
-        late: str = "refuse",
+        late: str = DEFAULT_LATE,
         health: str | None = None,
+        middleware: Iterable[Middleware] = (),
+        lifespan: Mapping[str, ResourceFactory] | None = None,
+        timeout_secs: float | None = None,
+        retries_timeout: bool | None = None,
+        applies_max_attempts: bool = False,
+        lease_grace_secs: float | None = None,
+        preset: str | None = None,
     ) -> None:
-        tasks = _validate_tasks(tasks)
+        policy = resolve_policy(
+            preset,
+            rules=rules,
+            timeout_secs=timeout_secs,
+            retries_timeout=retries_timeout,
+            applies_max_attempts=applies_max_attempts,
+            lease_grace_secs=lease_grace_secs,
+            late=late,
+        )
+        tasks = [policy.apply(task) for task in _validate_tasks(tasks)]
+        hooks = validate_hooks(middleware, lifespan)
         check_green_threads(tasks)
         self._link = link = current_link.get()
         try:
             self.worker_id = check.worker(_generate_worker_id() if worker_id is None else worker_id)
             if link is not None and worker_id is not None:
                 self.worker_id = check.worker(f"{worker_id}-{link.number}")
-            check.late(late)
             if scope is not None:
                 check.scope_key(scope)
             if lease_ttl_secs is not None:
@@ -134,7 +165,7 @@ class Worker:
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
         reserve_standard_descriptors()
         self._keeper = queue.keeper()
-        self._writer = OutcomeWriter(queue, self._keeper, late, prefetch > 0, self._on_batch_done)
+        self._writer = OutcomeWriter(queue, self._keeper, policy.late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
         scheduler = PeriodicScheduler(
             queue, tasks, scope, lambda: self._poller.interrupt(), lambda: self._announcer.refresh()
@@ -153,7 +184,8 @@ class Worker:
         # Leases from many threads overlap their network round trips, which batches from one poller do not.
         # A poll is also too expensive if it reaps.
         batches_leases = not (capabilities.networked or reaps)
-        self._executor = Executor(
+        has_batches = any(task.limits.batch is not None for task in tasks)
+        self._executor: Executor = (BatchExecutor if has_batches else Executor)(
             tasks,
             queue.config,
             self._slots,
@@ -161,14 +193,15 @@ class Worker:
             self._writer,
             scheduler,
             concurrency=concurrency,
-            rules=ErrorRules() if rules is None else rules,
+            rules=policy.rules,
+            hooks=hooks,
             jitter=jitter,
             worker_id=self.worker_id,
             batches_leases=batches_leases,
             on_capacity=lambda: self._poller.on_capacity(),
             lease_one=lambda share, kinds: self._poller.lease_one(share, kinds),
         )
-        self._poller = Poller(
+        self._poller: Poller = Poller(
             queue,
             self._keeper,
             self._monitor,
@@ -177,9 +210,10 @@ class Worker:
             {task.kind: task for task in tasks},
             scope=scope,
             worker_id=self.worker_id,
-            lease_ttl_secs=lease_ttl_secs,
+            lease_ttl_secs=policy.lease_ttl_secs(lease_ttl_secs, queue.config),
             reaps=reaps,
             start=self._executor.start_batch,
+            release=self._executor.requeue,
             on_error=self._set_store_error,
         )
         self._state_lock = threading.Lock()
@@ -201,13 +235,13 @@ class Worker:
     def start(self) -> None:
         """Start processing jobs in background threads, until `stop` is called, the queue closes or the program exits.
 
-        Raises ConfigError if the worker was already started or stopped, or if the server does not allow it to lease.
+        Raises ConfigError if the worker was already started or stopped, if a resource of its lifespan cannot be opened,
+        or if the server does not allow it to lease.
         """
-        enable_loggers()
-        with self._state_lock:
-            if self._is_started or self._is_stopped:
-                raise ConfigError("this worker was already started or stopped; create a new Worker")
-            reserve_standard_descriptors()
+        self._open_resources()
+        with self._state_lock, ExitStack() as on_error:
+            self._require_new()
+            on_error.callback(self._executor.close_resources)
             try:
                 self.queue.ready_ticket(self._scope)
             except (PermissionDenied, Unauthenticated, InvalidArgument) as error:
@@ -225,7 +259,22 @@ class Worker:
             if self._health is not None:
                 self._health.start()
             self._is_started = True
+            on_error.pop_all()
         log.info("worker %s works on %s", self.worker_id, ", ".join(self.counters.kinds))
+
+    def _require_new(self) -> None:
+        if self._is_started or self._is_stopped:
+            raise ConfigError("this worker was already started or stopped; create a new Worker")
+
+    def _open_resources(self) -> None:
+        """Open the lifespan's resources, unless they are open. A failure stops the worker."""
+        enable_loggers()
+        with ExitStack() as on_error, self._state_lock:
+            self._require_new()
+            reserve_standard_descriptors()
+            on_error.callback(self.stop)  # runs after the lock is released
+            self._executor.open_resources()
+            on_error.pop_all()
 
     def stop(self, grace_secs: float | None = None) -> bool:
         """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
@@ -286,21 +335,24 @@ class Worker:
             self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()
-        log.info("worker %s stopped; released %d jobs", self.worker_id, len(unfinished) + len(prefetched))
+        released = len(prefetched) + sum(len(holder.jobs) for holder in unfinished)
+        log.info("worker %s stopped; released %d jobs", self.worker_id, released)
         return not unfinished and all_written
 
     def _close_components(self) -> None:
         self._keeper.close()
-        self._executor.stop()
-        self._announcer.stop()
-        if self._health is not None:
-            self._health.stop()
+        try:
+            self._executor.stop()
+        finally:
+            self._announcer.stop()
+            if self._health is not None:
+                self._health.stop()
 
     def wait_idle(self, timeout_secs: float = 60) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
-        It does not wait for jobs that are in backoff or that a limit holds back. Returns False on timeout or if the
-        worker is not running.
+        It waits for partial batches, but not for jobs that are in backoff or that a limit holds back. Returns False on
+        timeout or if the worker is not running.
         """
         deadline = time.monotonic() + timeout_secs
         while self._poller.is_alive and self._slots.wait_drained(deadline, should_abort=self._should_abort):
@@ -340,6 +392,8 @@ class Worker:
             7  the worker became unhealthy
         """
         link = self._link
+        # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
+        self._open_resources()
         with ShutdownSignals(self.hurry) as signals, closing(StatusLine(self)) as status_line:
             if link is not None and not link.announce(self, self._health_address, self.grace_secs):
                 self.stop()
@@ -389,7 +443,7 @@ class Worker:
 
     def status(self) -> dict[str, Any]:
         """Return state, counters and running jobs as JSON-compatible values, as shown by `telha top`."""
-        return build_status(self, self.queue, self._slots.running())
+        return build_status(self, self.queue, [job for holder in self._slots.running() for job in holder.jobs])
 
     # Callbacks from the components
 

@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 
 from telha_queue import Queue
+from telha_queue.testing import run_due
 from telha_queue.worker import Worker
 
 sys.path.append(str(Path(__file__).parent))  # lets child processes import worker_tasks
@@ -46,3 +47,18 @@ def wait_until() -> Callable[[Callable[[], object]], None]:
         pytest.fail(f"condition not met within {TIMEOUT_SECS} s")
 
     return wait
+
+
+@pytest.fixture(params=["worker", "inline"])
+def run_jobs(request, start_worker) -> Callable[..., None]:
+    """run_jobs(queue, *tasks, **settings) runs all due jobs, with a Worker or with run_due."""
+
+    def run(queue: Queue, *tasks: Any, **settings: Any) -> None:
+        if request.param == "inline":
+            run_due(queue, tasks, **settings)
+        else:
+            worker = start_worker(*tasks, queue=queue, **settings)
+            assert worker.wait_idle(TIMEOUT_SECS)
+            assert worker.stop()
+
+    return run

@@ -1,0 +1,76 @@
+"""Middleware and lifespan: the context managers that an application places around each job and each process."""
+
+from __future__ import annotations
+
+import inspect
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator, Mapping
+from contextlib import AbstractAsyncContextManager, AbstractContextManager, asynccontextmanager, contextmanager
+from typing import Any, NamedTuple
+
+from telha_queue.errors import ConfigError, short_repr
+from telha_queue.worker.job import Job
+
+Manager = AbstractContextManager[Any] | AbstractAsyncContextManager[Any]
+Middleware = Callable[[Job], Manager | Iterator[Any] | AsyncIterator[Any]]
+"""Takes a job and returns a sync or async context manager, or is a generator function that yields once."""
+ResourceFactory = Callable[[], Manager | Iterator[Any] | AsyncIterator[Any]]
+"""Like `Middleware`, but takes no argument. The value of its context manager is the resource."""
+
+
+class Hooks(NamedTuple):
+    """The validated `middleware` and `lifespan` of a worker."""
+
+    middleware: tuple[Middleware, ...] = ()
+    lifespan: tuple[tuple[str, ResourceFactory], ...] = ()
+
+    @property
+    def is_empty(self) -> bool:
+        return not (self.middleware or self.lifespan)
+
+
+NO_HOOKS = Hooks()
+
+
+def validate_hooks(middleware: Iterable[Middleware], lifespan: Mapping[str, ResourceFactory] | None) -> Hooks:
+    """Raise ConfigError unless every entry can be called to create a context manager."""
+    if not isinstance(middleware, Iterable):
+        raise ConfigError(f"middleware must be a list of functions, not {short_repr(middleware)}")
+    if lifespan is not None and not isinstance(lifespan, Mapping):
+        raise ConfigError(f"lifespan must map names to functions, as in {{'db': open_db}}, not {short_repr(lifespan)}")
+    hooks = Hooks(tuple(middleware), tuple((lifespan or {}).items()))
+    for function in hooks.middleware:
+        _check_factory(f"middleware {_label(function)}", function, "job")
+    for name, factory in hooks.lifespan:
+        _check_factory(f"lifespan resource {name!r}", factory)
+    return hooks
+
+
+def create_manager(factory: Callable[..., object], *arguments: object) -> Manager:
+    """Call a middleware or a resource factory. Raises TypeError if it does not return a context manager."""
+    created = factory(*arguments)
+    if isinstance(created, (AbstractContextManager, AbstractAsyncContextManager)):
+        return created
+    if inspect.isgenerator(created):
+        return contextmanager(lambda: created)()
+    if inspect.isasyncgen(created):
+        return asynccontextmanager(lambda: created)()
+    raise TypeError(f"{_label(factory)} must yield once or return a context manager, not {type(created).__name__}")
+
+
+def _check_factory(label: str, factory: object, *parameters: str) -> None:
+    expected = f"{label} must be a function f({', '.join(parameters)}) that yields once or returns a context manager"
+    is_open = isinstance(factory, (AbstractContextManager, AbstractAsyncContextManager))
+    if is_open or not callable(factory):  # the result of calling a @contextmanager function is callable too
+        raise ConfigError(f"{expected}, not an object of type {type(factory).__name__}")
+    if inspect.iscoroutinefunction(factory):
+        raise ConfigError(f"{expected}, but it is an async function without yield")
+    try:
+        inspect.signature(factory).bind(*parameters)
+    except TypeError as error:
+        raise ConfigError(f"{expected}: {error}") from None
+    except ValueError:  # a built-in without a signature
+        pass
+
+
+def _label(function: object) -> str:
+    return getattr(function, "__qualname__", None) or short_repr(function)

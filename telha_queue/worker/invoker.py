@@ -1,0 +1,152 @@
+"""Calls a handler that has middleware, resources or a batch of jobs. `handler.py` is the fast path for all others.
+
+Each job has its own stack of context managers: its tracing span, then the middleware. The stacks are entered in the
+order of the jobs, the handler is called once, and each stack is exited, in reverse order, with its own job's exception.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import inspect
+from collections.abc import Mapping, Sequence, Set, Sized
+from contextlib import AbstractAsyncContextManager, AsyncExitStack
+from typing import Any
+
+from telha_queue.worker import handler, tracing
+from telha_queue.worker.event_loop import LoopThread
+from telha_queue.worker.hooks import Hooks, Manager, create_manager
+from telha_queue.worker.job import Job
+from telha_queue.worker.lifespan import Lifespan
+from telha_queue.worker.logs import current_job
+from telha_queue.worker.outcome import Outcome
+from telha_queue.worker.retry_classification import ErrorRules, Permanent, classify_exception
+from telha_queue.worker.task import AnyTask
+
+
+class _Attempt:
+    """One job's part in a call of its handler."""
+
+    __slots__ = ("arguments", "error", "job", "stack", "value")
+
+    def __init__(self, job: Job) -> None:
+        self.job = job
+        self.stack = AsyncExitStack()
+        self.arguments: dict[str, Any] = {}
+        self.value: object = None
+        self.error: BaseException | None = None
+
+
+class Invoker:
+    """Runs the handlers of one process. Thread-safe. Without a `worker_id`, it records no tracing spans."""
+
+    def __init__(self, hooks: Hooks, rules: ErrorRules, worker_id: str | None, loop: LoopThread) -> None:
+        self._middleware = hooks.middleware
+        self._rules = rules
+        self._worker_id = worker_id
+        self._loop = loop
+        self.lifespan = Lifespan(hooks, loop)
+
+    def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+        """Run a synchronous handler in the calling thread, and return one outcome per job."""
+        try:
+            handler.job_context().run(self.call_async(task, jobs).send, None)
+        except StopIteration as finished:
+            outcomes: list[Outcome] = finished.value
+            return outcomes
+        raise AssertionError("call_async must not suspend for a synchronous task")
+
+    async def call_async(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
+        """Run a handler, and return one outcome per job. Cancellation unwinds the middleware and is not propagated."""
+        attempts = [_Attempt(job) for job in jobs]
+        try:
+            for attempt in attempts:
+                await self._enter(task, attempt)
+            current_job.set(jobs[0].record if len(jobs) == 1 else None)
+            if admitted := [attempt for attempt in attempts if attempt.error is None]:
+                await _run_handler(task, admitted)
+        except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempts
+            for attempt in attempts:
+                if attempt.error is None:
+                    attempt.error = error
+        return [await self._exit(task, attempt) for attempt in reversed(attempts)][::-1]
+
+    async def _enter(self, task: AnyTask, attempt: _Attempt) -> None:
+        """Enter the job's middleware and decode its payload. An error keeps only this job from the handler."""
+        job = attempt.job
+        job.resources = self.lifespan.resources
+        current_job.set(job.record)
+        try:
+            attempt.stack.enter_context(tracing.span(job.record, self._worker_id))
+            for middleware in self._middleware:
+                await self._push(attempt.stack, create_manager(middleware, job), task.limits.is_async)
+            if task.limits.batch is not None:
+                _ = job.payload  # a large payload is loaded lazily, which can fail
+                attempt.arguments = task._arguments(job)
+        except Exception as error:  # noqa: BLE001  # user code
+            attempt.error = error
+
+    async def _push(self, stack: AsyncExitStack, manager: Manager, is_on_loop: bool) -> None:
+        if not isinstance(manager, AbstractAsyncContextManager):
+            stack.enter_context(manager)
+        elif is_on_loop:
+            await stack.enter_async_context(manager)
+        else:
+            stack.enter_context(self._loop.enter(lambda: manager))
+
+    async def _exit(self, task: AnyTask, attempt: _Attempt) -> Outcome:
+        """Exit the job's middleware, which may replace or suppress its exception, and classify what remains."""
+        current_job.set(attempt.job.record)
+        error, attempt.error = attempt.error, None  # its traceback refers to the attempt
+        try:
+            if error is None:
+                await attempt.stack.aclose()
+                return handler.outcome_of_return(task, attempt.value)
+            if await attempt.stack.__aexit__(type(error), error, error.__traceback__):
+                return handler.DONE
+            return self._classify(error)
+        except BaseException as replacement:  # noqa: BLE001  # user code
+            return self._classify(replacement)
+        finally:
+            del error
+
+    def _classify(self, error: BaseException) -> Outcome:
+        is_cancelled = isinstance(error, asyncio.CancelledError)
+        return handler.CANCELLED if is_cancelled else classify_exception(error, self._rules)
+
+
+async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
+    """Call the handler and store each job's value or error. Its exception propagates."""
+    first = attempts[0]
+    try:
+        if task.limits.batch is None:
+            returned = task.run(first.job)
+        else:
+            columns = {name: [attempt.arguments[name] for attempt in attempts] for name in first.arguments}
+            returned = task.function([attempt.job for attempt in attempts], **columns)
+    except StopIteration as error:  # leaving a coroutine would turn it into RuntimeError
+        for attempt in attempts:
+            attempt.error = error
+        return
+    if task.limits.is_async:
+        returned = await returned
+    if task.limits.batch is None:
+        first.value = returned
+    elif returned is not None:
+        for attempt, item in zip(attempts, _check_items(returned, len(attempts)), strict=True):
+            if isinstance(item, BaseException):
+                attempt.error = item
+            else:
+                attempt.value = item
+
+
+def _check_items(returned: Any, count: int) -> list[object]:
+    """Return the items of a batch handler's return value, which may be any sequence, including a NumPy array."""
+    if inspect.iscoroutine(returned):
+        returned.close()
+    if not isinstance(returned, Sized) or isinstance(returned, (str, bytes, bytearray, Mapping, Set)):
+        problem = type(returned).__name__
+    elif len(returned) != count:
+        problem = f"{len(returned)} items for {count} jobs"
+    else:
+        return list(returned)  # type: ignore[call-overload, no-any-return]
+    raise Permanent(f"a batch handler must return None or a list with one result or exception per job, not {problem}")

@@ -1,0 +1,339 @@
+"""Batch handlers: collecting jobs, and the outcome, lease and timeouts of each job in a batch."""
+
+import asyncio
+import gc
+import threading
+import weakref
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+
+import hook_tasks
+import pytest
+
+from telha_queue import JobState, Scope
+from telha_queue.errors import ConfigError, InvalidType
+from telha_queue.testing import WorkerLost, memory_queue, run_due
+from telha_queue.worker import JSON, TYPED, ErrorRules, Job, Lane, Permanent, Worker, task
+
+ACME = Scope.named("acme")
+SHOUT = hook_tasks.in_every_mode(hook_tasks.shout.function, **hook_tasks.SHOUT)
+TIMEOUT_SECS = 20
+LONG_SECS = 3600
+on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
+
+
+def recording(sizes, kind="embed", **settings):
+    return task(kind, **settings)(lambda jobs: sizes.append(len(jobs)))
+
+
+def enqueue(queue, kind, count):
+    return [queue.enqueue(ACME, kind) for _ in range(count)]
+
+
+def stored(queue, jobs):
+    return [queue.find(job.job_id) for job in jobs]
+
+
+def has_started(queue, job):
+    return any(event.transition == "stats" for event in queue.find(job.job_id).events)
+
+
+@pytest.mark.parametrize("mode", SHOUT)
+@pytest.mark.matrix(keep=["memory-*", "*-worker-thread"])
+def test_each_job_has_its_own_outcome(queue, clock, run_jobs, mode):
+    shout = SHOUT[mode]
+    words = ["a", "permanent", "retry", "released", "transient", "unknown", "b"]
+    jobs = [queue.enqueue(ACME, "shout", b"not JSON"), *(shout.enqueue(queue, ACME, word) for word in words)]
+    run_jobs(queue, shout, rules=ErrorRules(unknown="dead"))
+    malformed, first, permanent, retry, released, transient, unknown, last = stored(queue, jobs)
+    assert [shout.result_of(job) for job in (first, last)] == ["A of 7", "B of 7"]
+    assert [job.dead_reason for job in (malformed, permanent, unknown)] == ["not_retryable"] * 3
+    assert malformed.events[-1].detail.startswith("BadPayload")
+    assert unknown.events[-1].detail == "KeyError: 'bug'"
+    delays = [(job.attempts, round((job.not_before - clock()) / 1e6)) for job in (retry, released, transient)]
+    assert delays == [(1, 77), (0, 88), (1, 10)]
+    assert [job.events[2].detail for job in stored(queue, jobs[1:])] == words
+
+
+@pytest.mark.parametrize("mode", SHOUT)
+@pytest.mark.matrix(keep=["memory-*-thread", "memory-*-async"])
+def test_exception_fails_every_job(queue, run_jobs, mode):
+    jobs = [SHOUT[mode].enqueue(queue, ACME, word) for word in ("a", "raise")]
+    run_jobs(queue, SHOUT[mode])
+    for job in stored(queue, jobs):
+        assert (job.state, job.attempts) == (JobState.PENDING, 1)
+        assert job.events[-1].detail.startswith("ConnectionError: the whole batch")
+
+
+@pytest.mark.matrix
+def test_dead_process_is_a_crash_of_every_job(queue, start_worker):
+    jobs = [hook_tasks.shout.enqueue(queue, ACME, word) for word in ("a", "die")]
+    assert start_worker(hook_tasks.shout).wait_idle()
+    assert [(job.state, job.crashes) for job in stored(queue, jobs)] == [(JobState.PENDING, 1)] * 2
+
+
+@pytest.mark.parametrize(
+    ("returned", "problem"), [([None], "1 items for 2 jobs"), (2, "int"), (b"ab", "bytes"), ({1: 2, 3: 4}, "dict")]
+)
+def test_return_value_must_have_one_item_per_job(returned, problem):
+    queue = memory_queue()
+    enqueue(queue, "x", 2)
+    jobs = run_due(queue, [task("x", batch=2)(lambda jobs: returned)])
+    assert [job.dead_reason for job in jobs] == ["not_retryable"] * 2
+    assert f"one result or exception per job, not {problem}" in jobs[1].events[-1].detail
+
+
+def test_result_that_cannot_be_kept_fails_only_its_job():
+    queue = memory_queue()
+    enqueue(queue, "x", 2)
+    jobs = run_due(queue, [task("x", batch=2, keeps_result=True)(lambda jobs: ["text", b"bytes"])])
+    assert [(job.state, job.result) for job in jobs] == [(JobState.DEAD, None), (JobState.COMPLETED, b"bytes")]
+
+
+@pytest.mark.parametrize(
+    ("settings", "limit"),
+    [({}, None), ({"concurrency": 1}, None), ({}, 1), ({"prefetch": 9}, None), ({"lanes": [Lane("e", ["e"], 2)]}, 3)],
+    ids=["default", "one_slot", "task_limit", "prefetch", "lane"],
+)
+@pytest.mark.matrix(keep=["memory-*", "rocks-default", "served-default"])
+def test_batches_fill(queue, start_worker, settings, limit):
+    sizes = []
+    embed = recording(sizes, batch=64, batch_wait_secs=LONG_SECS, concurrency=limit)
+    queue.enqueue_many(ACME, [embed.spec()] * 192)
+    worker = start_worker(embed, **settings)
+    assert worker.wait_idle(TIMEOUT_SECS)
+    assert sizes == [64] * 3
+    assert worker.counters.total("completed") == 192
+
+
+@on_memory
+def test_small_batches_fill_from_mixed_leases(queue, start_worker):
+    sizes, singles = [], []
+    tasks = [recording(sizes, kind, batch=3, batch_wait_secs=LONG_SECS) for kind in "ab"]
+    tasks.append(task("single")(singles.append))
+    queue.enqueue_many(ACME, [each.spec() for each in tasks] * 60)
+    assert start_worker(*tasks, concurrency=7).wait_idle(TIMEOUT_SECS)
+    assert (sizes, len(singles)) == ([3] * 40, 60)
+
+
+@on_memory
+def test_collecting_batch_holds_one_slot_and_takes_later_jobs(queue, start_worker, wait_until):
+    sizes, proceed = [], threading.Event()
+    embed = recording(sizes, batch=64, batch_wait_secs=LONG_SECS)
+    queue.enqueue_many(ACME, [embed.spec()] * 40)
+    mail = queue.enqueue(ACME, "mail")
+    worker = start_worker(embed, task("mail")(lambda job: (job.stats("started"), proceed.wait(60))), concurrency=2)
+    wait_until(lambda: has_started(queue, mail))
+    assert (sizes, worker.load()["general"].used, worker.status()["scopes"]) == ([], 2, {"acme": 41})
+    enqueue(queue, "embed", 24)  # no slot is free
+    wait_until(lambda: sizes == [64])
+    proceed.set()
+
+
+@on_memory
+def test_busy_thread_does_not_starve_a_batch_task(queue, start_worker):
+    order = []
+    single = task("single")(lambda job: order.append("single"))
+    embed = task("embed", batch=2)(lambda jobs: order.append("batch"))
+    queue.enqueue_many(ACME, [single.spec(), embed.spec(), single.spec(), embed.spec(), single.spec()])
+    assert start_worker(single, embed, concurrency=1).wait_idle()
+    assert order == ["single", "batch", "single", "single"]
+
+
+@pytest.mark.parametrize("concurrency", [16, 1])
+def test_partial_batch_starts_after_the_wait_and_wait_idle_includes_it(queue, start_worker, concurrency):
+    sizes = []
+    enqueue(queue, "embed", 5)
+    assert start_worker(recording(sizes, batch=64, batch_wait_secs=0.02), concurrency=concurrency).wait_idle(10)
+    assert (sizes, queue.counts()[JobState.COMPLETED]) == ([5], 5)
+
+
+@on_memory
+def test_queue_limit_counts_each_job(queue, start_worker, wait_until):
+    leased = []
+    queue.set_limit("gpu", kinds="embed", running=5)
+    enqueue(queue, "embed", 20)
+    start_worker(task("embed", batch=64, batch_wait_secs=0.01)(lambda jobs: leased.append(len(jobs))))
+    wait_until(lambda: queue.counts()[JobState.COMPLETED] == 20)
+    assert max(leased) == 5
+
+
+@on_memory
+def test_stop_releases_collected_jobs(queue, start_worker, wait_until):
+    sizes = []
+    jobs = enqueue(queue, "embed", 3)
+    worker = start_worker(recording(sizes, batch=64, batch_wait_secs=LONG_SECS))
+    wait_until(lambda: queue.counts()[JobState.LEASED] == 3)
+    assert not worker.wait_idle(0.01)
+    assert worker.stop(grace_secs=LONG_SECS)
+    assert [(job.attempts, job.events[-1].transition) for job in stored(queue, jobs)] == [(0, "released")] * 3
+    assert sizes == []
+
+
+@on_memory
+def test_job_cancelled_while_collected_is_not_passed_to_the_handler(queue, clock, start_worker, wait_until):
+    sizes = []
+    cancelled, _ = enqueue(queue, "embed", 2)
+    worker = start_worker(recording(sizes, batch=3, batch_wait_secs=LONG_SECS))
+    wait_until(lambda: worker.status()["scopes"] == {"acme": 2})
+    queue.cancel(ACME, cancelled.job_id)
+    clock.advance(secs=101)
+    wait_until(lambda: worker._slots.running()[0].jobs[0].handle.lost)
+    enqueue(queue, "embed", 1)
+    assert worker.wait_idle()
+    assert (sizes, worker.counters.total("completed"), worker.counters.total("cancelled")) == ([2], 2, 1)
+
+
+@pytest.mark.parametrize("mode", SHOUT)
+@on_memory
+def test_cancelled_job_does_not_harm_the_others(queue, clock, start_worker, wait_until, mode):
+    await_loss = hook_tasks.in_every_mode(hook_tasks.await_loss.function, batch=3, keeps_result=True)[mode]
+    jobs = enqueue(queue, "await_loss", 3)
+    worker = start_worker(await_loss)
+    wait_until(lambda: has_started(queue, jobs[0]))
+    queue.cancel(ACME, jobs[1].job_id)
+    clock.advance(secs=101)  # the next heartbeat
+    assert worker.wait_idle(TIMEOUT_SECS)
+    assert [job.result or job.dead_reason for job in stored(queue, jobs)] == [b"None", "cancelled", b"None"]
+
+
+@on_memory
+def test_stalled_job_fails_alone(queue, clock, start_worker, wait_until):
+    @task("x", batch=2, progress_secs=10)
+    def handler(jobs):
+        clock.advance(secs=6)
+        jobs[0].progress()
+        clock.advance(secs=6)
+        assert jobs[1].lost.wait(TIMEOUT_SECS)
+
+    jobs = enqueue(queue, "x", 2)
+    worker = start_worker(handler)
+    assert worker.wait_idle()
+    alive, stalled = stored(queue, jobs)
+    assert (alive.state, stalled.events[-1].detail) == (
+        JobState.COMPLETED,
+        "timeout: the handler made no progress for 10 s",
+    )
+    assert worker.abandoned == 0
+
+
+@pytest.mark.parametrize("mode", SHOUT)
+@pytest.mark.parametrize("ending", ["timeout", "cancel_then_timeout", "stop"])
+@pytest.mark.matrix(keep=["memory-*-thread", "memory-*-async", "memory-cancel*-process"])
+def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, ending):
+    proceed = threading.Event()
+
+    def in_thread(jobs):
+        jobs[0].stats("started")
+        proceed.wait(60)
+
+    async def on_loop(jobs):
+        jobs[0].stats("started")
+        await asyncio.Event().wait()
+
+    hang = hook_tasks.hang if mode == "process" else task("hang", batch=2)(on_loop if mode == "async" else in_thread)
+    jobs = enqueue(queue, "hang", 2)
+    worker = start_worker(hang, timeout_secs=200)
+    wait_until(lambda: has_started(queue, jobs[0]) and not worker._slots.running()[0].jobs[1].is_starting)
+    if ending == "stop":
+        assert not worker.stop(grace_secs=0)
+        assert [(job.attempts, job.events[-1].transition) for job in stored(queue, jobs)] == [(0, "released")] * 2
+    else:
+        if ending == "cancel_then_timeout":
+            queue.cancel(ACME, jobs[0].job_id)
+            clock.advance(secs=101)
+            wait_until(lambda: worker._slots.running()[0].jobs[0].handle.lost)
+        clock.advance(secs=200 if ending == "timeout" else 99)
+        wait_until(lambda: worker.load()["general"].used == 0 and worker.counters.total("timeout"))
+        assert queue.find(jobs[1].job_id).events[-1].detail == "timeout: the handler ran longer than 200 s"
+        assert worker.abandoned == (mode == "thread")
+    assert worker._executor._processes.pids == []
+    proceed.set()
+
+
+@on_memory
+def test_timeout_spares_completed_jobs_and_fails_the_rest_together(queue, clock, start_worker):
+    @task("x", batch=40, timeout_secs=10)
+    def handler(jobs):
+        with jobs[0].completing(result=b"early"):
+            pass
+        clock.advance(secs=10)
+        jobs[1].lost.wait(TIMEOUT_SECS)
+
+    jobs = enqueue(queue, "x", 40)
+    assert start_worker(handler).wait_idle()
+    first, *rest = stored(queue, jobs)
+    assert (first.result, {(job.state, job.attempts) for job in rest}) == (b"early", {(JobState.PENDING, 1)})
+
+
+def test_finished_batches_are_freed_without_garbage_collection(wait_until):
+    callbacks = []
+
+    @task("x", batch=5, timeout_secs=60)
+    def handler(jobs):
+        for job in jobs:
+            job.lost.on_set(callback := lambda: None)
+            callbacks.append(weakref.ref(callback))
+
+    gc.disable()
+    try:
+        with memory_queue() as queue, Worker(queue, tasks=[handler]) as worker:
+            queue.enqueue_many(ACME, [handler.spec()] * 20)
+            wait_until(lambda: worker.counters.total("completed") == 20)
+            queue.enqueue(ACME, "x")  # replaces the last entry that the outcome writer still refers to
+            wait_until(lambda: [callback() for callback in callbacks[:20]] == [None] * 20)
+    finally:
+        gc.enable()
+
+
+def test_inline_crash_leaves_the_whole_batch_leased():
+    queue, sizes = memory_queue(), []
+    enqueue(queue, "embed", 7)
+    with suppress(WorkerLost):
+        run_due(queue, [recording(sizes, batch=3)], lost_at="handled", lost_after=3)
+    assert sizes == [3, 3]
+    assert [queue.counts()[state] for state in (JobState.COMPLETED, JobState.LEASED, JobState.PENDING)] == [3, 3, 1]
+
+
+@dataclass
+class Invoice:
+    due: date
+
+
+def test_typed_codec_applies_to_the_items_of_each_list():
+    pytest.importorskip("pydantic")
+
+    @task("bill", batch=8, codec=TYPED, keeps_result=True)
+    def bill(jobs: list[Job], invoice: "list[Invoice]", *, days: list[int]) -> list[date | Permanent] | None:
+        return [each.due if count else Permanent("free") for each, count in zip(invoice, days, strict=True)]
+
+    queue = memory_queue()
+    for days in (30, 0):
+        bill.enqueue(queue, ACME, Invoice(date(2030, 1, 2)), days=days)
+    with pytest.raises(InvalidType, match=r"argument invoice of .*bill"):
+        bill.enqueue(queue, ACME, [Invoice(date(2030, 1, 2))], days=1)
+    paid, free = run_due(queue, [bill])
+    assert (bill.result_of(paid), free.dead_reason) == (date(2030, 1, 2), "not_retryable")
+
+
+def scalar(jobs, text: str): ...
+def undefined(jobs, text: "list[Later]"): ...  # noqa: F821
+
+
+@pytest.mark.parametrize(
+    ("settings", "function", "message"),
+    [
+        ({"batch": 0}, print, "batch must be an integer from 1 to 1000, not 0"),
+        ({"batch": 1001}, print, "batch must be"),
+        ({"batch": True}, print, "batch must be"),
+        ({"batch_wait_secs": 1}, print, "requires a batch size"),
+        ({"batch": 2, "batch_wait_secs": float("nan")}, print, "batch_wait_secs must be from 0 to 3600"),
+        ({"batch": 2, "codec": JSON}, lambda jobs, text="": None, "remove its default"),
+        ({"batch": 2, "codec": TYPED}, scalar, r"annotate text as list\[...\]"),
+        ({"batch": 2, "codec": TYPED}, undefined, "'Later' is not defined"),
+    ],
+)
+def test_invalid_batch_task(settings, function, message):
+    with pytest.raises(ConfigError, match=message):
+        task("x", **settings)(function)

@@ -1,0 +1,152 @@
+"""Worker-wide policy: the default timeout, attempt limits for jobs enqueued by kind, lease grace and the preset."""
+
+import threading
+
+import pytest
+
+from telha_queue import JobState, Scope
+from telha_queue.errors import ConfigError
+from telha_queue.testing import WorkerLost, memory_queue, run_due
+from telha_queue.worker import ErrorRules, Worker, task
+
+ACME = Scope.named("acme")
+on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
+
+
+def fail(job):
+    raise {b"transient": ConnectionError, b"": KeyError}[job.payload]("failed")
+
+
+def crash(queue, clock, handler):
+    """Lose one attempt of the next job, without calling `fail`."""
+    with pytest.raises(WorkerLost):
+        run_due(queue, [handler], lost_at="leased")
+    clock.advance(secs=300)
+    queue.reap_expired()
+    clock.advance(secs=3600)
+
+
+@pytest.mark.parametrize(
+    ("own_secs", "settings", "detail", "state"),
+    [
+        (None, {}, "50 s", JobState.PENDING),
+        (70, {}, "70 s", JobState.PENDING),
+        (None, {"retries_timeout": False}, "50 s", JobState.DEAD),
+        (70, {"preset": "fail-fast"}, "70 s", JobState.DEAD),
+        (None, {"preset": "fail-fast", "retries_timeout": True}, "50 s", JobState.PENDING),
+    ],
+)
+@on_memory
+def test_default_timeout(queue, clock, start_worker, wait_until, own_secs, settings, detail, state):
+    @task("x", timeout_secs=own_secs)
+    def handler(job):
+        clock.advance(secs=70)
+        job.lost.wait(20)
+
+    job = handler.enqueue(queue, ACME)
+    assert start_worker(handler, timeout_secs=50, **settings).wait_idle()
+    job = queue.find(job.job_id)
+    assert (job.events[-1].detail, job.state) == (f"timeout: the handler ran longer than {detail}", state)
+    assert (handler.limits.timeout_secs, handler.limits.retries_timeout) == (own_secs, True)
+
+
+@pytest.mark.parametrize(
+    ("applies", "task_limit", "job_limit", "attempts"),
+    [(True, 1, None, 1), (True, 3, None, 3), (True, 1, 3, 3), (True, None, None, 2), (False, 1, None, 2)],
+    ids=["lower", "higher", "own", "none", "off"],
+)
+@pytest.mark.matrix(keep=["memory-*", "*-worker-higher"])
+def test_max_attempts_of_jobs_enqueued_by_kind(make_queue, run_jobs, applies, task_limit, job_limit, attempts):
+    queue = make_queue(max_attempts=2, backoff_base_secs=0)
+    job = queue.enqueue(ACME, "x", max_attempts=job_limit)
+    run_jobs(queue, task("x", max_attempts=task_limit)(fail), applies_max_attempts=applies)
+    job = queue.find(job.job_id)
+    assert (job.attempts, job.dead_reason) == (attempts, "attempts")
+
+
+@pytest.mark.parametrize(("crashes", "runs", "reason"), [(1, 1, "attempts"), (2, 0, "poison")])
+@pytest.mark.parametrize("batch", [None, 4])
+@on_memory
+def test_crashes_count_against_the_tasks_limit(queue, clock, run_jobs, crashes, runs, reason, batch):
+    ran = []
+    handler = task("x", max_attempts=2, batch=batch)(lambda job: ran.append(1) or 1 / 0)
+    job = queue.enqueue(ACME, "x")
+    for _ in range(crashes):
+        crash(queue, clock, handler)
+    run_jobs(queue, handler, applies_max_attempts=True)
+    assert (len(ran), queue.find(job.job_id).dead_reason) == (runs, reason)
+
+
+@pytest.mark.parametrize(("rules", "state"), [(None, JobState.DEAD), (ErrorRules(), JobState.PENDING)])
+@on_memory
+def test_preset_retries_only_transient_errors(queue, run_jobs, rules, state):
+    jobs = [queue.enqueue(ACME, "x", payload) for payload in (b"transient", b"")]
+    run_jobs(queue, task("x")(fail), preset="fail-fast", rules=rules)
+    assert [queue.find(job.job_id).state for job in jobs] == [JobState.PENDING, state]
+
+
+@pytest.mark.parametrize(
+    ("queue_grace_secs", "settings", "held_secs"),
+    [
+        (0, {}, 360),
+        (20, {}, 360),
+        (90, {}, 390),
+        (0, {"lease_ttl_secs": 10}, 70),
+        (0, {"lease_grace_secs": 0}, 300),
+    ],
+)
+def test_preset_grace_holds_whoever_reaps(make_queue, clock, start_worker, queue_grace_secs, settings, held_secs):
+    queue = make_queue(lease_grace_secs=queue_grace_secs)
+    started, proceed = threading.Event(), threading.Event()
+    job = queue.enqueue(ACME, "x")
+    handler = task("x")(lambda job: (started.set(), proceed.wait(20)))
+    worker = start_worker(handler, queue=queue, preset="fail-fast", reaper=False, concurrency=1, **settings)
+    assert started.wait(20)
+    worker._keeper.end([held.backend.held for held in worker._slots.running()])  # no more heartbeats
+    states = []
+    for secs in (held_secs - 1, 1):
+        clock.advance(secs=secs)
+        queue.reap_expired()
+        states.append(queue.find(job.job_id).state)
+    assert states == [JobState.LEASED, JobState.PENDING]
+    proceed.set()
+    assert worker.wait_idle()
+    assert queue.find(job.job_id).events[-1].detail == "late"
+
+
+@pytest.mark.parametrize("uses_transaction", [False, True])
+@pytest.mark.parametrize(("settings", "state"), [({}, JobState.COMPLETED), ({"late": "refuse"}, JobState.PENDING)])
+def test_preset_accepts_late_completion_unless_overridden(clock, uses_transaction, settings, state):
+    @task("x")
+    def slow(job):
+        clock.advance(secs=360)
+        job.queue.reap_expired()
+        if uses_transaction:
+            with job.completing():
+                pass
+
+    queue = memory_queue(clock=clock)
+    slow.enqueue(queue, ACME)
+    assert [job.state for job in run_due(queue, [slow], preset="fail-fast", **settings)] == [state]
+
+
+def test_explicit_default_overrides_the_preset():
+    for settings, late in (({}, "accept_if_unclaimed"), ({"late": "refuse"}, "refuse")):
+        worker = Worker(memory_queue(), tasks=[task("x")(fail)], preset="fail-fast", **settings)
+        assert worker._writer._late == late
+        worker.stop()
+
+
+@pytest.mark.parametrize(
+    ("settings", "message"),
+    [
+        ({"preset": "strict"}, "preset must be 'fail-fast', not 'strict'"),
+        ({"timeout_secs": 0}, "timeout_secs must be positive"),
+        ({"lease_grace_secs": -1}, "lease_grace_secs"),
+        ({"retries_timeout": "no"}, "retries_timeout"),
+        ({"applies_max_attempts": True}, "<task x: .*>: max_attempts must be"),
+    ],
+)
+def test_invalid_policy(settings, message):
+    with pytest.raises(ConfigError, match=message):
+        Worker(memory_queue(), tasks=[task("x", max_attempts=0)(fail)], **settings)
