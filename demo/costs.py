@@ -6,22 +6,24 @@ import time
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import TypeVar
 
 from telha_queue import JobRecord, JobState, Queue, QueueConfig
 
 MIN_REPLAYED_JOBS = 2000
 """Smaller runs are repeated, so that warm-up does not dominate the measurement."""
 
-Handler = Callable[[JobRecord], None]
+T = TypeVar("T")
+R = TypeVar("R")
 
 
-def timed(handler: Handler, cpu_secs: list[float]) -> Handler:
+def timed(handler: Callable[[T], R], cpu_secs: list[float]) -> Callable[[T], R]:
     """Wrap a handler to append each call's CPU time to `cpu_secs`. Elapsed time would include waits for the GIL."""
 
-    def run(lease: JobRecord) -> None:
+    def run(argument: T) -> R:
         started = time.thread_time()
         try:
-            handler(lease)
+            return handler(argument)
         finally:
             cpu_secs.append(time.thread_time() - started)
 

@@ -21,10 +21,11 @@ from documents import Document, find_documents
 from progress import Progress
 from report import Report, RunResult
 from work import Ingestion
-from worker import Worker
+from worker import WorkerLoop
 
 from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import JobError, LeaseConflict
+from telha_queue.worker import Worker, task
 
 DOCUMENTS = Path("/usr/share/doc")
 QUEUE = Path(__file__).resolve().parents[1] / "build" / "demo-queue"
@@ -40,6 +41,8 @@ CONFIG = QueueConfig(
     reaper_interval_secs=0.25,
 )
 PARSERS = 3
+EMBED_BATCH = 64
+EMBED_WAIT_SECS = 0.25
 BATCH_JOBS = 1000
 CRASHED_LEASES = 24
 CRASHED_TTL_SECS = 1
@@ -71,12 +74,13 @@ def ingest(queue: Queue, documents: list[Document], corrupt_file: CorruptFile) -
     progress = Progress(queue, jobs=job_count(files), worker_exited=worker_exited)
     queue.start_reaper()
     for number in range(1, PARSERS + 1):
-        Worker(f"parser-{number}", queue, "ingest:", timed(work.ingest, handler_secs), worker_exited).start()
-    Worker("embedder", queue, Exact("embed"), timed(work.embed, handler_secs), worker_exited).start()
+        WorkerLoop(f"parser-{number}", queue, "ingest:", timed(work.ingest, handler_secs), worker_exited).start()
+    embed = task("embed", batch=EMBED_BATCH, batch_wait_secs=EMBED_WAIT_SECS)(timed(work.embed, handler_secs))
 
-    progress.watch()
-    dead = repair(queue, corrupt_file)
-    secs = progress.watch()
+    with Worker(queue, tasks=[embed], concurrency=1, worker_id="embedder"):
+        progress.watch()
+        dead = repair(queue, corrupt_file)
+        secs = progress.watch()
     conflict = complete_stale_lease(queue, abandoned[0])
     result = RunResult(files, secs, sum(handler_secs), abandoned, conflict, corrupt_job.job_id, dead)
     return Report(queue, result, work)

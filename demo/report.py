@@ -74,7 +74,8 @@ class Report:
         print(
             f"\nRead {characters / 1e6:,.1f} million characters."
             f"\n{words:,} words in {len(chunks):,} chunks, {len(set(chunks)):,} of them distinct;"
-            f" {len(self._work.vectors):,} vectors.\n"
+            f" {len(self._work.vectors):,} vectors in {len(self._work.batch_sizes):,} batches"
+            f" of up to {max(self._work.batch_sizes, default=0)}.\n"
         )
         print(" " * 10 + "".join(f"{state.name.lower():>11}" for state in STATES))
         for name, counts in self._counts.items():

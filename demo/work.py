@@ -19,6 +19,7 @@ from zlib import crc32
 from documents import read_pieces
 
 from telha_queue import JobRecord, Queue
+from telha_queue.worker import Job, Permanent
 
 CHUNK_WORDS = 200
 TOP_WORDS = 250
@@ -44,6 +45,7 @@ class Ingestion:
         self._queue = queue
         self.digests: dict[str, Digest] = {}
         self.vectors: dict[str, list[float]] = {}
+        self.batch_sizes: list[int] = []
 
     def ingest(self, lease: JobRecord) -> None:
         """Read the file named by the payload and enqueue an embed job for its most frequent words."""
@@ -66,15 +68,29 @@ class Ingestion:
             idempotency_key=f"embed:{lease.job_id}",
         )
 
-    def embed(self, lease: JobRecord) -> None:
-        """Hash a document's words into a unit vector."""
-        document = json.loads(lease.payload)
-        vector = [0.0] * DIMENSIONS
-        for word, count in document["words"].items():
-            code = crc32(word.encode())
-            vector[code % DIMENSIONS] += count if code & 0x8000_0000 else -count
-        length = hypot(*vector) or 1.0
-        self.vectors[document["path"]] = [value / length for value in vector]
+    def embed(self, jobs: list[Job]) -> list[Exception | None]:
+        """Embed a batch of documents, as one call to a model would. A malformed payload fails only its own job."""
+        self.batch_sizes.append(len(jobs))
+        errors: list[Exception | None] = []
+        for job in jobs:
+            try:
+                document = json.loads(job.payload)
+                self.vectors[document["path"]] = _unit_vector(document["words"])
+            except (ValueError, KeyError) as error:
+                errors.append(Permanent(f"malformed payload: {error!r}"))
+            else:
+                errors.append(None)
+        return errors
+
+
+def _unit_vector(words: dict[str, int]) -> list[float]:
+    """Hash word counts into a unit vector."""
+    vector = [0.0] * DIMENSIONS
+    for word, count in words.items():
+        code = crc32(word.encode())
+        vector[code % DIMENSIONS] += count if code & 0x8000_0000 else -count
+    length = hypot(*vector) or 1.0
+    return [value / length for value in vector]
 
 
 def _fingerprint(words: list[str]) -> bytes:

@@ -11,7 +11,7 @@ from telha_queue.errors import LeaseConflict, StorageError, StoreClosed
 WAIT_SECS = 60
 
 
-class Worker(threading.Thread):
+class WorkerLoop(threading.Thread):
     """A thread that processes jobs until the queue is closed, then sets `exit_event`."""
 
     def __init__(

@@ -61,6 +61,7 @@ def test_ingests_every_file_despite_failures(folder: Path, tmp_path: Path) -> No
     assert re.search(r"Handlers: +[\d,]+ µs of CPU time per job\n  Queue: +[\d,]+ µs per job", out)
     assert "Build: {rocksdb_mode} RocksDB {rocksdb}.".format_map(build_info()) in out
     assert not list(tmp_path.glob("telha-demo-*"))
+    assert re.search(rf" {FILES} vectors in \d batches of up to \d\.", out)
     assert "Dead after 3 attempts: ingest:text" in out
     assert "crashed-worker died with 3 leases; 3 were reclaimed" in out
     assert "LeaseConflict: job " in out
