@@ -1,0 +1,29 @@
+"""Celery on telha-queue. Importing this package registers `telha://` URLs for brokers and result backends.
+
+    import telha_queue.contrib.celery
+    from celery import Celery
+
+    app = Celery(broker="telha:///var/lib/app/jobs", backend="telha:///var/lib/app/jobs")
+
+See docs/guides/celery.md.
+"""
+
+from celery import signals
+from celery.app.backends import BACKEND_ALIASES
+from kombu.transport import TRANSPORT_ALIASES
+
+from telha_queue.contrib.celery.location import close_queues
+
+__all__ = ["close_queues"]
+
+
+def _enable_mingle(**_: object) -> None:
+    """Let a starting worker learn the revoked tasks from the others. Celery has a fixed list of such transports."""
+    from celery.worker.consumer.mingle import Mingle
+
+    Mingle.compatible_transports = {*Mingle.compatible_transports, "telha"}
+
+
+TRANSPORT_ALIASES["telha"] = "telha_queue.contrib.celery.transport:Transport"
+BACKEND_ALIASES["telha"] = "telha_queue.contrib.celery.backend:Backend"
+signals.worker_init.connect(_enable_mingle)

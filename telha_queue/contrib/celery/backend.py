@@ -1,0 +1,192 @@
+"""The Celery result backend."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from celery import exceptions, maybe_signature, states
+from celery.backends.base import KeyValueStoreBackend
+from celery.result import GroupResult, allow_join_result, result_from_tuple
+from kombu.exceptions import EncodeError
+from kombu.utils.encoding import ensure_bytes
+
+from telha_queue.contrib.celery.chords import Chord
+from telha_queue.contrib.celery.deliveries import log
+from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
+from telha_queue.contrib.celery.store import ExpiringStore
+from telha_queue.errors import PayloadTooLarge, StorageError, TooBusy
+
+Meta = dict[str, Any]
+
+_MIN_POLL_SECS = 0.001
+_MAX_POLL_SECS = 0.1
+
+
+class Backend(KeyValueStoreBackend):
+    """Stores results as application data. It works with any broker."""
+
+    supports_autoexpire = True
+    supports_native_join = True
+    supports_result_compression = True
+
+    def __init__(self, app: Any = None, url: str | None = None, **kwargs: Any) -> None:
+        super().__init__(app=app, url=url, **kwargs)
+        self._location = Location.parse(url)
+        self._patience_secs = app.conf.result_backend_transport_options.get("patience_secs", DEFAULT_PATIENCE_SECS)
+        self._stores: dict[str, ExpiringStore] = {}
+
+    def __reduce__(self, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None) -> Any:
+        return super().__reduce__(args, {**(kwargs or {}), "url": self.url, "expires": self.expires})
+
+    def as_uri(self, include_password: bool = False) -> str:
+        return self._location.celery_url(with_secret=include_password)
+
+    def exception_safe_to_retry(self, exc: BaseException) -> bool:
+        return isinstance(exc, (StorageError, TooBusy))
+
+    # Results
+
+    def get(self, key: bytes) -> bytes | None:
+        return self._store("celery.results").get(key)
+
+    def mget(self, keys: Iterable[bytes]) -> list[bytes | None]:
+        return [self.get(key) for key in keys]
+
+    def set(self, key: bytes, value: str | bytes) -> None:
+        with _failing_task_if_too_large():
+            self._store("celery.results").put({key: ensure_bytes(value)}, self.expires)
+
+    def delete(self, key: bytes) -> None:
+        self._store("celery.results").delete(key)
+
+    def cleanup(self) -> None:
+        """Delete all expired results now. Storing a result also deletes some."""
+        while self._store("celery.results").sweep():
+            pass
+
+    def _store(self, family: str) -> ExpiringStore:
+        queue, store = self._location.open(self._patience_secs), self._stores.get(family)
+        if store is None or store.queue is not queue:  # a forked child has its own queue
+            store = self._stores[family] = ExpiringStore(queue, family)
+        return store
+
+    # Waiting
+
+    def wait_for(
+        self,
+        task_id: str,
+        timeout: float | None = None,
+        interval: float | None = None,
+        no_ack: bool = True,
+        on_interval: Callable[[], object] | None = None,
+    ) -> Meta:
+        [(_, meta)] = self.get_many([task_id], timeout, interval, on_interval=on_interval)
+        return meta
+
+    def get_many(
+        self,
+        task_ids: Iterable[str],
+        timeout: float | None = None,
+        interval: float | None = None,
+        no_ack: bool = True,
+        on_message: Callable[[Meta], object] | None = None,
+        on_interval: Callable[[], object] | None = None,
+        max_iterations: int | None = None,
+        READY_STATES: frozenset[str] = states.READY_STATES,  # noqa: N803
+    ) -> Iterator[tuple[str, Meta]]:
+        """Yield results as they become ready.
+
+        Polls at a tenth of the time waited so far, within 1 to 100 ms, so the added delay is small next to the task's
+        duration. Reading takes at most half of the time, however many results are outstanding.
+        """
+        pending, started, rounds = list(dict.fromkeys(task_ids)), time.monotonic(), 0
+        deadline = math.inf if timeout is None else started + timeout
+        while True:
+            waiting, idle_read_secs = [], 0.0
+            for task_id in pending:
+                read_at = time.monotonic()
+                meta = self.get_task_meta(task_id)
+                if meta["status"] in READY_STATES:
+                    self._cache[task_id] = meta
+                    if on_message is not None:
+                        on_message(meta)
+                    yield task_id, meta
+                else:
+                    waiting.append(task_id)
+                    idle_read_secs += time.monotonic() - read_at
+            pending, rounds, now = waiting, rounds + 1, time.monotonic()
+            if not pending or rounds == max_iterations:
+                return
+            if on_interval:
+                on_interval()
+            if now >= deadline:
+                raise exceptions.TimeoutError("The operation timed out.")
+            pause_secs = min(max((now - started) / 10, _MIN_POLL_SECS), interval or math.inf, _MAX_POLL_SECS)
+            time.sleep(min(max(pause_secs, idle_read_secs), deadline - now))
+
+    # Chords
+
+    def apply_chord(self, header_result_args: tuple[Any, ...], body: Any, **kwargs: Any) -> None:
+        header = self.app.GroupResult(*header_result_args)
+        members = list(header.results)
+        is_nested = any(isinstance(member, GroupResult) for member in members)
+        self._chord(header.id).start(
+            None if isinstance(members[-1], GroupResult) else str(members[-1].id),
+            ensure_bytes(self.encode({"result": header.as_tuple()})) if is_nested else None,
+        )
+
+    def set_chord_size(self, group_id: str, chord_size: int) -> None:
+        self._chord(group_id).set_size(chord_size)
+
+    def add_to_chord(self, chord_id: str, result: Any) -> None:
+        self._chord(chord_id).add_member(str(result.id))
+
+    def on_chord_part_return(self, request: Any, state: str, result: Any, **kwargs: Any) -> None:
+        if not request.group or not request.id:
+            return
+        chord, task_id = self._chord(request.group), str(request.id)
+        part = [request.group_index, task_id, state, self.encode_result(result, state)]
+        with _failing_task_if_too_large():
+            chord.add_part(task_id, ensure_bytes(self.encode(part)))
+        if chord.is_complete():
+            with chord.finishing(task_id) as starts_body:
+                if starts_body:
+                    self._start_body(chord, maybe_signature(request.chord, app=self.app))
+
+    def _start_body(self, chord: Chord, body: Any) -> None:
+        try:
+            body.delay(self._header_results(chord))
+        except Exception as error:  # noqa: BLE001  # any failure must become the chord's result
+            log.exception("chord %s failed", body.id)
+            if not isinstance(error, exceptions.ChordError):
+                cause, error = error, exceptions.ChordError(f"Join error: {error!r}")
+                error.__cause__ = cause
+            self.chord_error_from_stack(body, error)
+
+    def _header_results(self, chord: Chord) -> list[Any]:
+        if header := chord.header():
+            with allow_join_result():
+                group = result_from_tuple(self.decode(header)["result"], self.app)
+                return list(group.join_native(timeout=self.app.conf.result_chord_join_timeout))
+        parts = sorted(map(self.decode, chord.values()), key=lambda part: math.inf if part[0] is None else part[0])
+        for _, task_id, state, value in parts:
+            if state in states.PROPAGATE_STATES:
+                cause = self.exception_to_python(value)
+                raise exceptions.ChordError(f"Dependency {task_id} raised {cause!r}") from cause
+        return [value for *_, value in parts]
+
+    def _chord(self, group_id: str) -> Chord:
+        return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id))
+
+
+@contextmanager
+def _failing_task_if_too_large() -> Iterator[None]:
+    """Celery records an EncodeError as the task's failure. After any other error, the task would stay pending."""
+    try:
+        yield
+    except PayloadTooLarge as error:
+        raise EncodeError(f"cannot store the result: {error}; raise the queue's max_payload_bytes") from error

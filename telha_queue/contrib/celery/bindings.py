@@ -1,0 +1,49 @@
+"""The bindings of queues to exchanges. They are stored in the queue, so that every process routes in the same way."""
+
+from __future__ import annotations
+
+import json
+from typing import NamedTuple
+
+from telha_queue import Queue, Scope
+from telha_queue.contrib.celery.store import ExpiringStore
+
+TRANSIENT_SECS = 30
+"""How long the bindings of an auto-delete queue outlive its consumer, and how long messages wait in such a queue."""
+
+
+class Binding(NamedTuple):
+    """A route from an exchange to a queue."""
+
+    exchange: str
+    routing_key: str
+    queue: str
+    exchange_type: str
+    is_transient: bool
+
+
+class Bindings:
+    """The bindings of one scope."""
+
+    def __init__(self, queue: Queue, scope: Scope) -> None:
+        self._store = ExpiringStore(queue, "celery.bindings")
+        self._scope = scope
+
+    def add(self, binding: Binding) -> None:
+        """Store a binding, or restart the lifetime of a transient one."""
+        key, value = self._key(*binding[:3]), json.dumps(binding).encode()
+        if binding.is_transient:
+            self._store.put({key: value}, TRANSIENT_SECS)
+        elif self._store.get(key) != value:
+            self._store.put({key: value}, None)
+
+    def remove(self, exchange: str, routing_key: str, queue_name: str) -> None:
+        self._store.delete(self._key(exchange, routing_key, queue_name))
+
+    def find(self, exchange: str | None = None) -> list[Binding]:
+        """Return the bindings of one exchange, or of all."""
+        prefix = self._key() if exchange is None else self._key(exchange)
+        return [Binding(*json.loads(value)) for _, value in self._store.items(prefix)]
+
+    def _key(self, *names: str) -> bytes:
+        return self._scope.key + "".join(map(json.dumps, names)).encode()

@@ -1,0 +1,182 @@
+"""The kombu channel: AMQP's methods in terms of jobs and bindings."""
+
+from __future__ import annotations
+
+import os
+from contextlib import ExitStack, suppress
+from functools import partial
+from typing import Any
+
+from kombu.transport import virtual
+
+from telha_queue import JobState, Queue
+from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings
+from telha_queue.contrib.celery.consumers import Consumers
+from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
+from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.periodic import Periodic
+from telha_queue.contrib.celery.subscription import Callback
+from telha_queue.errors import JobError
+
+
+class Channel(virtual.Channel):
+    """A channel. It inherits the declaration of exchanges, and replaces routing and consuming."""
+
+    def __init__(self, connection: Any, **kwargs: Any) -> None:
+        self._queue: Queue = connection.open_queue()
+        super().__init__(connection, **kwargs)
+        self._options: Options = connection.options
+        self._bindings = Bindings(self._queue, self._options.scope)
+        self._process_id = os.getpid()
+        self._transient: dict[str, set[Binding]] = {}
+        """The auto-delete and exclusive queues that this channel has declared, with their bindings."""
+        self._cancellations: dict[str, ExitStack] = {}
+        """By consumer tag."""
+        self.consumers = Consumers(self._queue, self._options, partial(self.Message, channel=self), connection.notify)
+
+    # Queues and bindings
+
+    def _new_queue(self, queue: str, auto_delete: bool = False, exclusive: bool = False, **kwargs: Any) -> None:
+        if auto_delete or exclusive:
+            self._transient.setdefault(queue, set())
+
+    def _size(self, queue: str) -> int:
+        return self._queue.counts(self._options.scope_of(queue), kind_prefix(queue))[JobState.PENDING]
+
+    def _purge(self, queue: str) -> int:
+        scope, purged = self._options.scope_of(queue), 0
+        while jobs := self._queue.list(scope, state=JobState.PENDING, kinds=kind_prefix(queue), limit=MAX_BATCH_JOBS):
+            cancelled = self._queue.operate_many("cancel", jobs, actor="celery", reason="purged")
+            self._queue.purge(scope, [job.job_id for job in cancelled])
+            purged += len(cancelled)
+            if len(jobs) < MAX_BATCH_JOBS:
+                break
+        return purged
+
+    def queue_bind(self, queue: str, exchange: str | None = None, routing_key: str = "", **kwargs: Any) -> None:
+        exchange = exchange or "amq.direct"
+        binding = Binding(exchange, routing_key or "", queue, self.typeof(exchange).type, queue in self._transient)
+        self._bindings.add(binding)
+        if binding.is_transient:
+            self._transient[queue].add(binding)
+
+    def queue_unbind(self, queue: str, exchange: str | None = None, routing_key: str = "", **kwargs: Any) -> None:
+        route = exchange or "amq.direct", routing_key or "", queue
+        if queue in self._transient:
+            self._transient[queue] = {binding for binding in self._transient[queue] if binding[:3] != route}
+        self._bindings.remove(*route)
+
+    def queue_delete(self, queue: str, if_unused: bool = False, if_empty: bool = False, **kwargs: Any) -> int:
+        if if_empty and self._size(queue):
+            return 0
+        self._transient.pop(queue, None)
+        for binding in self._bindings.find():
+            if binding.queue == queue:
+                self._bindings.remove(*binding[:3])
+        return self._purge(queue)
+
+    def exchange_delete(self, exchange: str, if_unused: bool = False, nowait: bool = False) -> None:
+        for binding in self._bindings.find(exchange):
+            self.queue_unbind(binding.queue, exchange, binding.routing_key)
+        self.state.exchanges.pop(exchange, None)
+
+    def list_bindings(self) -> list[tuple[str, str, str]]:
+        return [(binding.queue, binding.exchange, binding.routing_key) for binding in self._bindings.find()]
+
+    # Publishing
+
+    def basic_publish(self, message: RawMessage, exchange: str, routing_key: str, **kwargs: Any) -> None:
+        """Enqueue a job for each matching queue. As in AMQP, a message that matches none is dropped."""
+        message["properties"]["delivery_info"].update(exchange=exchange, routing_key=routing_key)
+        routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
+        for name, is_transient in routes.items():
+            ttl_secs = TRANSIENT_SECS if is_transient else None
+            job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), ttl_secs)
+            self._queue.enqueue(
+                self._options.scope_of(name),
+                job.kind,
+                job.payload,
+                priority=job.priority,
+                not_before=job.not_before,
+                max_attempts=job.max_attempts,
+                headers=job.headers,
+                expires_secs=job.expires_secs,
+            )
+
+    def _routes(self, exchange: str, routing_key: str) -> dict[str, bool]:
+        """Return the names of the matching queues, each with whether it is transient."""
+        routes = {}
+        for binding in self._bindings.find(exchange):
+            matcher = self.exchange_types[binding.exchange_type]
+            entry = matcher.prepare_bind(binding.queue, exchange, binding.routing_key, None)
+            if matcher.lookup([entry], exchange, routing_key or "", None):
+                routes[binding.queue] = binding.is_transient
+        return routes
+
+    # Consuming
+
+    def basic_consume(self, queue: str, no_ack: bool, callback: Callback, consumer_tag: str, **kwargs: Any) -> None:
+        with ExitStack() as cancellation:
+            self.connection.start_consuming(reaps=not no_ack)
+            self.consumers.add(queue, bool(no_ack), callback)
+            cancellation.callback(self.consumers.remove, queue, bool(no_ack))
+            if queue in self._transient:
+                cancellation.callback(self._unbind_transient, queue)
+                renewal = Periodic("renew bindings", partial(self._bind_transient, queue), TRANSIENT_SECS / 3)
+                cancellation.callback(renewal.stop)
+            self._cancellations[consumer_tag] = cancellation.pop_all()
+
+    def basic_cancel(self, consumer_tag: str) -> None:
+        if cancellation := self._cancellations.pop(consumer_tag, None):
+            with cancellation:
+                self.consumers.deliveries.flush()
+
+    def _bind_transient(self, queue: str) -> None:
+        for binding in self._transient.get(queue, set()).copy():
+            self._bindings.add(binding)
+
+    def _unbind_transient(self, queue: str) -> None:
+        with suppress(JobError):  # they expire anyway
+            for binding in self._transient.get(queue, ()):
+                self._bindings.remove(*binding[:3])
+
+    def basic_get(self, queue: str, no_ack: bool = False, **kwargs: Any) -> Any:
+        return self.consumers.get(queue, no_ack)
+
+    def basic_qos(self, prefetch_size: int = 0, prefetch_count: int = 0, apply_global: bool = False) -> None:
+        self.consumers.prefetch_count = prefetch_count or 0
+
+    def basic_ack(self, delivery_tag: int, multiple: bool = False) -> None:
+        deliveries = self.consumers.deliveries
+        for tag in self._delivered_through(delivery_tag) if multiple else [delivery_tag]:
+            deliveries.acknowledge(tag)
+        if not (self._cancellations and self.connection.has_event_loop):  # which flushes once per iteration
+            deliveries.flush()
+            self._notify()
+
+    def basic_reject(self, delivery_tag: int, requeue: bool = False) -> None:
+        reason = "rejected and requeued by the consumer" if requeue else "rejected by the consumer; see its log"
+        self.consumers.deliveries.reject(delivery_tag, reason, requeue=requeue)
+        self._notify()
+
+    def basic_recover(self, requeue: bool = False) -> None:
+        self.consumers.deliveries.release(self.consumers.deliveries.tags())
+        self._notify()
+
+    def _delivered_through(self, last_tag: int) -> list[int]:
+        return [tag for tag in self.consumers.delivered_tags() if tag <= last_tag]
+
+    def _notify(self) -> None:
+        """Wake `drain_events`, which may be waiting for room under the prefetch limit in another thread."""
+        if self._cancellations:
+            self.connection.notify()
+
+    def close(self) -> None:
+        """Cancel the consumers and release the unacknowledged messages. A forked child leaves its parent's alone."""
+        with ExitStack() as steps:
+            steps.callback(super().close)
+            if not self.closed and os.getpid() == self._process_id:
+                steps.callback(self.consumers.close)
+                while self._cancellations:
+                    steps.push(self._cancellations.popitem()[1])

@@ -1,0 +1,130 @@
+"""Parses `telha://` URLs, and opens each queue once per process. Error messages never quote a URL."""
+
+from __future__ import annotations
+
+import os
+import re
+import threading
+from contextlib import ExitStack
+from dataclasses import dataclass, field, replace
+from urllib.parse import parse_qsl, quote, unquote
+
+from telha_queue import Queue, connect
+from telha_queue.errors import ConfigError
+
+DEFAULT_PATIENCE_SECS = 10
+"""Shorter than the default of `connect`, because Celery has its own retries."""
+
+_URL = re.compile(
+    r"(?:telha\+)?(?P<scheme>telha|unix|postgres|postgresql)://"
+    r"(?:(?P<user>[^@/:?]*)(?::(?P<secret>[^@/]*))?@)?(?P<host>[^@/?]*)(?P<path>/[^?]*)?(?:\?(?P<query>.*))?",
+    re.IGNORECASE,
+)
+_FORMS = (
+    "telha:///DIRECTORY, telha://:TOKEN@HOST:PORT, telha+unix:///SOCKET or "
+    "telha+postgresql://USER:PASSWORD@HOST/DATABASE, with any special characters percent-encoded"
+)
+_HOSTS = re.compile(r"(?:(?:\[[^\]]*\]|[^:,]*)(?::[0-9]+)?(?:,|$))*")
+_TLS_FLAGS = {"true": True, "false": False}
+
+
+@dataclass(frozen=True)
+class Location:
+    """A parsed URL. `secret` is a server's token or a database password; the other fields are still percent-encoded."""
+
+    scheme: str
+    user: str
+    host: str
+    path: str
+    query: str
+    secret: str | None = field(repr=False)
+
+    @classmethod
+    def parse(cls, url: str | None, secret: str | None = None) -> Location:
+        """Parse a URL, with or without the "telha+" that Celery removes. `secret` applies if the URL has none."""
+        parts = _URL.fullmatch((url or "").strip())
+        if parts is None or not _HOSTS.fullmatch(parts["host"]):
+            raise ConfigError(f"invalid queue URL; use {_FORMS}")
+        scheme, user, host, path, query = (parts[name] or "" for name in ("scheme", "user", "host", "path", "query"))
+        location = cls(scheme.lower(), user, host, path, query, unquote(parts["secret"] or "") or secret)
+        location._validate()
+        return location
+
+    def url(self, *, with_secret: bool = False, mask: str = "**") -> str:
+        """Format the URL. The secret is replaced with `mask`, or omitted if that is empty."""
+        secret = self.secret and (quote(self.secret, safe="") if with_secret else mask)
+        credentials = f"{self.user}:{secret}@" if secret else f"{self.user}@" if self.user else ""
+        return f"{self.scheme}://{credentials}{self.host}{self.path}{'?' if self.query else ''}{self.query}"
+
+    def celery_url(self, *, with_secret: bool = False, mask: str = "**") -> str:
+        """Like `url`, in the form that Celery's settings take."""
+        return ("" if self.scheme == "telha" else "telha+") + self.url(with_secret=with_secret, mask=mask)
+
+    def open(self, patience_secs: float) -> Queue:
+        """Return this process's queue for the location. It stays open until `close_queues` or exit."""
+        with _opened.lock:
+            queue = _opened.queues.get((self, patience_secs))
+        if queue is not None:
+            return queue
+        new = self._connect(patience_secs)  # without the lock, because this can block
+        with _opened.lock:
+            queue = _opened.queues.setdefault((self, patience_secs), new)
+        if queue is not new:
+            new.close()
+        return queue
+
+    @property
+    def is_postgres(self) -> bool:
+        return self.scheme.startswith("postgres")
+
+    def _connect(self, patience_secs: float) -> Queue:
+        if self.is_postgres:
+            return connect(replace(self, scheme="postgresql").url(with_secret=True), patience_secs=patience_secs)
+        if self.scheme == "telha" and not self.host:
+            return Queue.open(unquote(self.path), shared=True)
+        tls = dict(parse_qsl(self.query)).get("tls", "false")
+        address = self.host or f"unix:{unquote(self.path)}"
+        return connect(address, token=self.secret, tls=_TLS_FLAGS.get(tls.lower(), tls), patience_secs=patience_secs)
+
+    def _validate(self) -> None:
+        parameters = parse_qsl(self.query, keep_blank_values=True)
+        if self.is_postgres:
+            if "@" in self.path + self.query:  # probably a password that contains a slash or an at sign
+                raise ConfigError(f"invalid queue URL; use {_FORMS}")
+            if any(name.lower().endswith("password") for name, _ in parameters):
+                raise ConfigError("Celery prints a URL's parameters; pass the password as USER:PASSWORD@ or PGPASSWORD")
+            return
+        is_tcp = self.scheme == "telha" and ":" in self.host and self.path in ("", "/")
+        if not is_tcp and (self.host or self.path in ("", "/")):
+            raise ConfigError(f"a queue URL needs either an absolute path or a host and port; use {_FORMS}")
+        if self.user:
+            raise ConfigError("a server takes a token but no user name; put a colon before the token: ://:TOKEN@")
+        if self.secret and self.scheme == "telha" and not is_tcp:
+            raise ConfigError("a queue directory takes no token; remove it, or connect to a server")
+        if any(name != "tls" or not value or not is_tcp for name, value in parameters):
+            raise ConfigError("the only URL parameter is tls=true or tls=CA_FILE, for telha://HOST:PORT")
+
+
+class _Opened:
+    """The queues that this process has opened."""
+
+    def __init__(self) -> None:
+        self.lock = threading.Lock()
+        self.queues: dict[tuple[Location, float], Queue] = {}
+        self._inherited: list[Queue] = []
+
+    def after_fork(self) -> None:
+        """Make the child open its own queues. Finalizing the inherited ones could disturb the parent's connections."""
+        self._inherited += self.queues.values()
+        self.lock, self.queues = threading.Lock(), {}
+
+
+_opened = _Opened()
+os.register_at_fork(after_in_child=_opened.after_fork)
+
+
+def close_queues() -> None:
+    """Close the queues that Celery has opened in this process, for example after a test. Close the app first."""
+    with ExitStack() as queues, _opened.lock:
+        while _opened.queues:
+            queues.callback(_opened.queues.popitem()[1].close)

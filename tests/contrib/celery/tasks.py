@@ -1,0 +1,60 @@
+"""The Celery app that the tests' workers run. CELERY_BROKER_URL and CELERY_RESULT_BACKEND name the queue."""
+
+import json
+import os
+import signal
+import socket
+
+from celery import Celery, shared_task
+
+import telha_queue.contrib.celery  # noqa: F401
+
+app = Celery(set_as_current=False)
+app.conf.update(json.loads(os.environ.get("TEST_CELERY_SETTINGS", "{}")))
+
+
+@shared_task(name="add")
+def add(x, y):
+    return x + y
+
+
+@shared_task(name="echo")
+def echo(value):
+    return value
+
+
+@shared_task(name="repeat")
+def repeat(text, times):
+    return text * times
+
+
+@shared_task(name="fail")
+def fail(*_):
+    raise ValueError("no good")
+
+
+@shared_task(name="flaky", bind=True)
+def flaky(self):
+    if self.request.retries < 2:
+        raise self.retry(countdown=0.05)
+    return self.request.retries
+
+
+@shared_task(name="recruit", bind=True)
+def recruit(self):
+    self.add_to_chord(echo.s(10))
+    return 1
+
+
+@shared_task(name="gated", bind=True, acks_late=True)
+def gated(self, address):
+    """Connect to the test, and finish when it hangs up."""
+    with socket.socket(socket.AF_UNIX) as gate:
+        gate.connect(address)
+        gate.recv(1)
+    return self.request.delivery_info["redelivered"]
+
+
+@shared_task(name="poison", acks_late=True, reject_on_worker_lost=True)
+def poison():
+    os.kill(os.getpid(), signal.SIGKILL)

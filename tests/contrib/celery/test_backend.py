@@ -1,0 +1,104 @@
+"""The result backend, without a worker."""
+
+import copy
+from datetime import timedelta
+
+import pytest
+from celery import Celery, exceptions, states
+
+from telha_queue.contrib.celery.chords import Chord
+from telha_queue.contrib.celery.location import Location
+from telha_queue.contrib.celery.store import ExpiringStore
+from telha_queue.testing import memory_queue
+
+
+@pytest.fixture
+def jobs(clock, monkeypatch):
+    """The queue behind every URL."""
+    with memory_queue(clock=clock) as queue:
+        monkeypatch.setattr(Location, "open", lambda *_: queue)
+        yield queue
+
+
+def new_app(**settings):
+    return Celery(backend="telha:///unused", changes=settings, set_as_current=False)
+
+
+def rows(queue):
+    return [len(queue.data(family).scan(limit=1000)) for family in ("celery.results", "celery.results.expiry")]
+
+
+@pytest.mark.parametrize("expires", [60, timedelta(minutes=1)])
+def test_results_expire_and_writers_delete_them(jobs, clock, expires):
+    backend = new_app(result_expires=expires).backend
+    for n in range(250):
+        backend.mark_as_done(f"old{n}", n)
+    clock.advance(secs=59)
+    assert backend.get_result("old7") == 7
+    clock.advance(secs=1)
+    assert backend.get_state("old7") == states.PENDING
+    backend = new_app(result_expires=expires).backend
+    for n in range(3):
+        backend.mark_as_done(f"new{n}", n)
+    assert rows(jobs) == [3, 3]
+
+
+def test_update_restarts_the_lifetime(jobs, clock):
+    backend = new_app(result_expires=60).backend
+    backend.mark_as_started("a")
+    clock.advance(secs=30)
+    backend.mark_as_done("a", 1)
+    clock.advance(secs=30)
+    backend.cleanup()
+    assert backend.get_result("a") == 1
+    clock.advance(secs=30)
+    backend.cleanup()
+    assert rows(jobs) == [0, 0]
+
+
+@pytest.mark.parametrize("expires", [None, 0])
+def test_no_expiry_and_forget(jobs, clock, expires):
+    backend = new_app(result_expires=expires).backend
+    backend.mark_as_done("a", 1)
+    clock.advance(secs=10**8)
+    backend.cleanup()
+    assert copy.copy(backend).get_result("a") == 1
+    backend.forget("a")
+    assert rows(jobs) == [0, 0]
+
+
+def test_get_polls_promptly_and_times_out(jobs, monkeypatch):
+    app, pauses = new_app(), []
+    with pytest.raises(exceptions.TimeoutError):
+        app.AsyncResult("a").get(timeout=0.01)
+    monkeypatch.setattr("time.monotonic", lambda: sum(pauses))
+    monkeypatch.setattr("time.sleep", pauses.append)
+    meta = app.backend.wait_for(
+        "a", interval=0.5, on_interval=lambda: sum(pauses) > 5 and app.backend.mark_as_done("a", 1)
+    )
+    assert meta["result"] == 1
+    assert (pauses[0], max(pauses)) == (0.001, 0.1)
+
+
+def test_chord_counts_a_redelivered_part_once(jobs):
+    chord = Chord(ExpiringStore(jobs, "chords"), b"group")
+    chord.set_size(2)
+    for _ in range(2):
+        chord.add_part("a", b"1")
+    assert not chord.is_complete()
+    chord.add_part("b", b"2")
+    assert chord.is_complete()
+
+
+def test_one_task_starts_the_body_even_if_it_is_interrupted(jobs):
+    chord = Chord(ExpiringStore(jobs, "chords"), b"group")
+    chord.set_size(2)
+
+    def claim(task_id):
+        with chord.finishing(task_id) as starts_body:
+            return starts_body
+
+    with pytest.raises(SystemExit), chord.finishing("a"):
+        raise SystemExit
+    assert [claim("b"), claim("a"), claim("b"), claim("a")] == [False, True, False, False]
+    assert jobs.list() == jobs.data("chords").scan() == jobs.data("chords.expiry").scan() == []
