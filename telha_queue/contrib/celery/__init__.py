@@ -8,11 +8,16 @@
 See docs/guides/celery.md.
 """
 
-from celery import signals
-from celery.app.backends import BACKEND_ALIASES
-from kombu.transport import TRANSPORT_ALIASES
-
+from telha_queue._extras import install_command
 from telha_queue.contrib.celery.location import close_queues
+from telha_queue.errors import ConfigError
+
+try:
+    from celery import signals
+    from celery.app.backends import BACKEND_ALIASES
+    from kombu.transport import TRANSPORT_ALIASES
+except ImportError as error:
+    raise ConfigError(f"Celery dependencies are missing ({error}): {install_command('celery')}") from error
 
 __all__ = ["close_queues"]
 
