@@ -30,6 +30,13 @@ pip install -qq --constraint "$work/constraints.txt" setuptools Cython
 TELHA_COMPILE=0 pip install -qq --constraint "$work/constraints.txt" --no-build-isolation --editable ".[test]"
 python setup.py --quiet build_ext --inplace
 
+# kombu's transport tests are only in its source distribution. See tests/contrib/celery/test_kombu_suite.py.
+kombu=$(python -c 'from importlib.metadata import version; print(version("kombu"))')
+export TELHA_KOMBU_SOURCE=$work/kombu
+rm -rf "$TELHA_KOMBU_SOURCE"
+pip download -qq --no-deps --no-binary kombu --dest "$TELHA_KOMBU_SOURCE" "kombu==$kombu"
+tar -xf "$TELHA_KOMBU_SOURCE"/kombu-*.tar.gz -C "$TELHA_KOMBU_SOURCE" --strip-components=1
+
 # conda-forge's RocksDB needs its own libstdc++, which must be found before another module loads the system's.
 export LD_LIBRARY_PATH=$TELHA_ROCKSDB_PREFIX/lib
 python -c 'import telha_queue; print(telha_queue.build_info())'
