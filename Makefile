@@ -106,6 +106,12 @@ bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql
 	@$(PY) -m bench.postgres $(ARGS)
 
+.PHONY: bench-celery
+bench-celery: export TELHA_ROCKSDB = bundled
+bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (4 minutes): make bench-celery [ARGS=--quick]
+	@bench/peers/servers.sh
+	@$(PY) -m bench.celery $(ARGS)
+
 .PHONY: bench-limits
 bench-limits: export TELHA_ROCKSDB = bundled
 bench-limits: rocksdb build ## Benchmark leases under limits on both engines (3 minutes): make bench-limits [ARGS=--quick]

@@ -10,9 +10,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from statistics import median
+from typing import TypeVar
 
 from bench.peers.measure import Timing, Workload, measure
 from bench.peers.protocol import Durability, Peer
+
+T = TypeVar("T")
 
 BATCH = 50
 CLIENTS = 8
@@ -76,7 +79,7 @@ def ratio(timings: Rounds, workload: Workload, peer: str, subject: str, part: st
     return median(values) if values else None
 
 
-def rotated(peers: Sequence[Peer], round_number: int, step: int = 3) -> Iterable[Peer]:
+def rotated(peers: Sequence[T], round_number: int, step: int = 3) -> Iterable[T]:
     start = (
         round_number * step % len(peers)
     )  # a step of a third of the list runs the subject early, late and in the middle

@@ -19,6 +19,16 @@ COMMON_FLAGS += ["--maxmemory-policy", "noeviction"]
 APPENDFSYNC = {Durability.SYNC: "always", Durability.OS: "no"}
 
 
+@contextmanager
+def redis_server(directory: Path, durability: Durability) -> Iterator[Path]:
+    """Run Redis with its data in `directory`, and yield the path of its socket. It opens no TCP port."""
+    address = directory / "socket"
+    command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *COMMON_FLAGS]
+    command += ["--save", "", "--appendfsync", APPENDFSYNC[durability]]
+    with running(command, lambda: accepts(address), directory / "log"):
+        yield address
+
+
 class RedisStreams(Peer):
     name = "Redis streams"
     batches = True
@@ -37,10 +47,7 @@ class RedisStreams(Peer):
     def open(self, directory: Path, durability: Durability) -> Iterator[Callable[[], Client]]:
         import redis
 
-        address = directory / "socket"
-        command = [find_program("redis-server"), "--dir", str(directory), "--unixsocket", str(address), *COMMON_FLAGS]
-        command += ["--save", "", "--appendfsync", APPENDFSYNC[durability]]
-        with running(command, lambda: accepts(address), directory / "log"):
+        with redis_server(directory, durability) as address:
 
             def connect() -> Client:
                 connection = redis.Redis(unix_socket_path=str(address), single_connection_client=True)

@@ -1,0 +1,52 @@
+"""Tests for the systems, the checks and the report of the Celery benchmark."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+import pytest
+
+from bench.celery.__main__ import NATIVE, PAGE, REDIS, SYSTEMS, TRANSPORT, publish, summarize
+from bench.celery.ledger import Ledger
+from bench.celery.systems import Rates, Workload
+from bench.peers.protocol import Durability, PeerFailed
+from bench.peers.rounds import scratch_directory
+from bench.peers.server import find_program
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("workload", [Workload(Durability.OS, False), Workload(Durability.SYNC, True)], ids=str)
+@pytest.mark.parametrize("name", SYSTEMS)
+def test_system_runs_every_task(name, workload):
+    if name == REDIS:
+        pytest.importorskip("redis", reason="the peers extra is not installed")
+        try:
+            find_program("redis-server")
+        except PeerFailed as error:
+            pytest.skip(str(error))
+    with scratch_directory(Path("/tmp")) as directory:  # short enough for a socket's path
+        assert min(SYSTEMS[name](directory, workload, 20)) > 0
+
+
+@pytest.mark.parametrize(("runs", "message"), [([0, 2], "1 did not run"), ([0, 1, 1, 2], "and 2 ran once")])
+def test_lost_or_repeated_task_is_an_error(tmp_path, runs, message):
+    ledger = Ledger.create(tmp_path / "ledger", 3)
+    for number in runs:
+        Ledger(ledger.path).record(number)
+    with pytest.raises(PeerFailed, match=message):
+        ledger.rate()
+
+
+def test_page_reports_median_of_paired_ratios(tmp_path):
+    page = Path(shutil.copy(PAGE, tmp_path))
+    rounds = {
+        REDIS: [Rates(100, 200), Rates(100, 800), Rates(100, 300)],
+        TRANSPORT: [Rates(150, 100), Rates(150, 200), Rates(150, 600)],
+        NATIVE: [Rates(500, 4000)] * 3,
+    }
+    publish(page, list(summarize(Workload(Durability.OS, True), rounds)), "summary")
+    assert [line.split("with results | ")[1] for line in page.read_text().splitlines() if ", consuming, " in line] == [
+        "0.50 x | at least 1 | **missed** | 200 vs 300 tasks/s; rounds 0.25 to 2.00 |",
+        "13.33 x | at least 10 | met | 4,000 vs 300 tasks/s; rounds 5.00 to 20.00 |",
+    ]
