@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Iterable
+import time
+from collections.abc import Callable, Iterable, Sequence
 
 from telha_queue.errors import StoreClosed
 from telha_queue.keeper import Held, LeaseKeeper
@@ -23,6 +24,7 @@ class LeaseMonitor:
         self._lock = threading.Lock()
         self._jobs: dict[Held, RunningJob] = {}
         self._ended_early: set[Held] = set()  # leases that ended before their job was registered
+        self._timeouts_after_loss: dict[RunningJob, float] = {}  # the keeper stops timing a job when its lease is lost
         self._thread = threading.Thread(target=self._run, name="telha-monitor", daemon=True)
 
     def start(self) -> None:
@@ -46,23 +48,30 @@ class LeaseMonitor:
             previous, job.backend.held = job.backend.held, held
             self._jobs.pop(previous, None)
             self._jobs[held] = job
+            job.timeout_at = None if timeout_secs is None else time.monotonic() + timeout_secs
+            self._timeouts_after_loss.pop(job, None)
             ended_early = held in self._ended_early
-            self._ended_early.discard(held)
+            if ended_early:
+                self._ended_early.discard(held)
+                self._keep_timeout(job, held)
         self._keeper.end([previous])
         if ended_early and held.over is not None:
             self._on_lease_ended(job, held.over)
 
-    def unregister(self, jobs: Iterable[RunningJob]) -> None:
+    def unregister(self, jobs: Sequence[RunningJob]) -> None:
         """Stop monitoring jobs whose outcomes have been processed."""
         with self._lock:
             for job in jobs:
                 self._jobs.pop(job.backend.held, None)
                 self._ended_early.discard(job.backend.held)
+            if self._timeouts_after_loss:
+                for job in jobs:
+                    self._timeouts_after_loss.pop(job, None)
 
     def _run(self) -> None:
         while True:
             try:
-                ended_leases = self._keeper.wait(_WAIT_SECS)
+                ended_leases = self._keeper.wait(self._report_timeouts_after_loss())
             except StoreClosed:
                 return
             for held in ended_leases:
@@ -70,5 +79,24 @@ class LeaseMonitor:
                     job = self._jobs.pop(held, None)
                     if job is None:
                         self._ended_early.add(held)
+                    else:
+                        self._keep_timeout(job, held)
                 if job is not None and held.over is not None:
                     self._on_lease_ended(job, held.over)
+
+    def _keep_timeout(self, job: RunningJob, held: Held) -> None:
+        """Requires the lock."""
+        if held.over == "lost" and job.timeout_at is not None:
+            self._timeouts_after_loss[job] = job.timeout_at
+
+    def _report_timeouts_after_loss(self) -> float:
+        """Report the handlers that ignored a lost lease until their timeout. Returns how long to wait for the next."""
+        now = time.monotonic()
+        with self._lock:
+            due = [job for job, timeout_at in self._timeouts_after_loss.items() if timeout_at <= now]
+            for job in due:
+                del self._timeouts_after_loss[job]
+            next_at = min([now + _WAIT_SECS, *self._timeouts_after_loss.values()])
+        for job in due:
+            self._on_lease_ended(job, "timeout")
+        return max(next_at - now, 0.001)

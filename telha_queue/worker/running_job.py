@@ -19,7 +19,7 @@ class RunningJob:
 
     __slots__ = (
         "backend", "handle", "has_outcome", "is_finishing", "is_hung", "is_starting", "leased_ns", "queue",
-        "record", "share", "started_ns", "stop", "task", "thread_id", "wait_us",
+        "record", "share", "started_ns", "stop", "task", "thread_id", "timeout_at", "wait_us",
     )  # fmt: skip
 
     def __init__(
@@ -34,6 +34,8 @@ class RunningJob:
         self.wait_us = max(now_us - record.created_at, 0) if record.attempts == 0 else -1
         """Time from enqueue to lease on the first attempt; -1 on retries."""
         self.started_ns = 0
+        self.timeout_at: float | None = None
+        """When `timeout_secs` elapses, in monotonic seconds."""
         self.has_outcome = False
         """True once the handler, a timeout or shutdown has decided the outcome."""
         self.stop: Callable[[], object] | None = None
