@@ -2,15 +2,17 @@
 
 Each job has its own stack of context managers: its tracing span, then the middleware. The stacks are entered in the
 order of the jobs, the handler is called once, and each stack is exited, in reverse order, with its own job's exception.
+A batch handler runs outside the context of those stacks, whose variables would belong to an arbitrary job.
 """
 
 from __future__ import annotations
 
 import asyncio
 import inspect
-from collections.abc import Mapping, Sequence, Set, Sized
+from collections.abc import Coroutine, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
-from typing import Any
+from contextvars import Context
+from typing import Any, TypeVar
 
 from telha_queue.worker import handler, tracing
 from telha_queue.worker.event_loop import LoopThread
@@ -21,6 +23,8 @@ from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Outcome
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, classify_exception
 from telha_queue.worker.task import AnyTask
+
+T = TypeVar("T")
 
 
 class _Attempt:
@@ -48,26 +52,24 @@ class Invoker:
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
-        try:
-            handler.job_context().run(self.call_async(task, jobs).send, None)
-        except StopIteration as finished:
-            outcomes: list[Outcome] = finished.value
-            return outcomes
-        raise AssertionError("call_async must not suspend for a synchronous task")
+        return _run_without_loop(self.call_async(task, jobs), handler.job_context())
 
     async def call_async(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a handler, and return one outcome per job. Cancellation unwinds the middleware and is not propagated."""
         attempts = [_Attempt(job) for job in jobs]
+        batch_context = None if task.limits.batch is None else handler.job_context()
         try:
             for attempt in attempts:
                 await self._enter(task, attempt)
-            current_job.set(jobs[0].record if len(jobs) == 1 else None)
-            if admitted := [attempt for attempt in attempts if attempt.error is None]:
-                await _run_handler(task, admitted)
+            run = _run_handler(task, [attempt for attempt in attempts if attempt.error is None])
+            if batch_context is None:
+                await run
+            elif task.limits.is_async:
+                await asyncio.create_task(run, context=batch_context)
+            else:
+                _run_without_loop(run, batch_context)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempts
-            for attempt in attempts:
-                if attempt.error is None:
-                    attempt.error = error
+            _fail(attempts, error)
         return [await self._exit(task, attempt) for attempt in reversed(attempts)][::-1]
 
     async def _enter(self, task: AnyTask, attempt: _Attempt) -> None:
@@ -114,29 +116,52 @@ class Invoker:
         return handler.CANCELLED if is_cancelled else classify_exception(error, self._rules)
 
 
+def _run_without_loop(coroutine: Coroutine[Any, Any, T], context: Context) -> T:
+    """Run a coroutine that never suspends, which lets synchronous tasks share the code of asynchronous ones."""
+    try:
+        context.run(coroutine.send, None)
+    except StopIteration as finished:
+        value: T = finished.value
+        return value
+    raise AssertionError("the call of a synchronous task must not suspend")
+
+
 async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
-    """Call the handler and store each job's value or error. Its exception propagates."""
+    """Call the handler, unless there is no job, and store each job's value or error."""
+    if not attempts:
+        return
     first = attempts[0]
+    current_job.set(first.job.record if len(attempts) == 1 else None)
     try:
         if task.limits.batch is None:
             returned = task.run(first.job)
         else:
             columns = {name: [attempt.arguments[name] for attempt in attempts] for name in first.arguments}
             returned = task.function([attempt.job for attempt in attempts], **columns)
-    except StopIteration as error:  # leaving a coroutine would turn it into RuntimeError
-        for attempt in attempts:
+        if task.limits.is_async:
+            returned = await returned
+        if task.limits.batch is None:
+            first.value = returned
+        elif returned is not None:
+            _store_items(attempts, _check_items(returned, len(attempts)))
+    except BaseException as error:  # noqa: BLE001  # SystemExit would stop the loop, and StopIteration change its type
+        _fail(attempts, error)
+
+
+def _fail(attempts: Sequence[_Attempt], error: BaseException) -> None:
+    for attempt in attempts:
+        if attempt.error is None:
             attempt.error = error
-        return
-    if task.limits.is_async:
-        returned = await returned
-    if task.limits.batch is None:
-        first.value = returned
-    elif returned is not None:
-        for attempt, item in zip(attempts, _check_items(returned, len(attempts)), strict=True):
-            if isinstance(item, BaseException):
-                attempt.error = item
-            else:
-                attempt.value = item
+
+
+def _store_items(attempts: Sequence[_Attempt], items: Sequence[object]) -> None:
+    for attempt, item in zip(attempts, items, strict=True):
+        if isinstance(item, BaseException):
+            attempt.error = item
+        elif isinstance(item, type) and issubclass(item, BaseException):  # as in a raise statement
+            attempt.error = item()
+        else:
+            attempt.value = item
 
 
 def _check_items(returned: Any, count: int) -> list[object]:

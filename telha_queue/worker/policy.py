@@ -72,6 +72,8 @@ def resolve_policy(preset: str | None, **arguments: Any) -> Policy:
         raise ConfigError(f"preset must be {' or '.join(map(repr, PRESETS))}, not {preset!r}")
     given = {name: value for name, value in arguments.items() if value is not None and value is not DEFAULT_LATE}
     policy = (Policy() if preset is None else PRESETS[preset])._replace(**given)
+    if not isinstance(policy.rules, ErrorRules):
+        raise ConfigError(f"rules must be an ErrorRules object, not {policy.rules!r}")
     check_timeout("timeout_secs", policy.timeout_secs)
     try:
         check.flag("retries_timeout", policy.retries_timeout)

@@ -52,6 +52,8 @@ _UNSET = _Unset.UNSET
 
 def check_timeout(name: str, secs: float | None) -> None:
     """Raise ConfigError unless `secs` is None or a valid time limit for a handler."""
+    if secs is not None and (isinstance(secs, bool) or not isinstance(secs, (int, float))):
+        raise ConfigError(f"{name} must be a number of seconds, not {secs!r}")
     if secs is not None and not 0 < secs <= 365 * 86400:
         raise ConfigError(f"{name} must be positive and at most 365 days, not {secs!r}")
 

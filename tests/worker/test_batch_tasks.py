@@ -337,3 +337,36 @@ def undefined(jobs, text: "list[Later]"): ...  # noqa: F821
 def test_invalid_batch_task(settings, function, message):
     with pytest.raises(ConfigError, match=message):
         task("x", **settings)(function)
+
+
+def test_exception_class_fails_its_job():
+    queue = memory_queue()
+    enqueue(queue, "embed", 2)
+    jobs = run_due(queue, [task("embed", batch=2)(lambda jobs: [None, Permanent])])
+    assert [job.state for job in jobs] == [JobState.COMPLETED, JobState.DEAD]
+
+
+@pytest.mark.parametrize("batch", [None, 2])
+@on_memory
+def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, clock, start_worker, batch):
+    has_started, was_stopped, reasons = threading.Event(), threading.Event(), []
+
+    @task("hang", batch=batch, timeout_secs=0.3)
+    async def hang(jobs):
+        has_started.set()
+        try:
+            await asyncio.Event().wait()
+        finally:
+            reasons.extend(job.lost.reason for job in (jobs if batch else [jobs]))
+            was_stopped.set()
+
+    jobs = enqueue(queue, "hang", batch or 1)
+    worker = start_worker(hang, lease_ttl_secs=0.3)
+    assert has_started.wait(TIMEOUT_SECS)
+    for job in jobs:
+        queue.cancel(ACME, job.job_id)
+    clock.advance(secs=0.2)  # past the renewal, which finds the lease lost, but not past the timeout
+    assert was_stopped.wait(TIMEOUT_SECS)
+    assert worker.wait_idle(TIMEOUT_SECS)
+    assert "cancelled" in reasons
+    assert {job.dead_reason for job in stored(queue, jobs)} == {"cancelled"}

@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import contextmanager, nullcontext
+from contextvars import ContextVar
 
 import hook_tasks
 import pytest
@@ -123,3 +124,28 @@ async def forgets_to_yield(job): ...
 def test_invalid_middleware(middleware, message):
     with pytest.raises(ConfigError, match=message):
         Worker(memory_queue(), tasks=[hook_tasks.act], middleware=middleware)
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+@pytest.mark.parametrize(("batch", "expected"), [(None, [ACME]), (2, [None])])
+def test_handler_never_sees_the_context_of_another_job(batch, expected, is_async):
+    tenant, seen = ContextVar("tenant", default=None), []
+
+    def admit_acme(job):
+        token = tenant.set(job.scope)
+        if job.scope != ACME:
+            raise Permanent("unknown tenant")
+        yield
+        tenant.reset(token)
+
+    def handle(jobs):
+        seen.append(tenant.get())
+
+    async def handle_async(jobs):
+        handle(jobs)
+
+    queue = memory_queue()
+    jobs = [queue.enqueue(scope, "x") for scope in (ACME, Scope.named("other"))]
+    run_due(queue, [task("x", batch=batch)(handle_async if is_async else handle)], middleware=[admit_acme])
+    assert seen == expected
+    assert [queue.find(job.job_id).state for job in jobs] == [JobState.COMPLETED, JobState.DEAD]

@@ -142,6 +142,9 @@ def test_explicit_default_overrides_the_preset():
     [
         ({"preset": "strict"}, "preset must be 'fail-fast', not 'strict'"),
         ({"timeout_secs": 0}, "timeout_secs must be positive"),
+        ({"timeout_secs": "5"}, "timeout_secs must be a number"),
+        ({"timeout_secs": True}, "timeout_secs must be a number"),
+        ({"rules": "dead"}, "rules must be an ErrorRules"),
         ({"lease_grace_secs": -1}, "lease_grace_secs"),
         ({"retries_timeout": "no"}, "retries_timeout"),
         ({"applies_max_attempts": True}, "<task x: .*>: max_attempts must be"),
