@@ -17,7 +17,7 @@ from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.subscription import Callback
-from telha_queue.errors import JobError
+from telha_queue.errors import ConfigError, JobError
 
 
 class Channel(virtual.Channel):
@@ -36,6 +36,11 @@ class Channel(virtual.Channel):
         self.consumers = Consumers(self._queue, self._options, partial(self.Message, channel=self), connection.notify)
 
     # Queues and bindings
+
+    def exchange_declare(self, exchange: str | None = None, type: str = "direct", *args: Any, **kwargs: Any) -> None:
+        if type and type not in self.exchange_types:
+            raise ConfigError(f"exchange {exchange!r} has the unsupported type {type!r}; use direct, topic or fanout")
+        super().exchange_declare(exchange, type, *args, **kwargs)
 
     def _new_queue(self, queue: str, auto_delete: bool = False, exclusive: bool = False, **kwargs: Any) -> None:
         if auto_delete or exclusive:
@@ -89,6 +94,7 @@ class Channel(virtual.Channel):
     def basic_publish(self, message: RawMessage, exchange: str, routing_key: str, **kwargs: Any) -> None:
         """Enqueue a job for each matching queue. As in AMQP, a message that matches none is dropped."""
         message["properties"]["delivery_info"].update(exchange=exchange, routing_key=routing_key)
+        message["properties"].pop("body_encoding", None)  # `celery migrate` copies it, but decodes the body
         routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
         for name, is_transient in routes.items():
             ttl_secs = TRANSIENT_SECS if is_transient else None

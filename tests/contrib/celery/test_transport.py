@@ -5,9 +5,10 @@ from concurrent.futures import ThreadPoolExecutor
 
 import kombu
 import pytest
+from celery.contrib.migrate import republish
 
 from telha_queue import JobState
-from telha_queue.errors import PayloadTooLarge
+from telha_queue.errors import ConfigError, PayloadTooLarge
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.support import CONTROL_SCOPE, SCOPE, wait_until
 
@@ -52,6 +53,13 @@ def test_bodies_and_names_survive(connection):
     for name in names:
         assert connection.default_channel.basic_get(name).body == b"\xff\0" + name.encode()
         assert connection.default_channel.basic_get(name) is None
+
+
+def test_message_migrated_from_another_transport(connection):
+    with kombu.Connection("memory://") as source:  # encodes bodies in base64, as the Redis transport does
+        publish(source, "migrated", {"n": 1})
+        republish(connection.Producer(), source.default_channel.basic_get("migrated", no_ack=True))
+    assert receive(connection, consume(connection, "migrated"), 1) == [{"n": 1}]
 
 
 def test_oversized_message_is_rejected(connection, broker):
@@ -154,6 +162,11 @@ def test_bindings_are_shared_between_connections(connection, broker):
         errors.unbind_from(topic, "*.error")
         publish(other, "db.error", 3, exchange="logs")
     assert [job.kind for job in broker.queue.list()] == ["errors:message"]
+
+
+def test_headers_exchange_is_rejected(connection):
+    with pytest.raises(ConfigError, match="unsupported type 'headers'"):
+        kombu.Queue("q", kombu.Exchange("by-header", "headers"))(connection).declare()
 
 
 def test_control_messages_leave_nothing_behind(connection, broker):
