@@ -57,11 +57,13 @@ def test_running_and_prefetched_tasks_outlast_the_lease(broker, gate, pool):
 
 
 @pytest.mark.matrix
-def test_warm_shutdown_finishes_one_task_and_releases_the_other(broker, gate):
+def test_warm_shutdown_finishes_one_task_and_releases_the_other(app, broker, gate):
     gated.delay(gate.getsockname())
     add.delay(1, 1)
     with run_worker(broker, *FLAGS) as worker:
         with gate.accept()[0]:
+            # Celery's pool forgets a task, and then takes 30 s to exit, unless it has seen the task start.
+            wait_until(lambda: any((app.control.inspect(limit=1).active() or {}).values()))
             worker.terminate()
             wait_until(lambda: not broker.queue.workers())
         assert worker.wait(TIMEOUT_SECS) == 0
