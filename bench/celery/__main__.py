@@ -63,7 +63,7 @@ def measure(workload: Workload, options: Options) -> dict[str, list[Rates]]:
     for number in range(options.size(3, 1)):
         for name in rotated(list(SYSTEMS), number, step=1):
             with scratch_directory(options.folder) as directory:
-                rounds[name].append(SYSTEMS[name](directory, workload, options.size(1500, 300)))
+                rounds[name].append(SYSTEMS[name](directory, workload, options.size(1000, 300)))
     return rounds
 
 
