@@ -238,6 +238,8 @@ class Task(_Task[R], Generic[P, R]):
     def _arguments(self, job: Job) -> dict[str, Any]:
         try:
             arguments = self.codec.decode(job.payload)
+        except ConfigError:  # the task is at fault, so a corrected worker can still run the job
+            raise
         except Exception as error:  # a custom codec can raise anything
             raise BadPayload(f"not {self.codec.name}: {error}") from error
         try:

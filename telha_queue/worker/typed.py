@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import dataclasses
 import inspect
 import math
 import sys
 from collections.abc import Callable, Collection
 from datetime import datetime
+from enum import Enum
 from functools import cached_property
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, get_type_hints
@@ -24,6 +26,7 @@ _CONFIG: ConfigDict = {
     "ser_json_inf_nan": "strings",
 }
 _MAX_REPORTED_ERRORS = 3
+_BUILT_IN = frozenset([str, int, float, bool, bytes, list, dict, type(None)])
 
 
 class Typed:
@@ -100,13 +103,19 @@ class TypedCodec:
 
     def _adapter(self, annotation: Any) -> TypeAdapter[Any]:
         """A class must be wrapped in a union or a tuple, because its own adapter would accept no configuration."""
-        from pydantic import PydanticUserError, TypeAdapter
+        from pydantic import PydanticUndefinedAnnotation, PydanticUserError, TypeAdapter
 
         try:
-            return TypeAdapter(annotation, config=_CONFIG)
+            adapter: TypeAdapter[Any] = TypeAdapter(annotation, config=_CONFIG)
+            adapter.rebuild()  # raises for an undefined name in a field's annotation
+        except PydanticUndefinedAnnotation as error:
+            raise ConfigError(
+                f"cannot evaluate the annotations of {self._label}: {error.message}; define it at module level"
+            ) from None
         except PydanticUserError as error:
             reason = error.message.partition(". ")[0]
             raise ConfigError(f"{self._label} has an annotation that codec=TYPED does not support: {reason}") from None
+        return adapter
 
     def _annotation(self, name: str) -> Any:
         """Evaluate one annotation. The others may use names that are imported only for type checkers."""
@@ -133,17 +142,17 @@ def _encode(adapter: TypeAdapter[Any], value: Any) -> bytes:
     """Validate and encode a value, and check that it survives decoding. Raises ValueError."""
     valid = adapter.validate_python(value, strict=True)
     encoded = adapter.dump_json(valid, by_alias=True, round_trip=True, warnings="error")
-    sent, received = (
-        adapter.dump_python(each, round_trip=True, serialize_as_any=True, warnings=False)
-        for each in (valid, adapter.validate_json(encoded))
-    )
-    if not _is_same(sent, received):
+    if not _is_same(valid, adapter.validate_json(encoded)):
         raise ValueError("it would not be decoded unchanged; annotate it with its exact type")
     return encoded
 
 
 def _is_same(sent: Any, received: Any) -> bool:
     """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
+    if isinstance(sent, Enum) or isinstance(received, Enum):
+        return sent is received
+    if (fields := _fields(sent)) is not None:
+        return type(sent) is type(received) and _is_same(fields, _fields(received))
     if isinstance(sent, (list, tuple)) and isinstance(received, (list, tuple)):
         return len(sent) == len(received) and all(map(_is_same, sent, received))
     if isinstance(sent, dict) and isinstance(received, dict):
@@ -152,7 +161,23 @@ def _is_same(sent: Any, received: Any) -> bool:
         return sent.isoformat() == received.isoformat()
     if isinstance(sent, float) and isinstance(received, float) and math.isnan(sent):
         return math.isnan(received)
-    return bool(sent == received)
+    value_class: Any = type(sent)
+    if value_class is not type(received):
+        return (sent == received) is True
+    return value_class.__eq__(sent, received) is not False  # a class without equality has its own serializer
+
+
+def _fields(value: Any) -> dict[str, Any] | None:
+    """Return the fields of a model, a dataclass or a named tuple, or None for any other value."""
+    if type(value) in _BUILT_IN:
+        return None
+    from pydantic import BaseModel
+
+    if isinstance(value, BaseModel):
+        return {name: getattr(value, name) for name in type(value).model_fields} | (value.model_extra or {})
+    if dataclasses.is_dataclass(value):
+        return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+    return value._asdict() if isinstance(value, tuple) and hasattr(value, "_asdict") else None
 
 
 def _explain(error: ValueError, skipped_levels: int) -> str:

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from enum import Enum
+from http import HTTPStatus
 from pathlib import Path
 from threading import Lock
 from typing import Annotated, Any, Literal
@@ -21,6 +22,7 @@ from pydantic import BaseModel, Field, SecretStr
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidType
 from telha_queue.job import last_error
+from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import TYPED, BadPayload, Job, Worker, task
 
 ACME = Scope.named("acme")
@@ -53,6 +55,25 @@ class Customer(BaseModel):
     since: date
 
 
+@dataclass(frozen=True)
+class Charge:
+    cents: int
+
+
+@dataclass(frozen=True)
+class Refund:
+    cents: int
+
+
+class Login(BaseModel):
+    token: str = Field("", exclude=True)
+
+
+@dataclass
+class Unresolved:
+    field: Undefined  # noqa: F821
+
+
 ORDER = Order(UUID(int=7), Decimal("10.10"), [Path("/in/a.pdf")])
 
 
@@ -78,6 +99,7 @@ def codec_of(annotation):
         (Order | None, ORDER),
         (Customer, Customer(fullName="Ann", since=NOON.date())),
         (dict[int, tuple[Colour, set[UUID]]], {3: (Colour.RED, {UUID(int=1)})}),
+        (set[Charge], {Charge(5)}),
         (Any, {"plain": [1, None]}),
     ],
 )
@@ -113,6 +135,11 @@ def test_harmless_conversions_are_accepted():
         (Order, Order(UUID(int=7), 10.1, []), "[Dd]ecimal"),
         (Order, RushOrder(UUID(int=7), Decimal(1), []), "would not be decoded unchanged"),
         (Any, NOON, "would not be decoded unchanged"),
+        (Charge | Refund, Refund(5), "would not be decoded unchanged"),
+        (set[Charge | Refund], {Refund(5)}, "would not be decoded unchanged"),
+        (dict[str, Any], {"charge": Charge(5)}, "would not be decoded unchanged"),
+        (Any, HTTPStatus.OK, "would not be decoded unchanged"),
+        (Login, Login(token="secret"), "would not be decoded unchanged"),
         (Any, Lock(), "serialize"),
         (SecretStr, SecretStr("hunter2"), "would not be decoded unchanged"),
         (str, "\udc80", "surrogate|unicode"),
@@ -133,10 +160,23 @@ def test_mismatch_enqueues_nothing_and_hides_the_value(queue):
     assert queue.list() == []
 
 
-@pytest.mark.parametrize(("annotation", "message"), [("Undefined", "value in .*Undefined"), (Job, "does not support")])
+@pytest.mark.parametrize(
+    ("annotation", "message"),
+    [("Undefined", "value in .*Undefined"), (Unresolved, "'Undefined' is not defined"), (Job, "does not support")],
+)
 def test_unusable_annotation_is_a_configuration_error(annotation, message):
     with pytest.raises(ConfigError, match=message):
         codec_of(annotation).encode({"value": None})
+
+
+def test_unusable_annotation_leaves_the_job_for_a_corrected_worker():
+    @task("broken", codec=TYPED)
+    def broken(job, value: Unresolved): ...
+
+    queue = memory_queue()
+    queue.enqueue(ACME, "broken", b'{"value": {"field": 1}}')
+    [job] = run_due(queue, [broken])
+    assert (job.state, "ConfigError" in last_error(job)) == (JobState.PENDING, True)
 
 
 def test_worker_decodes_arguments_and_stores_typed_results(queue):
