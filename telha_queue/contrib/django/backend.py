@@ -13,6 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
 from telha_queue import JobState, Queue, Scope, worker
+from telha_queue.config import MAX_SECS
 from telha_queue.contrib.django.catalog import MAX_KINDS, Catalog, common_kind, load_catalog
 from telha_queue.contrib.django.execution import run_attempt
 from telha_queue.contrib.django.framework import (
@@ -51,13 +52,16 @@ class TelhaBackend(BaseTaskBackend):
         self.validate_task(task)
         if self._catalog.find(task.module_path) is None:
             raise InvalidTask(f"a worker could not find {task.module_path}; assign the task to a name in its module")
+        not_before = None if task.run_after is None else max(0, round(task.run_after.timestamp() * 1_000_000))
+        if not_before is not None and not_before > self.queue.now_us() + MAX_SECS * 1_000_000:
+            raise InvalidTask(f"run_after must be at most ten years from now, not {task.run_after}")
         payload, kind = encode_call(task, args, kwargs), self._catalog.kind_of(task)
         queue, database = self.queue, self._options.database
         if database is not None and not connections[database].get_autocommit():
             queue = queue.using(connections[database])
         handler = self._handler(kind).options(
             priority=PRIORITY_OFFSET - int(task.priority),
-            not_before=None if task.run_after is None else max(0, round(task.run_after.timestamp() * 1_000_000)),
+            not_before=not_before,
             max_attempts=self._options.max_attempts,
             group=task.module_path if kind == common_kind(task.queue_name) else None,  # shows the task in listings
         )
@@ -79,6 +83,8 @@ class TelhaBackend(BaseTaskBackend):
 
     def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:
         """Create a `Worker`, with these `settings`, for the given queues or else all QUEUES. Raises ConfigError."""
+        if "rules" in settings:
+            raise ConfigError("the backend's RETRY_ON option decides which errors are retried; remove rules")
         names = sorted(queue_names or self.queues)
         if not names:
             raise ConfigError(f"QUEUES of backend {self.alias!r} is empty, so name the queues that the worker runs")
@@ -93,7 +99,7 @@ class TelhaBackend(BaseTaskBackend):
         """Check the settings and import the task modules, without opening the queue."""
         try:
             kinds_needed = self._catalog.kinds_needed
-        except ImproperlyConfigured as error:
+        except (ImproperlyConfigured, ImportError) as error:
             yield checks.Error(str(error), id="telha_queue.E001")
             return
         for name in sorted(self.queues):

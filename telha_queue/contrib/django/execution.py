@@ -18,6 +18,7 @@ from telha_queue.contrib.django.framework import TaskContext, TaskResult, TaskRe
 from telha_queue.contrib.django.results import describe_error, encode_json, parse_error
 from telha_queue.errors import JobError, PayloadTooLarge
 from telha_queue.worker import ErrorRules, Job, Released
+from telha_queue.worker.loop_executor import LoopExecutor
 
 
 def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> bytes:
@@ -58,9 +59,10 @@ def _call(job: Job, result: TaskResult[Any]) -> bytes:
 
 
 async def _await(job: Job, call: Callable[[], Coroutine[Any, Any, object]]) -> object:
-    """Cancel the coroutine when the lease ends. Its loop's thread would keep a stopped worker from exiting."""
+    """Cancel the coroutine when the lease ends. Otherwise its loop's threads would keep a worker from exiting."""
     running = asyncio.current_task()
     assert running is not None
+    running.get_loop().set_default_executor(LoopExecutor(1))
     job.lost.on_set(partial(running.get_loop().call_soon_threadsafe, running.cancel))
     return await call()
 

@@ -11,6 +11,7 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
+from telha_queue import _arguments as check
 from telha_queue.errors import JobError
 from telha_queue.worker import ErrorRules
 
@@ -59,9 +60,9 @@ class Options:
         return _queues[key][1]
 
 
-def parse_options(alias: str, options: Mapping[str, Any]) -> Options:
+def parse_options(alias: str, options: Mapping[str, Any] | None) -> Options:
     """Validate OPTIONS without opening the queue. None means the default. Raises ImproperlyConfigured."""
-    given = {name: value for name, value in options.items() if value is not None}
+    given = {name: value for name, value in (options or {}).items() if value is not None}
     try:
         _validate(given)
         return Options(
@@ -86,6 +87,8 @@ def _validate(options: Mapping[str, Any]) -> None:
             raise ValueError(f"{name} must be {expected}, not {type(value).__name__}")
     if ("PATH" in options) == ("ADDRESS" in options):
         raise ValueError("set either PATH, for a directory, or ADDRESS, for a server or PostgreSQL")
+    if not options.get("ADDRESS", "unset").strip():
+        raise ValueError("ADDRESS is empty")
     if "PATH" in options:
         if not os.path.isabs(options["PATH"]):  # processes with different working directories would not share it
             raise ValueError(f"PATH must be absolute, not {os.fspath(options['PATH'])!r}; start it with BASE_DIR")
@@ -96,8 +99,7 @@ def _validate(options: Mapping[str, Any]) -> None:
             raise ValueError("DATABASE needs a postgresql:// ADDRESS; with other queues, use transaction.on_commit")
         if options["DATABASE"] not in settings.DATABASES:
             raise ValueError(f"DATABASE must be a key of DATABASES, not {options['DATABASE']!r}")
-    if options.get("MAX_ATTEMPTS", 1) < 1:
-        raise ValueError(f"MAX_ATTEMPTS must be at least 1, not {options['MAX_ATTEMPTS']}")
+    check.integer("MAX_ATTEMPTS", options.get("MAX_ATTEMPTS", 1), 1, check.MAX_ATTEMPTS)
     for each in options.get("RETRY_ON", ()):
         if not (isinstance(each, type) and issubclass(each, BaseException)):
             raise ValueError(f"RETRY_ON must contain exception classes, not {each!r}")

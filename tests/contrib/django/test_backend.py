@@ -202,6 +202,8 @@ def test_rejected_enqueue_stores_nothing(location, configure, sent):
         tasks.echo.enqueue("x" * 2**21)
     with pytest.raises(InvalidTask, match=r"could not find shop\.tasks\.plain_function"):
         base.task(tasks.plain_function).enqueue()
+    with pytest.raises(InvalidTask, match="run_after must be at most ten years"):
+        tasks.echo.using(run_after=timezone.now() + timedelta(days=4000)).enqueue()
     backend = configure(["other"], **location)
     with pytest.raises(InvalidTask, match="Queue 'default' is not valid"):
         tasks.echo.enqueue()

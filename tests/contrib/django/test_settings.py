@@ -53,7 +53,9 @@ def run_all(backend):
         ({"PATH": "/jobs", "TOKEN": "hunter2"}, "TOKEN applies only to an ADDRESS"),
         ({"ADDRESS": b"postgresql://app:hunter2@db/shop"}, "ADDRESS must be str, not bytes"),
         ({"PATH": "/jobs", "SCOPE": ""}, "scope name"),
-        ({"PATH": "/jobs", "MAX_ATTEMPTS": 0}, "MAX_ATTEMPTS must be at least 1"),
+        ({"PATH": "/jobs", "MAX_ATTEMPTS": 0}, "MAX_ATTEMPTS must be from 1 to"),
+        ({"PATH": "/jobs", "MAX_ATTEMPTS": 10**12}, "MAX_ATTEMPTS must be from 1 to"),
+        ({"ADDRESS": " "}, "ADDRESS is empty"),
         ({"PATH": "/jobs", "RETRY_ON": ["OSError"]}, "RETRY_ON must contain exception classes"),
         ({"PATH": "/jobs", "TASK_MODULES": "shop.reports"}, "TASK_MODULES must be list or tuple"),
         ({"PATH": "/jobs", "TASK_MODULES": ["shop/reports.py"]}, "TASK_MODULES must contain module names"),
@@ -67,6 +69,11 @@ def test_invalid_options(configure, options, text):
     assert (check_id, text in message, "hunter2" in message) == ("telha_queue.E001", True, False)
     with pytest.raises(ImproperlyConfigured, match=text):
         tasks.echo.enqueue()
+
+
+def test_missing_task_module_fails_the_checks(configure):
+    configure(PATH="/jobs", TASK_MODULES=["missing_tasks"])
+    assert messages() == [("telha_queue.E001", "No module named 'missing_tasks'")]
 
 
 def test_checks_do_not_open_the_queue(configure, shared_path):

@@ -1,6 +1,7 @@
 import asyncio
 import builtins
 import os
+import threading
 
 from django.db import connection
 
@@ -74,8 +75,7 @@ def order_after_input(context, item):
 
 @task
 async def wait_forever():
-    os.write(1, b"started\n")
-    await asyncio.Event().wait()
+    await asyncio.to_thread(lambda: (os.write(1, b"started\n"), threading.Event().wait()))
 
 
 def plain_function():
