@@ -44,11 +44,15 @@ class LoopThread:
 
     @contextmanager
     def enter(
-        self, create: Callable[[], AbstractAsyncContextManager[T]], exit_timeout_secs: float | None = None
+        self,
+        create: Callable[[], AbstractAsyncContextManager[T]],
+        exit_timeout_secs: float | None = None,
+        on_early_exit: Callable[[BaseException], None] | None = None,
     ) -> Iterator[T]:
         """Use an async context manager from another thread, with its exceptions and its context variables.
 
-        A single asyncio task creates, enters and exits it, as task groups and cancel scopes require.
+        A single asyncio task creates, enters and exits it, as task groups and cancel scopes require. Those can end
+        the block before the caller does, which is reported to `on_early_exit`, on the loop.
         """
         entered: futures.Future[tuple[T, Context]] = futures.Future()
         left: futures.Future[BaseException | None] = futures.Future()
@@ -65,6 +69,8 @@ class LoopThread:
                     if (error := await asyncio.wrap_future(left)) is not None:
                         raise error
             except BaseException as error:  # noqa: BLE001  # SystemExit would end the loop
+                if on_early_exit is not None and entered.done() and not left.done():
+                    on_early_exit(error)
                 return error
             return None
 

@@ -92,6 +92,10 @@ class Executor:
         """True if the limit on abandoned handlers or on hung `asyncio.to_thread` calls has been reached."""
         return self._threads.abandoned + self._hung_coroutines >= self._concurrency or self._loop.is_stuck
 
+    @property
+    def has_broken_resource(self) -> bool:
+        return self._invoker.lifespan.is_broken
+
     def open_resources(self) -> None:
         """Open the lifespan's resources, unless they are open. Raises ConfigError."""
         self._invoker.lifespan.open()

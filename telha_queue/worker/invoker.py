@@ -21,7 +21,7 @@ from telha_queue.worker.job import Job
 from telha_queue.worker.lifespan import Lifespan
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Outcome
-from telha_queue.worker.retry_classification import ErrorRules, Permanent, classify_exception
+from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, classify_exception
 from telha_queue.worker.task import AnyTask
 
 T = TypeVar("T")
@@ -61,6 +61,8 @@ class Invoker:
         try:
             for attempt in attempts:
                 await self._enter(task, attempt)
+            lost = [attempt for attempt in attempts if attempt.job.lost]  # middleware may have waited for a long time
+            _fail(lost, Released("the lease ended before the handler started"))
             run = _run_handler(task, [attempt for attempt in attempts if attempt.error is None])
             if batch_context is None:
                 await run
@@ -159,9 +161,16 @@ def _store_items(attempts: Sequence[_Attempt], items: Sequence[object]) -> None:
         if isinstance(item, BaseException):
             attempt.error = item
         elif isinstance(item, type) and issubclass(item, BaseException):  # as in a raise statement
-            attempt.error = item()
+            attempt.error = _instantiate(item)
         else:
             attempt.value = item
+
+
+def _instantiate(error_class: type[BaseException]) -> BaseException:
+    try:
+        return error_class()
+    except TypeError as error:  # it needs arguments
+        return error
 
 
 def _check_items(returned: Any, count: int) -> list[object]:

@@ -8,11 +8,14 @@ repays them before it starts another job.
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
+
+log = logging.getLogger("telha_queue.worker")
 
 
 @dataclass(frozen=True, slots=True)
@@ -109,3 +112,6 @@ def _validate(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> 
             raise ConfigError(f"lane {lane.name}: kinds {lane.kinds!r} must match at least one of the worker's tasks")
     if (reserved := sum(lane.reserved for lane in lanes)) > concurrency:
         raise ConfigError(f"lanes reserve {reserved} permits in total, which exceeds concurrency={concurrency}")
+    uncovered = [kind for kind in kinds if not any(lane.borrow or lane.covers(kind) for lane in lanes)]
+    if uncovered and reserved == concurrency:
+        log.warning("lanes reserve every permit, so jobs of %s will never run; raise concurrency", ", ".join(uncovered))

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import math
 import threading
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 
 from telha_queue.errors import StoreClosed
 from telha_queue.keeper import Held, LeaseKeeper
@@ -24,7 +25,7 @@ class LeaseMonitor:
         self._lock = threading.Lock()
         self._jobs: dict[Held, RunningJob] = {}
         self._ended_early: set[Held] = set()  # leases that ended before their job was registered
-        self._timeouts_after_loss: dict[RunningJob, float] = {}  # the keeper stops timing a job when its lease is lost
+        self._timed_after_loss: set[RunningJob] = set()  # the keeper stops timing a job when its lease is lost
         self._thread = threading.Thread(target=self._run, name="telha-monitor", daemon=True)
 
     def start(self) -> None:
@@ -48,8 +49,8 @@ class LeaseMonitor:
             previous, job.backend.held = job.backend.held, held
             self._jobs.pop(previous, None)
             self._jobs[held] = job
-            job.timeout_at = None if timeout_secs is None else time.monotonic() + timeout_secs
-            self._timeouts_after_loss.pop(job, None)
+            job.backend.progressed_at = now = time.monotonic()
+            job.timeouts = now + (timeout_secs or math.inf), progress_secs or math.inf
             ended_early = held in self._ended_early
             if ended_early:
                 self._ended_early.discard(held)
@@ -58,15 +59,13 @@ class LeaseMonitor:
         if ended_early and held.over is not None:
             self._on_lease_ended(job, held.over)
 
-    def unregister(self, jobs: Sequence[RunningJob]) -> None:
+    def unregister(self, jobs: Iterable[RunningJob]) -> None:
         """Stop monitoring jobs whose outcomes have been processed."""
         with self._lock:
             for job in jobs:
                 self._jobs.pop(job.backend.held, None)
                 self._ended_early.discard(job.backend.held)
-            if self._timeouts_after_loss:
-                for job in jobs:
-                    self._timeouts_after_loss.pop(job, None)
+                self._timed_after_loss.discard(job)
 
     def _run(self) -> None:
         while True:
@@ -86,17 +85,23 @@ class LeaseMonitor:
 
     def _keep_timeout(self, job: RunningJob, held: Held) -> None:
         """Requires the lock."""
-        if held.over == "lost" and job.timeout_at is not None:
-            self._timeouts_after_loss[job] = job.timeout_at
+        if held.over == "lost" and job.timeouts is not None:
+            self._timed_after_loss.add(job)
 
     def _report_timeouts_after_loss(self) -> float:
         """Report the handlers that ignored a lost lease until their timeout. Returns how long to wait for the next."""
         now = time.monotonic()
         with self._lock:
-            due = [job for job, timeout_at in self._timeouts_after_loss.items() if timeout_at <= now]
-            for job in due:
-                del self._timeouts_after_loss[job]
-            next_at = min([now + _WAIT_SECS, *self._timeouts_after_loss.values()])
-        for job in due:
-            self._on_lease_ended(job, "timeout")
-        return max(next_at - now, 0.001)
+            timeouts = [(job, *_next_timeout(job)) for job in self._timed_after_loss]
+            self._timed_after_loss = {job for job, at, _ in timeouts if at > now}
+        for job, at, reason in timeouts:
+            if at <= now:
+                self._on_lease_ended(job, reason)
+        return min([_WAIT_SECS, *(at - now for _, at, _ in timeouts if at > now)])
+
+
+def _next_timeout(job: RunningJob) -> tuple[float, str]:
+    """Return the monotonic time at which the handler must be stopped, and the reason."""
+    assert job.timeouts is not None
+    timeout_at, progress_secs = job.timeouts
+    return min((timeout_at, "timeout"), (job.backend.progressed_at + progress_secs, "stalled"))

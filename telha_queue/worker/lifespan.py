@@ -25,6 +25,8 @@ class Lifespan:
         self._loop = loop
         self._stack: ExitStack | None = None
         self.resources = NO_RESOURCES
+        self.is_broken = False
+        """True if a resource has closed by itself."""
 
     def open(self) -> None:
         """Open the resources in order, unless they are open. If one fails, close the others and raise ConfigError."""
@@ -34,7 +36,7 @@ class Lifespan:
         with ExitStack() as stack:
             for name, factory in self._factories:
                 try:
-                    manager = self._create(factory)
+                    manager = self._create(name, factory)
                     values[name] = manager.__enter__()
                 except Exception as error:  # user code
                     raise ConfigError(f"cannot open lifespan resource {name!r}: {summarize(error)}") from error
@@ -47,12 +49,16 @@ class Lifespan:
         if stack is not None:
             stack.close()
 
-    def _create(self, factory: ResourceFactory) -> AbstractContextManager[object]:
+    def _create(self, name: str, factory: ResourceFactory) -> AbstractContextManager[object]:
+        def report(error: BaseException) -> None:
+            self.is_broken = True
+            log.error("lifespan resource %r closed while in use", name, exc_info=error)
+
         if isinstance(factory, type) and issubclass(factory, AbstractAsyncContextManager):
-            return self._loop.enter(factory, CLOSE_TIMEOUT_SECS)  # its constructor may require a running loop
+            return self._loop.enter(factory, CLOSE_TIMEOUT_SECS, report)  # its constructor may require a running loop
         manager = create_manager(factory)
         if isinstance(manager, AbstractAsyncContextManager):
-            return self._loop.enter(lambda: manager, CLOSE_TIMEOUT_SECS)
+            return self._loop.enter(lambda: manager, CLOSE_TIMEOUT_SECS, report)
         return manager
 
 

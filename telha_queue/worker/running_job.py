@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Sequence
 
 from telha_queue.errors import JobError
@@ -19,7 +20,7 @@ class RunningJob:
 
     __slots__ = (
         "backend", "handle", "has_outcome", "is_finishing", "is_hung", "is_starting", "leased_ns", "queue",
-        "record", "share", "started_ns", "stop", "task", "thread_id", "timeout_at", "wait_us",
+        "record", "share", "started_ns", "stop", "task", "thread_id", "timeouts", "wait_us",
     )  # fmt: skip
 
     def __init__(
@@ -34,8 +35,8 @@ class RunningJob:
         self.wait_us = max(now_us - record.created_at, 0) if record.attempts == 0 else -1
         """Time from enqueue to lease on the first attempt; -1 on retries."""
         self.started_ns = 0
-        self.timeout_at: float | None = None
-        """When `timeout_secs` elapses, in monotonic seconds."""
+        self.timeouts: tuple[float, float] | None = None
+        """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
         self.has_outcome = False
         """True once the handler, a timeout or shutdown has decided the outcome."""
         self.stop: Callable[[], object] | None = None
@@ -85,24 +86,27 @@ class QueueBackend:
     It must not refer to the `RunningJob`: a cycle would keep each payload in memory until the next garbage collection.
     """
 
-    __slots__ = ("_throttle", "held", "late", "queue", "record")
+    __slots__ = ("_throttle", "held", "late", "progressed_at", "queue", "record")
 
     def __init__(self, queue: Queue, record: JobRecord, held: Held, late: str) -> None:
         self.queue = queue
         self.record = record
         self.held = held
         self.late = late
+        self.progressed_at = 0.0
+        """Monotonic time. It replaces the keeper's once the lease is lost."""
         self._throttle: ProgressThrottle | None = None
 
     def checkpoint(self, continuation: bytes, durable: bool) -> None:
         self.queue.checkpoint(self.record, continuation, durable=durable)
-        self.held.progress()
+        self.progress(None)
 
     def stats(self, detail: str) -> None:
         self.queue.stats(self.record, detail)
 
     def progress(self, update: tuple[float, str | None] | None) -> None:
         self.held.progress()
+        self.progressed_at = time.monotonic()
         if update is not None:
             if self._throttle is None:
                 self._throttle = ProgressThrottle(self.queue, self.record)

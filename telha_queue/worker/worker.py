@@ -431,10 +431,12 @@ class Worker:
 
     @property
     def is_healthy(self) -> bool:
-        """False if the queue closed before `stop`, an internal thread has died or too many handlers are hung."""
+        """False if the queue or a resource closed early, an internal thread has died or too many handlers are hung."""
         components = (self._poller, self._writer, self._monitor)
         threads_ok = self._is_stopped or not self._is_started or all(component.is_alive for component in components)
-        return threads_ok and not self._has_lost_queue and not self._executor.is_stuck
+        return threads_ok and not (
+            self._has_lost_queue or self._executor.is_stuck or self._executor.has_broken_resource
+        )
 
     @property
     def is_ready(self) -> bool:

@@ -341,17 +341,18 @@ def test_invalid_batch_task(settings, function, message):
 
 def test_exception_class_fails_its_job():
     queue = memory_queue()
-    enqueue(queue, "embed", 2)
-    jobs = run_due(queue, [task("embed", batch=2)(lambda jobs: [None, Permanent])])
-    assert [job.state for job in jobs] == [JobState.COMPLETED, JobState.DEAD]
+    enqueue(queue, "embed", 3)
+    jobs = run_due(queue, [task("embed", batch=3)(lambda jobs: [Permanent, UnicodeDecodeError, None])])
+    assert [job.state for job in jobs] == [JobState.DEAD, JobState.PENDING, JobState.COMPLETED]
 
 
+@pytest.mark.parametrize("limit", ["timeout_secs", "progress_secs"])
 @pytest.mark.parametrize("batch", [None, 2])
 @on_memory
-def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, clock, start_worker, batch):
+def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, clock, start_worker, batch, limit):
     has_started, was_stopped, reasons = threading.Event(), threading.Event(), []
 
-    @task("hang", batch=batch, timeout_secs=0.3)
+    @task("hang", batch=batch, **{limit: 0.3})
     async def hang(jobs):
         has_started.set()
         try:

@@ -138,3 +138,9 @@ def test_lane_matches_filters_and_general_share_takes_all_kinds():
 def test_invalid_lane_settings_are_rejected(concurrency, lanes):
     with pytest.raises(ConfigError):
         Permits(concurrency, lanes, KINDS)
+
+
+@pytest.mark.parametrize(("reserved", "borrow", "warns"), [(2, False, True), (2, True, False), (1, False, False)])
+def test_warns_of_kinds_without_a_permit(caplog, reserved, borrow, warns):
+    Permits(2, [Lane("mail", ["mail"], reserved, borrow)], ["mail", "report"])
+    assert ("jobs of report will never run" in caplog.text) == warns

@@ -182,3 +182,16 @@ def test_missing_resource_names_the_available_ones():
 def test_invalid_lifespan(value, message):
     with pytest.raises(ConfigError, match=message):
         Worker(memory_queue(), tasks=[ACT["thread"]], lifespan=value)
+
+
+def test_resource_that_closes_by_itself_stops_the_worker(caplog):
+    async def lose_connection():
+        raise OSError("keepalive failed")
+
+    async def client():
+        async with asyncio.TaskGroup() as group:
+            group.create_task(lose_connection())
+            yield
+
+    assert Worker(memory_queue(), tasks=[task("x")(print)], lifespan={"client": client}).run() == 7
+    assert "lifespan resource 'client' closed while in use" in caplog.text

@@ -3,6 +3,7 @@
 import asyncio
 from contextlib import contextmanager, nullcontext
 from contextvars import ContextVar
+from queue import SimpleQueue
 
 import hook_tasks
 import pytest
@@ -10,7 +11,7 @@ import pytest
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.testing import memory_queue, run_due
-from telha_queue.worker import JSON, Permanent, Worker, task
+from telha_queue.worker import JSON, Permanent, Released, Worker, task
 
 ACME = Scope.named("acme")
 ACT = hook_tasks.in_every_mode(hook_tasks.act.function, codec=JSON, keeps_result=True)
@@ -149,3 +150,24 @@ def test_handler_never_sees_the_context_of_another_job(batch, expected, is_async
     run_due(queue, [task("x", batch=batch)(handle_async if is_async else handle)], middleware=[admit_acme])
     assert seen == expected
     assert [queue.find(job.job_id).state for job in jobs] == [JobState.COMPLETED, JobState.DEAD]
+
+
+@pytest.mark.parametrize("batch", [None, 2])
+@pytest.mark.matrix(keep=["memory-*"])
+def test_handler_is_skipped_if_the_job_times_out_in_middleware(queue, clock, start_worker, batch):
+    calls, seen = [], SimpleQueue()
+
+    def wait_for_timeout(job):
+        clock.advance(secs=6)
+        assert job.lost.wait(20)
+        try:
+            yield
+        except Released as error:
+            seen.put(error)
+            raise
+
+    job = queue.enqueue(ACME, "x")
+    worker = start_worker(task("x", batch=batch, timeout_secs=5)(calls.append), middleware=[wait_for_timeout])
+    assert "lease ended" in str(seen.get(timeout=20))
+    assert worker.wait_idle()
+    assert (calls, queue.find(job.job_id).attempts) == ([], 1)
