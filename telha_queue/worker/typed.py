@@ -161,10 +161,10 @@ def _is_same(sent: Any, received: Any) -> bool:
         return sent.isoformat() == received.isoformat()
     if isinstance(sent, float) and isinstance(received, float) and math.isnan(sent):
         return math.isnan(received)
-    value_class: Any = type(sent)
-    if value_class is not type(received):
+    if type(sent) is not type(received):
         return (sent == received) is True
-    return value_class.__eq__(sent, received) is not False  # a class without equality has its own serializer
+    equals: Callable[..., object] = type(sent).__eq__
+    return equals(sent, received) is not False  # a class without equality has its own serializer
 
 
 def _fields(value: Any) -> dict[str, Any] | None:
