@@ -116,6 +116,9 @@ class OutcomeWriter:
         failed = [entry for entry in pending if isinstance(entry.outcome, Failed)]
         if done:
             self._write(done, lambda part: self._queue.complete_many([e.job.record for e in part], late=self._late))
+        if len(done) + len(failed) < len(pending):
+            with_result = [e for e in pending if isinstance(e.outcome, Done) and e.outcome.result is not None]
+            self._write(with_result, self._complete_with_results)
         if failed:
             self._write(failed, self._fail)
         for entry in batch:
@@ -126,8 +129,6 @@ class OutcomeWriter:
                 entry.result = self._read_back(entry)
             elif isinstance(entry.outcome, Requeued):
                 self._write([entry], self._release)
-            elif isinstance(entry.outcome, Done) and entry.outcome.result is not None:
-                self._write([entry], self._complete)
             if type(entry.result) is not JobRecord and isinstance(entry.result, REJECTIONS):
                 entry.outcome = rejection_failure(entry.outcome, entry.result)
                 self._write([entry], self._fail)
@@ -142,17 +143,22 @@ class OutcomeWriter:
         assert isinstance(entry.outcome, Requeued)
         return [self._queue.release(entry.job.record, delay_secs=entry.outcome.delay_secs)]
 
-    def _complete(self, entries: Sequence[OutcomeEntry]) -> list[JobRecord | JobError]:
+    def _complete_with_results(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
+        """Write several results in one transaction. One lost lease aborts it, and `_write` then takes them singly."""
+        if len(entries) > 1:
+            with self._queue.transaction() as tx:
+                for entry in entries:
+                    tx.complete(entry.job.record, result=_result_of(entry), late=self._late)
+            return tx.jobs
         [entry] = entries
-        assert isinstance(entry.outcome, Done)
         try:
-            return [self._queue.complete(entry.job.record, result=entry.outcome.result, late=self._late)]
+            return [self._queue.complete(entry.job.record, result=_result_of(entry), late=self._late)]
         except (LeaseConflict, JobNotFound) as error:  # return these errors, as complete_many does
             return [error]
 
-    def _write(self, entries: Sequence[OutcomeEntry], write: WriteFunction) -> None:
+    def _write(self, entries: Sequence[OutcomeEntry], write: WriteFunction, maybe_applied: bool = False) -> None:
         """Call `write` and set each entry's result, retrying transient errors with exponential backoff."""
-        retry_secs, maybe_applied = 0.0, False
+        retry_secs = 0.0
         while entries:
             try:
                 results = write(entries)
@@ -171,7 +177,7 @@ class OutcomeWriter:
                 self._stop_retrying.wait(retry_secs)
                 entries = self._drop_lost(entries)
             except Exception as error:  # noqa: BLE001  # one job's error must not block the other outcomes
-                self._isolate_error(entries, write, error)
+                self._isolate_error(entries, write, error, maybe_applied)
                 return
             else:
                 for entry, result in zip(entries, results, strict=True):
@@ -180,11 +186,13 @@ class OutcomeWriter:
                     )
                 return
 
-    def _isolate_error(self, entries: Sequence[OutcomeEntry], write: WriteFunction, error: Exception) -> None:
+    def _isolate_error(
+        self, entries: Sequence[OutcomeEntry], write: WriteFunction, error: Exception, maybe_applied: bool = False
+    ) -> None:
         """Retry a failed batch one entry at a time, so that only the entries that cause the error receive it."""
         if len(entries) > 1:
             for entry in entries:
-                self._write([entry], write)
+                self._write([entry], write, maybe_applied)
             return
         entries[0].result = error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
 
@@ -215,6 +223,11 @@ class OutcomeWriter:
         return LeaseConflict(
             record.job_id, held=stored.lease_generation, presented=record.lease_generation, state=stored.state
         )
+
+
+def _result_of(entry: OutcomeEntry) -> bytes | None:
+    assert isinstance(entry.outcome, Done)
+    return entry.outcome.result
 
 
 def _to_failure(entry: OutcomeEntry) -> Failure:

@@ -18,7 +18,7 @@ import inspect
 import sys
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
-from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, overload
+from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 from uuid import UUID
 
 from telha_queue import _arguments as check
@@ -242,6 +242,8 @@ class Task(_Task[R], Generic[P, R]):
             raise
         except Exception as error:  # a custom codec can raise anything
             raise BadPayload(f"not {self.codec.name}: {error}") from error
+        if type(arguments) is dict and arguments.keys() == self._signature.parameters.keys():  # binding is slow
+            return arguments
         try:
             self._signature.bind(**arguments)
         except TypeError as error:
@@ -250,8 +252,7 @@ class Task(_Task[R], Generic[P, R]):
 
     def encoded(self, returned: object) -> bytes:
         """Encode a return value as the stored result. Codec errors propagate."""
-        assert isinstance(self.codec, ResultCodec)
-        return self.codec.encode_result(returned)
+        return cast("ResultCodec", self.codec).encode_result(returned)  # the constructor has checked the codec
 
     def result_of(self, record: JobRecord) -> Any:
         """Decode the handler's return value from a record returned by `Queue.wait` or `Queue.get`.

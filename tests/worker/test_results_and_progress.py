@@ -12,6 +12,7 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidArgument, LeaseConflict, StorageError
 from telha_queue.worker import JSON, MSGPACK, Retry, task
 from telha_queue.worker.inline import run_due
+from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.progress_throttle import ProgressThrottle
 
 ACME = Scope.named("acme")
@@ -208,3 +209,31 @@ def test_throttle_is_thread_safe(queue, lease):
     throttle.flush()
     job = queue.find(lease.job_id)
     assert round(10 * job.progress) == int(job.progress_text)
+
+
+@pytest.mark.parametrize("trouble", [None, "lost lease", "unknown outcome"])
+def test_results_share_a_write_but_not_their_fate(queue, start_worker, wait_until, monkeypatch, trouble):
+    transact, sizes = queue._commit, []
+
+    def commit(work, *args, **kwargs):
+        sizes.append(len(work.changes))
+        if trouble == "lost lease":
+            queue.cancel(ACME, jobs[1].job_id)
+        committed = transact(work, *args, **kwargs)
+        if trouble == "unknown outcome":
+            raise StorageError("the reply was lost", outcome="unknown")
+        return committed
+
+    jobs = [queue.enqueue(ACME, "echo", b"%d" % number) for number in range(3)]
+    echo = task("echo", keeps_result=True)(lambda job: job.payload)
+    monkeypatch.setattr(queue, "_commit", commit)
+    # The writer starts when all three outcomes are waiting.
+    run, has_all = OutcomeWriter._run, threading.Event()
+    monkeypatch.setattr(OutcomeWriter, "_run", lambda writer: has_all.wait(20) and run(writer))
+    worker = start_worker(echo)
+    wait_until(lambda: worker._writer._inbox.qsize() == 3)
+    has_all.set()
+    assert worker.wait_idle()
+    expected = [b"0", None if trouble == "lost lease" else b"1", b"2"]
+    assert [queue.get(ACME, job.job_id).result for job in jobs] == expected
+    assert (sizes[0], worker.counters.total("completed")) == (3, 3 - expected.count(None))
