@@ -14,7 +14,7 @@ from celery.result import GroupResult, allow_join_result, result_from_tuple
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
 
-from telha_queue.contrib.celery.chords import Chord
+from telha_queue.contrib.celery.chords import Chord, Contents
 from telha_queue.contrib.celery.deliveries import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
 from telha_queue.contrib.celery.store import ExpiringStore
@@ -135,7 +135,7 @@ class Backend(KeyValueStoreBackend):
         members = list(header.results)
         is_nested = any(isinstance(member, GroupResult) for member in members)
         self._chord(header.id).start(
-            None if isinstance(members[-1], GroupResult) else str(members[-1].id),
+            _last_task_id(members),
             ensure_bytes(self.encode({"result": header.as_tuple()})) if is_nested else None,
         )
 
@@ -143,7 +143,7 @@ class Backend(KeyValueStoreBackend):
         self._chord(group_id).set_size(chord_size)
 
     def add_to_chord(self, chord_id: str, result: Any) -> None:
-        self._chord(chord_id).add_member(str(result.id))
+        self._chord(chord_id).add_member(str(result.id), is_task=not isinstance(result, GroupResult))
 
     def on_chord_part_return(self, request: Any, state: str, result: Any, **kwargs: Any) -> None:
         if not request.group or not request.id:
@@ -153,13 +153,13 @@ class Backend(KeyValueStoreBackend):
         with _failing_task_if_too_large():
             chord.add_part(task_id, ensure_bytes(self.encode(part)))
         if chord.is_complete():
-            with chord.finishing(task_id) as starts_body:
-                if starts_body:
-                    self._start_body(chord, maybe_signature(request.chord, app=self.app))
+            with chord.finishing(task_id) as contents:
+                if contents is not None:
+                    self._start_body(contents, maybe_signature(request.chord, app=self.app))
 
-    def _start_body(self, chord: Chord, body: Any) -> None:
+    def _start_body(self, contents: Contents, body: Any) -> None:
         try:
-            body.delay(self._header_results(chord))
+            body.delay(self._header_results(contents))
         except Exception as error:  # noqa: BLE001  # any failure must become the chord's result
             log.exception("chord %s failed", body.id)
             if not isinstance(error, exceptions.ChordError):
@@ -167,20 +167,35 @@ class Backend(KeyValueStoreBackend):
                 error.__cause__ = cause
             self.chord_error_from_stack(body, error)
 
-    def _header_results(self, chord: Chord) -> list[Any]:
-        if header := chord.header():
-            with allow_join_result():
-                group = result_from_tuple(self.decode(header)["result"], self.app)
-                return list(group.join_native(timeout=self.app.conf.result_chord_join_timeout))
-        parts = sorted(map(self.decode, chord.values()), key=lambda part: math.inf if part[0] is None else part[0])
+    def _header_results(self, contents: Contents) -> list[Any]:
+        """Use the chord's own parts, because the header's results may be ignored or expired."""
+        parts = sorted(map(self.decode, contents.parts), key=lambda part: math.inf if part[0] is None else part[0])
         for _, task_id, state, value in parts:
             if state in states.PROPAGATE_STATES:
                 cause = self.exception_to_python(value)
                 raise exceptions.ChordError(f"Dependency {task_id} raised {cause!r}") from cause
-        return [value for *_, value in parts]
+        if contents.header is None:
+            return [value for *_, value in parts]
+        values = {task_id: value for _, task_id, _, value in parts}
+
+        def resolve(result: Any) -> Any:
+            if isinstance(result, GroupResult):
+                return [resolve(member) for member in result.results]
+            if str(result.id) in values:
+                return values[str(result.id)]
+            return result.get(timeout=self.app.conf.result_chord_join_timeout)
+
+        with allow_join_result():
+            return list(resolve(result_from_tuple(self.decode(contents.header)["result"], self.app)))
 
     def _chord(self, group_id: str) -> Chord:
         return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id))
+
+
+def _last_task_id(members: list[Any]) -> str | None:
+    while members and isinstance(members[-1], GroupResult):
+        members = list(members[-1].results)
+    return str(members[-1].id) if members else None
 
 
 @contextmanager

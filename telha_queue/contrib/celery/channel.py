@@ -162,7 +162,9 @@ class Channel(virtual.Channel):
             self._notify()
 
     def basic_reject(self, delivery_tag: int, requeue: bool = False) -> None:
-        reason = "rejected and requeued by the consumer" if requeue else "rejected by the consumer; see its log"
+        reason = "rejected by the Celery worker, for example because the task is not registered; see the worker's log"
+        if requeue:
+            reason = "rejected and requeued by the Celery worker"
         self.consumers.deliveries.reject(delivery_tag, reason, requeue=requeue)
         self._notify()
 

@@ -3,20 +3,33 @@
 from __future__ import annotations
 
 import hashlib
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
+from typing import NamedTuple
+from uuid import uuid4
 
-from telha_queue import Scope, Unique
+from telha_queue import JobRecord, Scope, Unique
 from telha_queue.contrib.celery.options import CONTROL_SUFFIX, DEFAULT_SCOPE
 from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.errors import InvalidTransition, JobNotFound
 
 KEEP_SECS = 30 * 24 * 3600
 """The lifetime of the state of a chord that never finishes. It does not depend on `result_expires`."""
+TAKEOVER_SECS = 30
+_POLL_SECS = 0.1
+_UUID_BYTES = 16
 _CLAIM_SCOPE = Scope.named(DEFAULT_SCOPE + CONTROL_SUFFIX)
 
 # Key suffixes. The size sorts first, so it is the first to be deleted.
-_SIZE, _ADDED, _DONE, _HEADER, _LAST, _VALUE = b"0", b"a", b"d", b"h", b"l", b"v"
+_SIZE, _ADDED, _DONE, _HEADER, _VALUE, _AWAITED = b"0", b"a", b"d", b"h", b"v", b"w"
+
+
+class Contents(NamedTuple):
+    """The encoded structure of a complete chord's header, if it is nested, and its encoded parts."""
+
+    header: bytes | None
+    parts: list[bytes]
 
 
 class Chord:
@@ -28,13 +41,13 @@ class Chord:
 
     def start(self, last_task_id: str | None, header: bytes | None) -> None:
         """Store the id of the header's last task and the encoded structure of a nested header, where they exist."""
-        self._put({_LAST: (last_task_id or "").encode(), _HEADER: header or b""})
+        self._put({_HEADER: header or b""} | ({_AWAITED + last_task_id.encode(): b""} if last_task_id else {}))
 
     def set_size(self, size: int) -> None:
         self._put({_SIZE: b"%d" % size})
 
-    def add_member(self, task_id: str) -> None:
-        self._put({_ADDED + task_id.encode(): b""})
+    def add_member(self, member_id: str, *, is_task: bool) -> None:
+        self._put({_ADDED + member_id.encode(): b""} | ({_AWAITED + member_id.encode(): b""} if is_task else {}))
 
     def add_part(self, task_id: str, value: bytes) -> None:
         self._put({_DONE + task_id.encode(): b"", _VALUE + task_id.encode(): value})
@@ -42,42 +55,60 @@ class Chord:
     def is_complete(self) -> bool:
         """Whether every part has arrived, and the body has not been started."""
         # Counting reads every part. Tasks finish roughly in order, so this check spares all but the last few.
-        last = self._get(_LAST)
-        if last and self._get(_DONE + last) is None:
-            return False
+        awaited = self._prefix + _AWAITED
+        for key, _ in self._store.items(awaited, page_rows=1):
+            if self._get(_DONE + key.removeprefix(awaited)) is None:
+                return False
+            self._store.delete(key)
         size = self._get(_SIZE)
         # A task adds members before it finishes, so the parts must be counted first.
         return size is not None and self._count(_DONE) >= int(size) + self._count(_ADDED)
 
-    def header(self) -> bytes | None:
-        return self._get(_HEADER) or None
-
-    def values(self) -> list[bytes]:
-        return [value for _, value in self._store.items(self._prefix + _VALUE)]
-
     @contextmanager
-    def finishing(self, task_id: str) -> Iterator[bool]:
-        """Yield True to the one task that must start the body, and delete the chord after its block.
+    def finishing(self, task_id: str) -> Iterator[Contents | None]:
+        """Yield the contents to the one caller that must start the body, and delete the chord after its block."""
+        claim = self._claim(task_id)
+        if claim is None:
+            yield None
+            return
+        contents = Contents(
+            self._get(_HEADER) or None, [value for _, value in self._store.items(self._prefix + _VALUE)]
+        )
+        yield contents if self._get(_SIZE) is not None else None  # the size is deleted first, so nothing is missing
+        self._store.clear(self._prefix)
+        self._delete_claim(claim)
 
-        Application data has no atomic update, so the claim is a job with a unique key. If the claimant dies, a
-        redelivery of the same task takes the claim over.
+    def _claim(self, task_id: str) -> JobRecord | None:
+        """Return the right to start the body, or None. Application data has no atomic update, so it is a unique job.
+
+        A redelivered task cannot tell whether its earlier delivery is dead or only slow. It waits for that delivery to
+        finish the chord, and takes over its claim once that is TAKEOVER_SECS old.
         """
         queue, name = self._store.queue, hashlib.sha256(self._prefix).hexdigest()
-        claim = queue.enqueue(
-            _CLAIM_SCOPE,
-            "chord-claim",
-            task_id.encode(),
-            unique=Unique(name),
-            delay_secs=KEEP_SECS,
-            expires_secs=KEEP_SECS + 1,
-        )
-        is_ours = claim.payload == task_id.encode()
-        yield is_ours and self._get(_SIZE) is not None
-        if is_ours:
-            self._store.clear(self._prefix)
-            with suppress(InvalidTransition, JobNotFound):  # a duplicate of this task was faster
-                queue.cancel(_CLAIM_SCOPE, claim.job_id)
-                queue.purge(_CLAIM_SCOPE, [claim.job_id])
+        payload = uuid4().bytes + task_id.encode()
+        while self._get(_SIZE) is not None:
+            claim = queue.enqueue(
+                _CLAIM_SCOPE,
+                "chord-claim",
+                payload,
+                unique=Unique(name),
+                delay_secs=KEEP_SECS,
+                expires_secs=KEEP_SECS + 1,
+            )
+            if claim.payload == payload:
+                return claim
+            if claim.payload[_UUID_BYTES:] != payload[_UUID_BYTES:]:
+                return None
+            if queue.now_us() - claim.created_at >= TAKEOVER_SECS * 1_000_000:
+                self._delete_claim(claim)
+            else:
+                time.sleep(_POLL_SECS)
+        return None
+
+    def _delete_claim(self, claim: JobRecord) -> None:
+        with suppress(InvalidTransition, JobNotFound):  # another delivery of the task has deleted it
+            self._store.queue.cancel(_CLAIM_SCOPE, claim.job_id)
+            self._store.queue.purge(_CLAIM_SCOPE, [claim.job_id])
 
     def _get(self, suffix: bytes) -> bytes | None:
         return self._store.get(self._prefix + suffix)

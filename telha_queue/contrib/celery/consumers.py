@@ -100,7 +100,8 @@ class Consumers:
         with ExitStack() as steps:
             steps.callback(self.deliveries.close)
             while self._subscriptions:
-                steps.push(self._subscriptions.popitem()[1][1])
+                _, (_, cleanup) = self._subscriptions.popitem()
+                steps.push(cleanup)
 
     def _capacity(self, no_ack: bool) -> int:
         if no_ack or not self.prefetch_count:

@@ -98,7 +98,7 @@ class Location:
         if not is_tcp and (self.host or self.path in ("", "/")):
             raise ConfigError(f"a queue URL needs either an absolute path or a host and port; use {_FORMS}")
         if self.user:
-            raise ConfigError("a server takes a token but no user name; put a colon before the token: ://:TOKEN@")
+            raise ConfigError("a server takes a token but no user name; use telha://:TOKEN@HOST:PORT")
         if self.secret and self.scheme == "telha" and not is_tcp:
             raise ConfigError("a queue directory takes no token; remove it, or connect to a server")
         if any(name != "tls" or not value or not is_tcp for name, value in parameters):

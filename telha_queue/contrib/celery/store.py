@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from telha_queue import Queue
 
@@ -29,10 +29,10 @@ class ExpiringStore:
         row = self._rows.get(key)
         return row[_TIME_BYTES:] if row is not None and row[:_TIME_BYTES] > self._time_in(0) else None
 
-    def items(self, prefix: bytes) -> Iterator[tuple[bytes, bytes]]:
+    def items(self, prefix: bytes, page_rows: int = _PAGE_ROWS) -> Iterator[tuple[bytes, bytes]]:
         """Yield the keys that start with `prefix` and their values, in key order."""
         now, after = self._time_in(0), None
-        while page := self._rows.scan(prefix, after=after, limit=_PAGE_ROWS):
+        while page := self._rows.scan(prefix, after=after, limit=page_rows):
             yield from ((key, row[_TIME_BYTES:]) for key, row in page if row[:_TIME_BYTES] > now)
             after = page[-1][0]
 
@@ -48,16 +48,13 @@ class ExpiringStore:
                     tx.put(self._index.name, expiry + key, b"")
 
     def delete(self, key: bytes) -> None:
-        with self.queue.transaction() as tx:
-            tx.delete(self._rows.name, key)
+        if (row := self._rows.get(key)) is not None:
+            self._delete_rows([(key, row)])
 
     def clear(self, prefix: bytes) -> None:
         """Delete the keys that start with `prefix`. Not atomic."""
         while page := self._rows.scan(prefix, limit=_PAGE_ROWS):
-            with self.queue.transaction() as tx:
-                for key, row in page:
-                    tx.delete(self._rows.name, key)
-                    tx.delete(self._index.name, row[:_TIME_BYTES] + key)
+            self._delete_rows(page)
 
     def sweep(self) -> bool:
         """Delete a batch of expired rows, and return whether more may be left.
@@ -75,6 +72,12 @@ class ExpiringStore:
                     if (self._rows.get(key) or b"").startswith(expiry):  # otherwise it has been rewritten since
                         tx.delete(self._rows.name, key)
         return len(due) == _SWEEP_ROWS
+
+    def _delete_rows(self, rows: Iterable[tuple[bytes, bytes]]) -> None:
+        with self.queue.transaction() as tx:
+            for key, row in rows:
+                tx.delete(self._rows.name, key)
+                tx.delete(self._index.name, row[:_TIME_BYTES] + key)
 
     def _time_in(self, secs: float) -> bytes:
         return (self.queue.now_us() + round(secs * 1_000_000)).to_bytes(_TIME_BYTES)

@@ -8,12 +8,12 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue import Queue, Scope
+from telha_queue._arguments import MAX_KINDS
 from telha_queue.contrib.celery.deliveries import Deliveries
 from telha_queue.errors import JobError
 
 Callback = Callable[[Any], object]
 
-_MAX_FILTER_KINDS = 64
 _WAIT_SECS = 60
 
 
@@ -44,7 +44,7 @@ class Subscription:
     def kind_filter(self) -> list[str] | None:
         """A filter that matches at least the jobs of these queues."""
         kinds = list(self.callbacks)
-        return kinds if 0 < len(kinds) <= _MAX_FILTER_KINDS else None
+        return kinds if 0 < len(kinds) <= MAX_KINDS else None
 
     @property
     def may_have_jobs(self) -> bool:
@@ -62,7 +62,7 @@ class Subscription:
             error, self._error = self._error, None
             raise error
         kinds = list(self.callbacks)
-        filters = [kinds[start : start + _MAX_FILTER_KINDS] for start in range(0, len(kinds), _MAX_FILTER_KINDS)]
+        filters = [kinds[start : start + MAX_KINDS] for start in range(0, len(kinds), MAX_KINDS)]
         if len(kinds) > 1:
             self._turn += 1
             filters.insert(0, [kinds[self._turn % len(kinds)]])
@@ -83,7 +83,7 @@ class Subscription:
         self._deliveries.release(tags)
 
     def _wait_for_jobs(self) -> None:
-        """The ticket always predates the last lease call, so no job is missed. A stale one only costs a call."""
+        """Wait for jobs and notify the consumer. The ticket is taken before each lease call, so no job is missed."""
         while not self._is_closed and self._is_empty.wait() and not self._is_closed:
             try:
                 self._queue.wait_ready(self.scope, self.kind_filter, self._ticket, _WAIT_SECS)

@@ -1,6 +1,7 @@
 """The result backend, without a worker."""
 
 import copy
+from contextlib import ExitStack
 from datetime import timedelta
 
 import pytest
@@ -90,15 +91,42 @@ def test_chord_counts_a_redelivered_part_once(jobs):
     assert chord.is_complete()
 
 
-def test_one_task_starts_the_body_even_if_it_is_interrupted(jobs):
+def test_added_members_are_not_counted_until_the_last_has_finished(jobs, monkeypatch):
+    chord, counts, count = Chord(ExpiringStore(jobs, "chords"), b"group"), [], Chord._count
+    monkeypatch.setattr(Chord, "_count", lambda *args: counts.append(1) or count(*args))
+    chord.set_size(0)
+    for task_id in "abc":
+        chord.add_member(task_id, is_task=True)
+    for task_id in "bac":
+        assert (chord.is_complete(), counts) == (False, [])
+        chord.add_part(task_id, b"")
+    assert chord.is_complete()
+
+
+@pytest.fixture
+def complete_chord(jobs):
     chord = Chord(ExpiringStore(jobs, "chords"), b"group")
     chord.set_size(2)
-
-    def claim(task_id):
-        with chord.finishing(task_id) as starts_body:
-            return starts_body
-
-    with pytest.raises(SystemExit), chord.finishing("a"):
-        raise SystemExit
-    assert [claim("b"), claim("a"), claim("b"), claim("a")] == [False, True, False, False]
+    chord.add_part("a", b"1")
+    chord.add_part("b", b"2")
+    yield chord
     assert jobs.list() == jobs.data("chords").scan() == jobs.data("chords.expiry").scan() == []
+
+
+def finish(chord, task_id):
+    with chord.finishing(task_id) as contents:
+        return contents and contents.parts
+
+
+def test_redelivered_task_starts_the_body_if_the_first_delivery_died(complete_chord, clock, monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda secs: clock.advance(secs=secs))
+    with pytest.raises(SystemExit), complete_chord.finishing("a"):
+        raise SystemExit
+    assert [finish(complete_chord, task_id) for task_id in "baba"] == [None, [b"1", b"2"], None, None]
+
+
+def test_redelivered_task_waits_for_a_first_delivery_that_is_alive(complete_chord, monkeypatch):
+    with ExitStack() as first_delivery:
+        assert first_delivery.enter_context(complete_chord.finishing("a")).parts == [b"1", b"2"]
+        monkeypatch.setattr("time.sleep", lambda _: first_delivery.close())
+        assert finish(complete_chord, "a") is None

@@ -27,6 +27,7 @@ def invalid_connection(tmp_path):
 
 
 # Every class is bound, so that one added by a new kombu release is not overlooked.
+# In kombu's terms, "desc" means that lower numbers run first.
 for name, base in SUITE.items():
     if name.startswith(("Base", "Basic")):
         marks = [pytest.mark.skip(reason=SKIPPED[name])] if name in SKIPPED else []

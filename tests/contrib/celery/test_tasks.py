@@ -116,6 +116,12 @@ def test_chord_with_ignored_results():
     assert get(chord([add.s(1, n).set(ignore_result=True) for n in (1, 2)], echo.s())()) == [2, 3]
 
 
+def test_nested_chord_with_ignored_results():
+    quiet = [add.s(n).set(ignore_result=True) for n in (1, 2)]
+    header = [echo.s(0).set(ignore_result=True), echo.s(1) | group(quiet)]
+    assert get(chord(header, echo.s())()) == [0, [2, 3]]
+
+
 def test_add_to_chord():
     assert sorted(get(chord([recruit.s(), echo.s(2)], echo.s())())) == [1, 2, 10]
 

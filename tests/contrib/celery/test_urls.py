@@ -37,7 +37,7 @@ def test_secret_is_kept_but_never_shown(url, shown):
         ("telha://", "absolute path"),
         ("telha://relative/jobs", "absolute path"),
         ("telha://:s3cret@host", "host and port"),
-        ("telha://s3cret@host:1", "colon before the token"),
+        ("telha://s3cret@host:1", "use telha://:TOKEN@"),
         ("telha://:s3cret@/jobs", "takes no token"),
         ("telha://host:1?token=s3cret", "only URL parameter"),
         ("telha:///jobs?tls=true", "only URL parameter"),
