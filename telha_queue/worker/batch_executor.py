@@ -34,12 +34,9 @@ class BatchExecutor(Executor):
             job.mark_lost()
         else:
             # Claim every expired job before notifying any, or a handler that returns early would complete the others.
-            expired = [each for each in batch.members if reason in ("timeout", each.backend.held.over) or each is job]
-            for member in [each for each in expired if self._slots.claim_outcome(each)]:
+            for member in [each for each in _expired_members(batch, job, reason) if self._slots.claim_outcome(each)]:
                 self._time_out(member, reason)
-        reasons = [member.handle.lost.reason for member in batch.members if not member.handle.is_completed]
-        has_timed_out = reason != "lost" or "stalled" in reasons
-        if has_timed_out and all(reasons) and not batch.has_outcome and not batch.is_finishing:
+        if _should_stop_handler(batch, reason):
             batch.has_outcome = True
             self._interrupt(batch)
 
@@ -106,3 +103,19 @@ class BatchExecutor(Executor):
         for member, own in zip(job.members, job.outcomes or [outcome] * len(job.members), strict=True):
             super()._submit_outcome(member, own)
             del self._batch_of[member]
+
+
+def _expired_members(batch: RunningBatch, job: RunningJob, reason: str) -> list[RunningJob]:
+    """Return the jobs that expire together with `job`: all of them on a timeout, otherwise those that have stalled."""
+    if reason == "timeout":
+        return batch.members
+    return [member for member in batch.members if member is job or member.backend.held.over == reason]
+
+
+def _should_stop_handler(batch: RunningBatch, reason: str) -> bool:
+    """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
+    if batch.has_outcome or batch.is_finishing:
+        return False
+    reasons = [member.handle.lost.reason for member in batch.members if not member.handle.is_completed]
+    has_timed_out = reason != "lost" or "stalled" in reasons
+    return has_timed_out and all(reasons)

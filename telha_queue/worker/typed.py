@@ -44,7 +44,7 @@ class TypedCodec:
     unchanged. Annotations are evaluated on first use, so they may name classes that are defined after the task.
     """
 
-    name = "valid JSON for the task's annotations"
+    name = "JSON that matches the task's annotations"
 
     def __init__(self, function: Callable[..., Any], parameters: Collection[str]) -> None:
         self._function = function

@@ -18,9 +18,7 @@ from django.utils.module_loading import module_has_submodule
 
 from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.contrib.django.framework import Task
-
-MAX_KINDS = 64
-"""The limit on a `Worker`'s tasks."""
+from telha_queue.worker.worker import MAX_TASKS
 
 
 class Catalog:
@@ -34,7 +32,7 @@ class Catalog:
         self._candidates = sorted(kind for kind in kinds if len(kind.encode()) <= MAX_KIND_BYTES)
         self.kinds_needed = len(self._candidates) + len(queue_names or {*map(queue_name_of, kinds)})
         """The number of kinds that a worker for all queues needs if each task has its own."""
-        self._own_kinds = self._candidates if self.kinds_needed <= MAX_KINDS else []
+        self._own_kinds = self._candidates if self.kinds_needed <= MAX_TASKS else []
 
     def find(self, path: str) -> Task[..., Any] | None:
         """Return the task with this `module_path`, or None. Never imports a module, so `path` may be untrusted."""
@@ -58,7 +56,7 @@ class Catalog:
             return [kind for kind in dict.fromkeys(kinds) if queue_name_of(kind) in queue_names]
 
         current = select(*map(common_kind, queue_names), *self._own_kinds)
-        return select(*current, *unfinished_kinds, *self._candidates)[: max(len(current), MAX_KINDS)]
+        return select(*current, *unfinished_kinds, *self._candidates)[: max(len(current), MAX_TASKS)]
 
 
 load_catalog = cache(Catalog)
