@@ -64,8 +64,9 @@ class LeaseMonitor:
         with self._lock:
             for job in jobs:
                 self._jobs.pop(job.backend.held, None)
-                self._ended_early.discard(job.backend.held)
-                self._timed_after_loss.discard(job)
+                if self._ended_early or self._timed_after_loss:
+                    self._ended_early.discard(job.backend.held)
+                    self._timed_after_loss.discard(job)
 
     def _run(self) -> None:
         while True:

@@ -111,16 +111,19 @@ class OutcomeWriter:
                 self._write_batch(batch)
 
     def _write_batch(self, batch: list[OutcomeEntry]) -> None:
-        pending = [entry for entry in batch if not entry.job.handle.is_completed]
-        done = [entry for entry in pending if isinstance(entry.outcome, Done) and entry.outcome.result is None]
-        failed = [entry for entry in pending if isinstance(entry.outcome, Failed)]
-        if done:
-            self._write(done, lambda part: self._queue.complete_many([e.job.record for e in part], late=self._late))
-        if len(done) + len(failed) < len(pending):
-            with_result = [e for e in pending if isinstance(e.outcome, Done) and e.outcome.result is not None]
-            self._write(with_result, self._complete_with_results)
-        if failed:
-            self._write(failed, self._fail)
+        done: list[OutcomeEntry] = []
+        with_result: list[OutcomeEntry] = []
+        failed: list[OutcomeEntry] = []
+        for entry in batch:
+            if entry.job.handle.is_completed:
+                continue
+            if type(outcome := entry.outcome) is Done:
+                (done if outcome.result is None else with_result).append(entry)
+            elif type(outcome) is Failed:
+                failed.append(entry)
+        self._write(done, self._complete)
+        self._write(with_result, self._complete_with_results)
+        self._write(failed, self._fail)
         for entry in batch:
             if type(entry.result) is JobRecord:
                 continue
@@ -142,6 +145,9 @@ class OutcomeWriter:
         [entry] = entries
         assert isinstance(entry.outcome, Requeued)
         return [self._queue.release(entry.job.record, delay_secs=entry.outcome.delay_secs)]
+
+    def _complete(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
+        return self._queue.complete_many([entry.job.record for entry in entries], late=self._late)
 
     def _complete_with_results(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
         """Write several results in one transaction. One lost lease aborts it, and `_write` then takes them singly."""
