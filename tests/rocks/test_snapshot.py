@@ -94,7 +94,8 @@ def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_pa
         restored = tmp_path / f"restored{number}"
         report = restore(tmp_path / f"snapshot{number}", restored)
         with Queue.open(restored, OS_CONFIG) as queue:
-            found = queue.list(limit=1000) + queue.list(limit=1000, after=queue.list(limit=1000)[-1:][0])
+            found = queue.list(limit=1000)  # empty if the snapshot preceded the first enqueue
+            found += queue.list(limit=1000, after=found[-1]) if found else []
             assert (len(found), report.corrupt) == (report.jobs, 0)
             assert queue.counts()[JobState.LEASED] == 0
             assert queue.fsck().is_clean
