@@ -12,7 +12,7 @@ from pathlib import Path
 from random import Random
 
 from bench import report
-from bench.load import Measurement, Options
+from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.server import stop_on_sigterm
 from bench.postgres.databases import database
 from bench.postgres.lease_cost import SETTINGS
@@ -30,18 +30,14 @@ def parse_arguments(parser: argparse.ArgumentParser) -> argparse.Namespace:
     """Add the common options and parse the command line."""
     parser.add_argument("--engine", choices=ENGINES, help="measure one engine; do not update the docs")
     parser.add_argument("--quick", action="store_true", help="use a twentieth of the sizes; do not update the docs")
-    parser.add_argument("--folder", type=Path, default=tempfile.gettempdir(), help="directory for the queues")
-    arguments = parser.parse_args()
-    if not arguments.folder.is_dir():
-        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
-    return arguments
+    return parse_with_folder(parser, "directory for the queues")
 
 
 def run(benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None) -> int:
     """Print the results and, after a full run, write them to `page`. Returns 1 if a target is missed, otherwise 0."""
     stop_on_sigterm()
     options = Options(arguments.quick, arguments.folder.resolve())
-    lines, versions, met = [], [], []
+    lines, versions, all_results = [], [], []
     for engine in [arguments.engine] if arguments.engine else ENGINES:
         started, results = time.perf_counter(), []
         with ExitStack() as stack:
@@ -53,12 +49,12 @@ def run(benchmark: Benchmark, arguments: argparse.Namespace, page: Path | None) 
         print(f"    {engine}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
         versions.append(version)
         lines += [f"### {version.split()[0]}", "", *report.table(results), ""]
-        met += [result.passes for result in results if result.target is not None]
-    summary = f"{sum(met)} of {len(met)} targets met; {report.describe_run(', '.join(versions))}."
+        all_results += results
+    summary, exit_code = report.conclude(all_results, ", ".join(versions))
     print(summary)
     if page is not None and not (arguments.quick or arguments.engine):
         report.replace_section(page, "\n".join([*lines, summary, ""]))
-    return 0 if all(met) else 1
+    return exit_code
 
 
 def open_queue(location: str, config: QueueConfig) -> Queue:

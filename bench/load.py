@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 import contextlib
 import gc
 import tempfile
@@ -54,6 +55,23 @@ class Options(NamedTuple):
     def size(self, full: int, quick: int) -> int:
         """Return the workload size for this run."""
         return quick if self.quick else full
+
+
+def parse_with_folder(parser: argparse.ArgumentParser, folder_help: str) -> argparse.Namespace:
+    """Add --folder and parse the command line. Exits unless the folder exists."""
+    parser.add_argument("--folder", type=Path, default=tempfile.gettempdir(), help=folder_help)
+    arguments = parser.parse_args()
+    if not arguments.folder.is_dir():
+        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
+    return arguments
+
+
+@contextlib.contextmanager
+def open_shared(path: Path | str, durability: str) -> Iterator[Queue]:
+    """Yield a shared queue. As the first client, it sets the durability of the owner, and so of the other clients."""
+    with Queue.open(path, QueueConfig(durability=durability), shared=True) as queue:
+        yield queue
+    Queue.open(path).close()  # stops the idle owner before its directory is deleted
 
 
 @contextlib.contextmanager

@@ -32,6 +32,12 @@ def describe_machine() -> str:
     )
 
 
+def conclude(results: list[Measurement], versions: str) -> tuple[str, int]:
+    """Return a run's summary line, and its exit code: 1 if a target is missed, otherwise 0."""
+    met = [result.passes for result in results if result.target is not None]
+    return f"{sum(met)} of {len(met)} targets met; {describe_run(versions)}.", 0 if all(met) else 1
+
+
 def describe_run(versions: str) -> str:
     """Describe the commit, the measured software and the machine."""
     return f"commit {_commit()}, {versions}, {describe_machine()}"

@@ -8,9 +8,8 @@ from functools import partial
 
 import pytest
 
-from bench.load import KIND, SCOPE, WORKER, fill, temporary_queue, time_workload
+from bench.load import KIND, SCOPE, WORKER, fill, open_shared, temporary_queue, time_workload
 from bench.workloads import check_counts
-from telha_queue import Queue, QueueConfig
 from telha_queue.worker import Job, Worker, task
 
 pytest.importorskip("pytest_benchmark", reason="the bench extra is not installed")
@@ -43,10 +42,8 @@ def run_worker(queue, handler=noop, **settings):
 
 @contextlib.contextmanager
 def shared_queue(options):
-    with tempfile.TemporaryDirectory(dir=options.folder) as path:
-        with Queue.open(path, QueueConfig(durability="os"), shared=True) as queue:
-            yield queue
-        Queue.open(path).close()  # stops the idle owner before its directory is deleted
+    with tempfile.TemporaryDirectory(dir=options.folder) as path, open_shared(path, "os") as queue:
+        yield queue
 
 
 @contextlib.contextmanager

@@ -5,7 +5,6 @@ from __future__ import annotations
 import argparse
 import os
 import sys
-import tempfile
 from collections.abc import Iterator
 from importlib.metadata import PackageNotFoundError, version
 from itertools import product
@@ -14,7 +13,7 @@ from statistics import median
 
 from bench import report
 from bench.celery.systems import Rates, Workload, celery_on_redis, celery_on_telha, native_worker
-from bench.load import Measurement, Options
+from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.adapters.redis_streams import RedisStreams
 from bench.peers.protocol import Durability, PeerFailed
 from bench.peers.rounds import rotated, scratch_directory
@@ -49,12 +48,11 @@ def main() -> int:
         sys.exit(f'bench: {error.name} is not installed; "make bench-celery" installs it')
     except PeerFailed as error:
         sys.exit(f"bench: {error}")
-    met = [result.passes for result in results if result.target is not None]
-    summary = f"{sum(met)} of {len(met)} targets met; {report.describe_run(versions)}."
+    summary, exit_code = report.conclude(results, versions)
     print(summary)
     if not options.quick:
         publish(PAGE, results, summary)
-    return 0 if all(met) else 1
+    return exit_code
 
 
 def measure(workload: Workload, options: Options) -> dict[str, list[Rates]]:
@@ -89,13 +87,7 @@ def publish(page: Path, results: list[Measurement], summary: str) -> None:
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.celery", description=__doc__)
     parser.add_argument("--quick", action="store_true", help="run one short round; do not update the docs")
-    parser.add_argument(
-        "--folder", type=Path, default=tempfile.gettempdir(), help="directory for the queues, on the disk to measure"
-    )
-    arguments = parser.parse_args()
-    if not arguments.folder.is_dir():
-        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
-    return arguments
+    return parse_with_folder(parser, "directory for the queues, on the disk to measure")
 
 
 if __name__ == "__main__":

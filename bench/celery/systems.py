@@ -5,8 +5,8 @@ from __future__ import annotations
 import gc
 import sys
 import time
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
@@ -14,12 +14,12 @@ from kombu import pools
 
 from bench.celery.app import create_app
 from bench.celery.ledger import Ledger
-from bench.load import SCOPE, pause
+from bench.load import SCOPE, open_shared, pause
 from bench.peers.adapters.redis_streams import redis_server
 from bench.peers.protocol import Durability, expect
 from bench.peers.server import running
 from bench.report import ROOT
-from telha_queue import JobState, Queue, QueueConfig
+from telha_queue import JobState
 from telha_queue.contrib.celery import close_queues
 from telha_queue.contrib.celery.options import Options
 from telha_queue.worker import JSON, Job, Worker, task
@@ -55,7 +55,7 @@ def celery_on_redis(directory: Path, workload: Workload, tasks: int) -> Rates:
 
 
 def celery_on_telha(directory: Path, workload: Workload, tasks: int) -> Rates:
-    with _shared_queue(directory / "queue", workload) as queue:
+    with open_shared(directory / "queue", workload.durability) as queue:
         try:
             rates = _run_celery(f"telha://{directory}/queue", directory, workload, tasks)
         finally:
@@ -73,7 +73,7 @@ def native_worker(directory: Path, workload: Workload, tasks: int) -> Rates:
     def noop(job: Job, number: int) -> int:
         return ledger.record(number)
 
-    with _shared_queue(directory / "queue", workload) as queue:
+    with open_shared(directory / "queue", workload.durability) as queue:
         ids, publishing = _publish(lambda number: noop.enqueue(queue, SCOPE, number).job_id, tasks)
         _drain(Worker(queue, scope=SCOPE, tasks=[noop]), ledger)
         completed = queue.counts(SCOPE)[JobState.COMPLETED]
@@ -118,11 +118,3 @@ def _drain(worker: AbstractContextManager[object], ledger: Ledger) -> None:
 
 def _check_results(results: list[object]) -> None:
     expect(results == list(range(len(results))), "a stored result is missing or wrong")
-
-
-@contextmanager
-def _shared_queue(path: Path, workload: Workload) -> Iterator[Queue]:
-    """The first client sets the durability of the owner, and so of the other clients."""
-    with Queue.open(path, QueueConfig(durability=workload.durability), shared=True) as queue:
-        yield queue
-    Queue.open(path).close()  # stops the idle owner before its directory is deleted

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import argparse
 import sys
-import tempfile
 import time
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
 from bench import report
-from bench.load import Measurement, Options
+from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import stop_on_sigterm
 from bench.postgres import lease_cost, storage, throughput
@@ -39,12 +38,11 @@ def main() -> int:
             print(report.format_line(result), flush=True)
             results.append(result)
         print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
-    met = [result.passes for result in results if result.target is not None]
-    summary = f"{sum(met)} of {len(met)} targets met; {report.describe_run(versions)}."
+    summary, exit_code = report.conclude(results, versions)
     print(summary)
     if not arguments.quick and not arguments.only:
         publish(PAGE, results, summary)
-    return 0 if all(met) else 1
+    return exit_code
 
 
 def publish(page: Path, results: list[Measurement], summary: str) -> None:
@@ -56,13 +54,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.postgres", description=__doc__)
     parser.add_argument("--only", nargs="+", choices=BENCHMARKS, help="run these benchmarks; do not update the docs")
     parser.add_argument("--quick", action="store_true", help="use fewer jobs and rounds; do not update the docs")
-    parser.add_argument(
-        "--folder", type=Path, default=tempfile.gettempdir(), help="directory for the servers, on the disk to measure"
-    )
-    arguments = parser.parse_args()
-    if not arguments.folder.is_dir():
-        parser.error(f"--folder {arguments.folder} is not a directory; create it first")
-    return arguments
+    return parse_with_folder(parser, "directory for the servers, on the disk to measure")
 
 
 if __name__ == "__main__":
