@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import inspect
 from collections.abc import Callable, Sequence
-from types import NoneType, SimpleNamespace, UnionType
-from typing import Any, Union, get_args, get_origin, get_type_hints
+from types import NoneType, UnionType
+from typing import Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError
+from telha_queue.worker.handler_annotations import evaluate
 
 
 def single_job_function(
@@ -19,14 +20,12 @@ def single_job_function(
 ) -> Callable[..., Any]:
     """Return a placeholder function with the annotations of one job. `signature` omits the jobs. Raises ConfigError."""
     label = getattr(function, "__qualname__", repr(function))
-    unwrapped = inspect.unwrap(function)
-    namespace = getattr(unwrapped if inspect.isroutine(unwrapped) else type(unwrapped).__call__, "__globals__", {})
     annotations = {name: parameter.annotation for name, parameter in signature.parameters.items()}
     if keeps_result:
         annotations["return"] = signature.return_annotation
     annotations = {name: annotation for name, annotation in annotations.items() if annotation is not signature.empty}
     try:
-        hints = get_type_hints(SimpleNamespace(__annotations__=annotations), namespace, include_extras=True)
+        hints = evaluate(function, annotations)
     except NameError as error:
         raise ConfigError(
             f"cannot evaluate the annotations of {label}: {error}; define it at module level, above the batch task"

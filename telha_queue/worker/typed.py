@@ -10,11 +10,11 @@ from collections.abc import Callable, Collection
 from datetime import datetime
 from enum import Enum
 from functools import cached_property
-from types import SimpleNamespace
-from typing import TYPE_CHECKING, Any, get_type_hints
+from typing import TYPE_CHECKING, Any
 
 from telha_queue.errors import ConfigError, InvalidType, short_repr
 from telha_queue.worker.extras import import_extra
+from telha_queue.worker.handler_annotations import defining_function, evaluate
 
 if TYPE_CHECKING:
     from pydantic import ConfigDict, TypeAdapter
@@ -118,12 +118,9 @@ class TypedCodec:
         return adapter
 
     def _annotation(self, name: str) -> Any:
-        """Evaluate one annotation. The others may use names that are imported only for type checkers."""
-        function = inspect.unwrap(self._function)
-        function = function if inspect.isroutine(function) else type(function).__call__
         try:
-            holder = SimpleNamespace(__annotations__={name: _raw_annotations(function).get(name, Any)})
-            return get_type_hints(holder, getattr(function, "__globals__", {}), include_extras=True)[name]
+            annotation = _raw_annotations(defining_function(self._function)).get(name, Any)
+            return evaluate(self._function, {name: annotation})[name]
         except NameError as error:
             raise ConfigError(
                 f"cannot evaluate the annotation of {name} in {self._label}: {error}; define it at module level"
