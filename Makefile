@@ -51,7 +51,7 @@ system-packages:
 # Always run setup.py: it detects stale modules itself, in about a second.
 .PHONY: compile
 compile: .venv/.made
-	@ls telha_queue/_rocks.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
+	@ls telha_queue/_internal/_rocks.*.so >/dev/null 2>&1 || echo "telha-queue: compiling the extension modules" >&2
 	@$(COMPILE) --inplace
 
 build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=auto|system|bundled)
@@ -162,7 +162,7 @@ check-headers:
 check-types:
 	@python -m mypy
 check-stubs: compile
-	@python -m mypy.stubtest $(patsubst ext/%.pyx,telha_queue.%,$(wildcard ext/*.pyx))
+	@python -m mypy.stubtest $(patsubst ext/%.pyx,telha_queue._internal.%,$(wildcard ext/*.pyx))
 check-nogil:
 	@python scripts/check_nogil.py
 check-layers:
@@ -221,5 +221,5 @@ wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs
 	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/build.sh $(ARGS)
 
 clean: ## Remove .venv and all build output; keep the RocksDB cache
-	rm -rf .venv build dist *.egg-info telha_queue/*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
+	rm -rf .venv build dist *.egg-info telha_queue/_internal/*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
 	find . -name __pycache__ -prune -exec rm -rf {} +

@@ -205,8 +205,10 @@ class BuildExt(build_ext):
 
 def extension(name: str) -> Extension:
     depends = sorted(str(path) for path in Path("ext").rglob("*") if path.suffix in (".pxd", ".hpp", ".pyx"))
-    depends += map(str, sorted(Path("telha_queue").glob("*.pxd")))
-    return Extension(f"telha_queue.{name}", [f"ext/{name}.pyx"], language="c++", include_dirs=["ext"], depends=depends)
+    depends += map(str, sorted(Path("telha_queue/_internal").glob("*.pxd")))
+    return Extension(
+        f"telha_queue._internal.{name}", [f"ext/{name}.pyx"], language="c++", include_dirs=["ext"], depends=depends
+    )
 
 
 if __name__ == "__main__":

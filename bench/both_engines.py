@@ -17,7 +17,7 @@ from bench.peers.server import stop_on_sigterm
 from bench.postgres.databases import database
 from bench.postgres.lease_cost import SETTINGS
 from telha_queue import Queue, QueueConfig, build_info, connect
-from telha_queue._postgres_url import is_postgres_url
+from telha_queue._internal.postgres_url import is_postgres_url
 from tests.postgres.servers import Server
 
 ENGINES = ("rocks", "postgres")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from telha_queue import _codec
+from telha_queue._internal import _codec
 
 pytest_benchmark = pytest.importorskip("pytest_benchmark", reason="the bench extra is not installed")
 

@@ -21,8 +21,8 @@ from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, 
 from python.sockets cimport POLLIN, POLLOUT, poll, pollfd, receive_some, send_some
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport LeaseToken, NewJob
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 from os import strerror
 

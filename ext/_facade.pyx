@@ -1,7 +1,7 @@
 # cython: freethreading_compatible=True
 """The compiled hot path of `Queue`: QueueBase, the clock, new jobs and lease tokens. Does not link RocksDB.
 
-Argument validation here is only a fast path for common valid values. Everything else goes to telha_queue/_arguments.py,
+Argument validation here is only a fast path for common valid values. Everything else goes to _internal/arguments.py,
 which defines the rules, raises the errors and converts subclasses to their base types. A test checks that both agree.
 """
 
@@ -14,7 +14,7 @@ from libcpp.string cimport string
 from python.values cimport append_value, checked_bytes, checked_utf8, int_or_none, read_values, text_or_none
 from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
 from record.record cimport Bytes, is_printable_ascii, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
-from telha_queue._codec cimport JobRecord
+from telha_queue._internal._codec cimport JobRecord
 
 cdef extern from *:
     bint PyUnicode_IS_COMPACT_ASCII(object text) noexcept
@@ -184,7 +184,7 @@ cdef str HOLD = "hold"
 cdef str REFUSE = "refuse"
 
 
-# Fast paths for the functions of the same names in telha_queue/_arguments.py.
+# Fast paths for the functions of the same names in telha_queue/_internal/arguments.py.
 
 
 cpdef object scope_key(scope):
@@ -275,8 +275,8 @@ def tokens(leases):
 
 
 # These methods are compiled because interpreter overhead would exceed the cost of their validation. Annotation typing
-# is off so that telha_queue/_arguments.py reports wrong types, not Cython. Signatures and docstrings are repeated in
-# telha_queue/_facade.pyi for editors; stubtest and a unit test check that the copies match.
+# is off so that _internal/arguments.py reports wrong types, not Cython. Signatures and docstrings are repeated in
+# telha_queue/_internal/_facade.pyi for editors; stubtest and a unit test check that the copies match.
 
 
 @cython.annotation_typing(False)
@@ -493,7 +493,7 @@ cdef LeaseToken _fast_token(JobRecord lease):
 
 
 # Fast-path predicates, which require the GIL and accept exact types only. False does not mean invalid: the caller must
-# fall back to telha_queue/_arguments.py.
+# fall back to telha_queue/_internal/arguments.py.
 
 
 cdef inline bint _is_simple_text(value, Py_ssize_t limit) noexcept:
@@ -543,7 +543,7 @@ cdef inline object _spec_type():
 
 cdef object _import_modules():
     global _arguments, _scope, _spec
-    from telha_queue import _arguments as arguments
+    from telha_queue._internal import arguments
     from telha_queue.job import JobSpec
 
     scope_type = arguments.Scope

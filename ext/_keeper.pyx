@@ -11,13 +11,13 @@ from libcpp.vector cimport vector
 from keeper.keeper cimport KEEPER_CLOSED, HoldPtr, Keeper as CoreKeeper, Renewal, make_hold
 from keeper.socket_renewer cimport SocketRenewer, answer_renewals
 from record.record cimport Bytes
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport LeaseToken
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport LeaseToken
 
 import threading
 from os import strerror
 
-from telha_queue._facade import tokens
+from telha_queue._internal._facade import tokens
 from telha_queue.errors import InvalidArgument, StorageError, StoreClosed, StoreForked
 
 cdef extern from *:

@@ -15,12 +15,14 @@ from posix.time cimport timespec
 
 from python.packed cimport is_plain
 from python.sockets cimport POLLIN, monotonic_ns, pollfd, ppoll, receive_some, send_some
-from telha_queue._channel cimport MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame
-from telha_queue._facade cimport LeaseToken, NewJob
+from telha_queue._internal._channel cimport (
+    MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame,
+)
+from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 import select
 
-from telha_queue._facade import new_job
+from telha_queue._internal._facade import new_job
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, PayloadTooLarge, UnsupportedByEngine, short_repr
 

@@ -9,7 +9,7 @@ from posix.unistd cimport getpid
 
 import threading
 
-from telha_queue._green import yielding_library
+from telha_queue._internal.green import yielding_library
 from telha_queue.errors import InvalidPath, StorageError, StoreClosed
 
 cdef enum:

@@ -20,10 +20,10 @@ from record.record cimport (
     Bytes, NewEvent, RecordView, decode, encode_row, equal, is_nil, kOk, row_of, text,
 )
 from record.transitions cimport step_and_encode
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport LeaseToken, NewJob
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport LeaseToken, NewJob
 
-from telha_queue._codec import decode_record
+from telha_queue._internal._codec import decode_record
 
 cdef extern from "record/last_move.hpp" namespace "telha::record" nogil:
     uint64_t last_move(const RecordView& view, Bytes* last_transition) noexcept

@@ -65,9 +65,9 @@ from store.notify cimport finished_ticket, ready_ticket, wait_for_notification, 
 from store.pauses cimport pause, resume
 from store.receipts cimport SLOT_BYTES, begin_call, end_call, expire_receipts, load_receipt, thread_call
 from store.store cimport CallGuard, FeedBounds, Store as CoreStore, close_all_stores, slice_of_bytes
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, LeaseToken
-from telha_queue._keeper cimport Renewer
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport NewJob, LeaseToken
+from telha_queue._internal._keeper cimport Renewer
 
 import atexit
 import sys

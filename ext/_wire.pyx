@@ -18,8 +18,8 @@ from python.packed cimport (
 )
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from record.record cimport Bytes, kind_of
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, LeaseToken
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport NewJob, LeaseToken
 
 cdef extern from "Python.h":
     """

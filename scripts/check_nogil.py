@@ -78,8 +78,8 @@ def declared_nogil(path: Path, folder: Path, package: str) -> dict[str, str]:
 
     A `with nogil:` block has no name in C++, so its key is its location.
     """
-    module = (package, path.stem) if path.suffix == ".pyx" else path.relative_to(folder).with_suffix("").parts
-    mangled = "".join(f"{len(part)}{part}_" for part in module)
+    parents = package.split(".") if path.suffix == ".pyx" else path.parent.relative_to(folder).parts
+    mangled = "".join(f"{len(part)}{part}_" for part in (*parents, path.stem))
     locations, owner = {}, ""
     for number, line in logical_lines(path.read_text()):
         location = f"{path.name}:{number}"
@@ -135,7 +135,7 @@ def generate(package: str, folder: Path, path: Path) -> tuple[str, str | None]:
     return run.stderr, None if run.returncode else output.read_text()
 
 
-def check(folder: Path, package: str = "telha_queue") -> list[Violation]:
+def check(folder: Path, package: str = "telha_queue._internal") -> list[Violation]:
     """Run Cython over every module in the folder and return the violations."""
     modules = sorted(folder.glob("*.pyx"))
     if not modules:

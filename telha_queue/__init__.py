@@ -6,7 +6,7 @@ import os
 from typing import TYPE_CHECKING
 
 try:
-    from telha_queue import _aliases  # noqa: F401
+    from telha_queue._internal import aliases as _aliases  # noqa: F401
 except ModuleNotFoundError as error:  # usually a clone that shadows the installed package
     error.add_note(
         f"{__path__[0]} is not compiled for this Python: "
@@ -14,8 +14,8 @@ except ModuleNotFoundError as error:  # usually a clone that shadows the install
     )
     raise
 
-from telha_queue._clock import Clock, GuardedClock
-from telha_queue._process import reserve_standard_descriptors as _reserve_standard_descriptors
+from telha_queue._internal.clock import Clock, GuardedClock
+from telha_queue._internal.process import reserve_standard_descriptors as _reserve_standard_descriptors
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError as _ConfigError
 from telha_queue.job import Exact, Failure, JobEvent, JobRecord, JobSpec, JobState, Lease, Outcomes, ReapReport, Unique
@@ -123,7 +123,7 @@ def connect_async(
 
 def _selects_postgres(address: str, token: object, tls: object, config: object, clock: object, create: object) -> bool:
     """Return whether `address` is a PostgreSQL URL. Raises ConfigError for options that do not apply to it."""
-    from telha_queue._postgres_url import is_postgres_url, may_contain_password
+    from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
 
     if is_postgres_url(address):
         if token is not None or tls is not False:

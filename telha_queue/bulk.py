@@ -11,9 +11,9 @@ from collections.abc import Callable
 from functools import partial
 from typing import NamedTuple
 
-from telha_queue import _arguments as check
-from telha_queue._clock import MAX_TIME_US, Clock
-from telha_queue._waiting import sleep_until
+from telha_queue._internal import arguments as check
+from telha_queue._internal.clock import MAX_TIME_US, Clock
+from telha_queue._internal.waiting import sleep_until
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from telha_queue._text import DURATION_EXAMPLES, parse_duration, unprintable, unquote
+from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, unprintable, unquote
 from telha_queue.errors import ConfigError, short_repr
 from telha_queue.scope import exact_text
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from telha_queue import _arguments as check
+from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument

@@ -11,7 +11,7 @@ from enum import IntEnum
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue._codec import JobRecord as JobRecord
+from telha_queue._internal._codec import JobRecord as JobRecord
 from telha_queue.errors import JobError
 from telha_queue.scope import Scope
 

@@ -10,10 +10,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Protocol
 
-from telha_queue import _arguments as check
-from telha_queue._clock import Clock
-from telha_queue._green import green_library, poll
-from telha_queue._keeper import Keeper
+from telha_queue._internal import arguments as check
+from telha_queue._internal._keeper import Keeper
+from telha_queue._internal.clock import Clock
+from telha_queue._internal.green import green_library, poll
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, StoreForked
 from telha_queue.job import JobRecord, Lease, Outcomes

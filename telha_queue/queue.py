@@ -1,8 +1,8 @@
 """`Queue`, the public API. Each method validates its arguments, applies defaults, reads the clock and calls the engine.
 
 The four methods that run once per job are compiled: `enqueue`, `lease_next`, `lease_next_any` and `complete`. They are
-inherited from `QueueBase` in ext/_facade.pyx, and _facade.pyi has their signatures and docstrings. All other methods
-are in this file.
+inherited from `QueueBase` in ext/_facade.pyx, and _internal/_facade.pyi has their signatures and docstrings. All other
+methods are in this file.
 
 Jobs are accessed only through `self._engine`, so wrapping that attribute is enough to add metrics or tracing.
 """
@@ -18,12 +18,12 @@ from contextlib import ExitStack
 from typing import TYPE_CHECKING, Self
 from uuid import UUID
 
-from telha_queue import _arguments as check
-from telha_queue._arguments import Failures
-from telha_queue._clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
-from telha_queue._facade import QueueBase, new_jobs, scope_key, token, tokens, worker
-from telha_queue._process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
-from telha_queue._waiting import (
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import QueueBase, new_jobs, scope_key, token, tokens, worker
+from telha_queue._internal.arguments import Failures
+from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
+from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
+from telha_queue._internal.waiting import (
     MAX_TICKET,
     LeaseRequest,
     lease_within,

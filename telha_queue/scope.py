@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID, uuid5
 
-from telha_queue._text import unprintable
+from telha_queue._internal.text import unprintable
 from telha_queue.errors import InvalidScope, short_repr
 
 NIL = UUID(int=0)

@@ -13,9 +13,9 @@ from heapq import merge
 from operator import itemgetter
 from typing import NamedTuple
 
-from telha_queue import _arguments as check
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._facade import scope_key
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import scope_key
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.causes import cause_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES
 from telha_queue.engines.interface import Engine

@@ -15,7 +15,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Iterator
 
-from telha_queue._clock import MAX_TIME_US, Clock
+from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import InvalidType

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple, Self
 from uuid import UUID
 
-from telha_queue import _arguments as check
-from telha_queue._facade import new_job, new_jobs, scope_key, token
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import new_job, new_jobs, scope_key, token
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.data import row_key
 from telha_queue.engines.interface import DataWrite, JobGroup, JobRecords, JobUpdate, NewJob, TransactionResult

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue._pidfd import pidfd_open
+from telha_queue._internal.process import pidfd_open
 
 _MODULE = b"telha_queue.shared.owner"
 _EXIT_TIMEOUT_MS = 20_000

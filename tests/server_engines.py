@@ -19,7 +19,7 @@ from typing import Any
 import grpc
 import trustme
 
-from telha_queue._wakeup_queue import WakeupQueue
+from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.client.address import ServerAddress
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from telha_queue._directory import DirectoryHandle
+from telha_queue._internal.directory import DirectoryHandle
 from telha_queue.config import QueueConfig
 from telha_queue.errors import StoreClosed
 from telha_queue.queue import Queue

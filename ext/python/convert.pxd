@@ -18,8 +18,8 @@ from record.record cimport Bytes, nil
 from storage.storage cimport Durability, Settings
 from store.apply cimport MAX_INLINE_BYTES
 from store.lease_order cimport LeaseRequest
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob, LeaseToken
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport NewJob, LeaseToken
 
 cdef extern from *:
     const char* PyUnicode_AsUTF8AndSize(object text, Py_ssize_t* size) except NULL

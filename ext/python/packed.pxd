@@ -7,8 +7,8 @@ from libcpp.string cimport string
 
 from record.keys cimport KEY_BYTES, LEASED, key_state
 from record.record cimport Bytes, archived_row_of, row_of
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport NewJob
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport NewJob
 
 cdef enum:
     IS_ARCHIVED = 1

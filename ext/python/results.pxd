@@ -15,8 +15,8 @@ from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES, get_be64
 from record.record cimport Row
 from storage.storage cimport CODE_IDEMPOTENCY_CONFLICT, CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, Status, StatusCode
 from store.store cimport CHANGE_JOB_ID_AT, CHANGE_KIND_AT, CHANGE_NUMBER_BYTES, CHANGE_SCOPE_AT, CHANGE_STATE_AT
-from telha_queue._codec cimport JobRecord
-from telha_queue._facade cimport LeaseToken
+from telha_queue._internal._codec cimport JobRecord
+from telha_queue._internal._facade cimport LeaseToken
 
 
 cdef inline JobRecord record_of(const Row& row, source):

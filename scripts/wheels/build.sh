@@ -63,7 +63,7 @@ for version; do
     build=("$environment/bin/python" -I -m pip --disable-pip-version-check -q wheel --no-deps -w $TELHA_BUILD/raw .)
     TELHA_PROFILE=generate "${build[@]}"
     PYTHONPATH=$(echo $TELHA_BUILD/lib.*) "$environment/bin/python" -B scripts/wheels/train.py
-    rm $TELHA_BUILD/raw/*.whl $TELHA_BUILD/lib.*/telha_queue/_rocks.*.so # never ship the instrumented engine
+    rm $TELHA_BUILD/raw/*.whl $TELHA_BUILD/lib.*/telha_queue/_internal/_rocks.*.so # never ship the instrumented engine
     TELHA_PROFILE=use "${build[@]}"
     wheel=$(AUDITWHEEL_PLAT=manylinux_2_28_x86_64 TELHA_LICENSES=$toolchain/licenses \
         scripts/wheels/repair.sh $TELHA_BUILD/raw/*.whl $TELHA_BUILD/repaired)

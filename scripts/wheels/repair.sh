@@ -38,7 +38,7 @@ find "$info/licenses" -type f ! -path "$info/licenses/LICENSE" -printf 'License-
 sed -i "/^License-File: LICENSE$/r $work/fields" "$info/METADATA"
 
 # Some compilers and interpreters add their own directory to the library search path.
-for module in "$root"/telha_queue/*.so; do
+for module in "$root"/telha_queue/_internal/*.so; do
     patchelf --remove-rpath "$module"
 done
 

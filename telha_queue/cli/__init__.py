@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import sys
 
-from telha_queue._extras import install_command
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.extras import install_command
+from telha_queue._internal.process import reserve_standard_descriptors
 
 __all__ = ["main"]
 

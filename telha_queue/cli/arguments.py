@@ -9,8 +9,8 @@ from typing import TypeVar
 
 import click
 
-from telha_queue._postgres_url import is_postgres_url
-from telha_queue._text import DURATION_EXAMPLES, parse_duration, unquote
+from telha_queue._internal.postgres_url import is_postgres_url
+from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration, unquote
 from telha_queue.cli.exits import CommandError, print_error
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import UNTIL

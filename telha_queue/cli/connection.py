@@ -14,8 +14,8 @@ from typing import TYPE_CHECKING, Any, Literal
 
 import click
 
-from telha_queue._postgres_url import is_postgres_url
-from telha_queue._text import environment_value, unquote
+from telha_queue._internal.postgres_url import is_postgres_url
+from telha_queue._internal.text import environment_value, unquote
 from telha_queue.cli import exits
 from telha_queue.cli.exits import CommandError
 from telha_queue.errors import CorruptionError, InvalidPath, ServerUnreachable, Unauthenticated, UnsupportedVersion
@@ -188,7 +188,7 @@ def server_at(directory: str) -> str | None:
     socket = os.path.join(directory, _SOCKET_NAME)
     if not os.path.exists(socket):
         return None
-    from telha_queue._unix_socket import is_dead_socket
+    from telha_queue._internal.unix_socket import is_dead_socket
 
     return None if is_dead_socket(socket) else f"unix:{os.path.abspath(socket)}"
 

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 import click
 
-from telha_queue._postgres_url import is_postgres_url, redact
+from telha_queue._internal.postgres_url import is_postgres_url, redact
 from telha_queue.cli.connection import SERVER_KEY
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope

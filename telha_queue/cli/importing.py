@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from telha_queue._arguments import new_job
+from telha_queue._internal.arguments import new_job
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.line_reader import Line, LineReader

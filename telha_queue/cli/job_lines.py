@@ -12,7 +12,7 @@ from difflib import get_close_matches
 from functools import lru_cache
 from typing import Any
 
-from telha_queue._payload_fields import PAYLOAD_FIELDS, payload_of
+from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, last_error
 from telha_queue.render import describe, parse, scopes

@@ -12,7 +12,7 @@ from uuid import UUID
 
 import click
 
-from telha_queue._arguments import MAX_ATTEMPTS
+from telha_queue._internal.arguments import MAX_ATTEMPTS
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue

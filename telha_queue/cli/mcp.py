@@ -6,7 +6,7 @@ import asyncio
 
 import click
 
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import CommandError
 from telha_queue.cli.options import path_option, server_option

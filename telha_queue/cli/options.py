@@ -10,8 +10,8 @@ from typing import Any, TypeVar
 
 import click
 
-from telha_queue._postgres_url import is_postgres_url
-from telha_queue._text import environment_value
+from telha_queue._internal.postgres_url import is_postgres_url
+from telha_queue._internal.text import environment_value
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import PATH_VARIABLE, SERVER_KEY, SERVER_VARIABLE, directory_required
 

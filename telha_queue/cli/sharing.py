@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from contextlib import ExitStack
 
-from telha_queue._unix_socket import is_dead_socket
+from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.config import QueueConfig
 from telha_queue.errors import PermissionDenied, StoreLocked
 from telha_queue.queue import Queue

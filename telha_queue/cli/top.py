@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 import click
 
-from telha_queue._postgres_url import is_postgres_url
+from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error

@@ -9,7 +9,7 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 from telha_queue.errors import ConfigError
 
 __all__ = ["AsyncQueue", "LeaseStream", "connect", "connect_async"]

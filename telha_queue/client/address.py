@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 import grpc
 
-from telha_queue import _unix_socket
+from telha_queue._internal import unix_socket
 from telha_queue.errors import ServerUnreachable
 from telha_queue.render.text import clipped, printable
 
@@ -112,7 +112,7 @@ class ServerAddress(NamedTuple):
         if not self.target.startswith(UNIX):
             host, _, port = self.target.rpartition(":")
             return socket.create_connection((host.strip("[]"), int(port)), secs)
-        return _unix_socket.connect(self.target.removeprefix(UNIX), secs)
+        return unix_socket.connect(self.target.removeprefix(UNIX), secs)
 
 
 def _exchange_preface(connection: socket.socket) -> bytes:

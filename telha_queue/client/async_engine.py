@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from typing import Any, TypeVar
 
-from telha_queue._facade import token
+from telha_queue._internal._facade import token
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.greenlets import in_greenlet, run, wait
 from telha_queue.client.transport import Transport

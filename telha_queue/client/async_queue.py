@@ -11,8 +11,8 @@ from collections.abc import Awaitable, Callable, Coroutine, Generator
 from functools import wraps
 from typing import Any, Concatenate, Generic, NoReturn, ParamSpec, Self, TypeVar
 
-from telha_queue._operations import OPERATIONS, AsyncOperations
-from telha_queue._process import unwatch
+from telha_queue._internal.operations import OPERATIONS, AsyncOperations
+from telha_queue._internal.process import unwatch
 from telha_queue.client.async_keeper import TaskKeeper
 from telha_queue.client.greenlets import run
 from telha_queue.config import QueueConfig

@@ -12,7 +12,7 @@ from collections import deque
 from contextlib import suppress
 from typing import Any
 
-from telha_queue._green import green_library
+from telha_queue._internal.green import green_library
 from telha_queue.client.local_transport import IDLE_SECS, LocalTransport
 from telha_queue.client.transport import outcome_unknown
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError

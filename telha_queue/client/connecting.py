@@ -11,8 +11,8 @@ from typing import Any
 
 import grpc
 
-from telha_queue._process import reserve_standard_descriptors
-from telha_queue._unix_socket import LENGTH_RULE, is_addressable
+from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import Connecting

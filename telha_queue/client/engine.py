@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any, Never
 from uuid import UUID
 
-from telha_queue import _arguments as check
-from telha_queue._wire import pack_jobs, pack_new_jobs, pack_tokens
+from telha_queue._internal import arguments as check
+from telha_queue._internal._wire import pack_jobs, pack_new_jobs, pack_tokens
 from telha_queue.client.transport import Transport
 from telha_queue.data import split_key
 from telha_queue.engines.interface import (

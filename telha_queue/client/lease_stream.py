@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 import grpc
 
-from telha_queue import _arguments as check
-from telha_queue._facade import scope_key
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import scope_key
 from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import AsyncQueue
 from telha_queue.client.engine import ServerEngine

@@ -16,8 +16,8 @@ from typing import Any, Self
 
 import grpc
 
-from telha_queue import _unix_socket
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal import unix_socket
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.client.transport import Transport
 from telha_queue.wire import messages
@@ -52,7 +52,7 @@ class LocalTransport(Transport):
         """Connect to a socket whose path is relative to the directory of the gRPC socket. Raises OSError."""
         reserve_standard_descriptors()
         directory = os.path.dirname(self._address.target.removeprefix(UNIX))
-        return _unix_socket.connect(os.path.join(directory, path), self.timeout_secs)
+        return unix_socket.connect(os.path.join(directory, path), self.timeout_secs)
 
     def _disconnect(self) -> None:
         for frames in list(self.streams):

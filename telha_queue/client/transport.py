@@ -19,8 +19,8 @@ from weakref import WeakSet
 
 import grpc
 
-from telha_queue._green import grpc_blocks_green_threads, reject_green_threads
-from telha_queue._unix_socket import ShortPath, grpc_target
+from telha_queue._internal.green import grpc_blocks_green_threads, reject_green_threads
+from telha_queue._internal.unix_socket import ShortPath, grpc_target
 from telha_queue.client.address import UNIX, ServerAddress
 from telha_queue.errors import (
     PayloadTooLarge,

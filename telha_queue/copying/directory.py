@@ -9,7 +9,7 @@ from enum import IntEnum
 from itertools import groupby
 from pathlib import Path
 
-from telha_queue._codec import JobRecord, decode_key
+from telha_queue._internal._codec import JobRecord, decode_key
 from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
 from telha_queue.copying.staging import StagingDirectory, path_errors

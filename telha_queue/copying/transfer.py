@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import closing
 from typing import Literal, NamedTuple
 
-from telha_queue._postgres_url import is_postgres_url
+from telha_queue._internal.postgres_url import is_postgres_url
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section, Source, Target
 from telha_queue.errors import CorruptionError, InvalidArgument, StorageError
 

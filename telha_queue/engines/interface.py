@@ -16,9 +16,9 @@ import os
 from collections.abc import Sequence
 from typing import NamedTuple, Protocol
 
-from telha_queue._facade import LeaseToken as LeaseToken
-from telha_queue._facade import NewJob as NewJob
-from telha_queue._keeper import Renewer
+from telha_queue._internal._facade import LeaseToken as LeaseToken
+from telha_queue._internal._facade import NewJob as NewJob
+from telha_queue._internal._keeper import Renewer
 from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterable
 from heapq import nsmallest
 from typing import Protocol
 
-from telha_queue._clock import Clock
-from telha_queue._facade import tokens
+from telha_queue._internal._facade import tokens
+from telha_queue._internal.clock import Clock
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict, StoreClosed
 from telha_queue.job import JobRecord, JobState, Lease, Outcomes

@@ -12,7 +12,7 @@ from collections.abc import Callable
 from enum import IntEnum
 from typing import NamedTuple
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.job import CANCEL, HOLD, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields

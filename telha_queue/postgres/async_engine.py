@@ -10,8 +10,8 @@ from contextlib import suppress
 from functools import partial, partialmethod
 from typing import Any, TypeVar
 
-from telha_queue._clock import Clock
-from telha_queue._facade import token
+from telha_queue._internal._facade import token
+from telha_queue._internal.clock import Clock
 from telha_queue.client.greenlets import in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine

@@ -12,8 +12,8 @@ from typing import Any, TypeVar
 
 import psycopg
 
-from telha_queue._clock import Clock
-from telha_queue._extras import install_command
+from telha_queue._internal.clock import Clock
+from telha_queue._internal.extras import install_command
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.failures import translate
 from telha_queue.errors import ConfigError

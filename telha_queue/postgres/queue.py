@@ -6,8 +6,8 @@ from collections.abc import Callable
 from functools import partial
 from typing import Self, TypeVar
 
-from telha_queue import _arguments as check
-from telha_queue._clock import Clock
+from telha_queue._internal import arguments as check
+from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine

@@ -7,7 +7,7 @@ from contextlib import suppress
 from datetime import datetime
 from uuid import UUID
 
-from telha_queue._text import parse_duration
+from telha_queue._internal.text import parse_duration
 from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
 from telha_queue.job import JobState
 from telha_queue.render.text import microseconds

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from telha_queue._operations import Permission
+from telha_queue._internal.operations import Permission
 from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.scope import Scope
 

@@ -7,7 +7,7 @@ import os
 from enum import Enum
 from typing import NamedTuple
 
-from telha_queue._unix_socket import LENGTH_RULE, is_addressable
+from telha_queue._internal.unix_socket import LENGTH_RULE, is_addressable
 from telha_queue.errors import ConfigError
 
 

@@ -11,10 +11,10 @@ from importlib import import_module
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
-from telha_queue._extras import install_command
-from telha_queue._green import green_library, reject_green_threads
-from telha_queue._process import reserve_standard_descriptors
-from telha_queue._unix_socket import is_dead_socket
+from telha_queue._internal.extras import install_command
+from telha_queue._internal.green import green_library, reject_green_threads
+from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.errors import ConfigError
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure

@@ -1,6 +1,6 @@
 """Sessions: the queue behind one principal's permissions. All authorization happens here.
 
-`telha_queue/_operations.py` declares the permission and the check for each operation.
+`telha_queue/_internal/operations.py` declares the permission and the check for each operation.
 """
 
 from __future__ import annotations
@@ -12,10 +12,10 @@ from typing import Any, Concatenate, ParamSpec
 from uuid import UUID
 
 from telha_queue import Outcomes
-from telha_queue._arguments import integer, worker, worker_schedules
-from telha_queue._facade import LeaseToken
-from telha_queue._operations import OPERATIONS, Check, Operations
-from telha_queue._wakeup_queue import WakeupQueue, always_connected
+from telha_queue._internal._facade import LeaseToken
+from telha_queue._internal.arguments import integer, worker, worker_schedules
+from telha_queue._internal.operations import OPERATIONS, Check, Operations
+from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
 from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine

@@ -7,7 +7,7 @@ import resource
 import socket
 from contextlib import suppress
 
-from telha_queue._unix_socket import BACKLOG, SocketFile
+from telha_queue._internal.unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 

@@ -8,8 +8,8 @@ import secrets
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
-from telha_queue._directory import DirectoryHandle
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import ConfigError, InvalidPath, path_error
 
 if TYPE_CHECKING:

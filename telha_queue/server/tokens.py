@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from telha_queue import _arguments as check
+from telha_queue._internal import arguments as check
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, StorageError, Unauthenticated
 from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label

@@ -20,8 +20,8 @@ from contextlib import contextmanager, suppress
 from typing import NamedTuple, Self
 from weakref import WeakSet, finalize
 
-from telha_queue._directory import DirectoryHandle
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.engines.rocks.paths import LOCK_NAME, prepare_directory, sync, validate_path
 from telha_queue.errors import InvalidPath, PermissionDenied, ServerUnreachable, path_error
 from telha_queue.shared.settings import Settings

@@ -8,9 +8,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from telha_queue._clock import GuardedClock
-from telha_queue._keeper import Renewer
-from telha_queue._pool import forwarder
+from telha_queue._internal._keeper import Renewer
+from telha_queue._internal._pool import forwarder
+from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, kind_pairs
 from telha_queue.engines.rocks.paths import validate_path

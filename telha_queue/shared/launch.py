@@ -12,8 +12,8 @@ from contextlib import ExitStack, closing, contextmanager, suppress
 from queue import SimpleQueue
 from typing import NamedTuple, TypeVar
 
-from telha_queue._directory import DirectoryHandle
-from telha_queue._green import green_library
+from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.green import green_library
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import LOCK_NAME, validate_path
 from telha_queue.errors import (

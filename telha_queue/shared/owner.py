@@ -13,8 +13,8 @@ import threading
 import time
 from contextlib import ExitStack, suppress
 
-from telha_queue._directory import DirectoryHandle
-from telha_queue._process import close_queues_before_stores
+from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.process import close_queues_before_stores
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks import RocksEngine
 from telha_queue.errors import ConfigError, JobError, StoreClosed, StoreLocked

@@ -16,10 +16,10 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from telha_queue._clock import GuardedClock
-from telha_queue._green import green_library, wait_for_socket, yielding_library
-from telha_queue._pool import ConnectionBase, PoolBase
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal._pool import ConnectionBase, PoolBase
+from telha_queue._internal.clock import GuardedClock
+from telha_queue._internal.green import green_library, wait_for_socket, yielding_library
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked, TooBusy
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.protocol import Channel

@@ -10,9 +10,9 @@ from collections.abc import Callable
 from types import FunctionType
 from typing import Any, NamedTuple
 
-from telha_queue._channel import Channel as Channel
-from telha_queue._channel import decode as decode
-from telha_queue._channel import encode as encode
+from telha_queue._internal._channel import Channel as Channel
+from telha_queue._internal._channel import decode as decode
+from telha_queue._internal._channel import encode as encode
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import ConfigError
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from os import fsencode
 
-from telha_queue._directory import DirectoryHandle
-from telha_queue._keeper import Renewer, socket_renewer
+from telha_queue._internal._keeper import Renewer, socket_renewer
+from telha_queue._internal.directory import DirectoryHandle
 from telha_queue.errors import ConfigError
 from telha_queue.shared.protocol import SOCKET_NAME
 from telha_queue.shared.spawn import python_command

@@ -22,11 +22,11 @@ from queue import SimpleQueue
 from typing import Any
 
 from telha_queue import __version__
-from telha_queue._arguments import blob
-from telha_queue._directory import DirectoryHandle
-from telha_queue._loop import Connection, Loop, Route
-from telha_queue._process import reserve_standard_descriptors
-from telha_queue._unix_socket import SocketFile
+from telha_queue._internal._loop import Connection, Loop, Route
+from telha_queue._internal.arguments import blob
+from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.queue import Queue

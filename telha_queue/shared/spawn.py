@@ -9,7 +9,7 @@ import sys
 from contextlib import suppress
 from functools import partial
 
-from telha_queue._pidfd import pidfd_open
+from telha_queue._internal.process import pidfd_open
 from telha_queue.errors import ConfigError, StorageError
 
 # Resolved now, because a deployment may later point a symbolic link at another release.

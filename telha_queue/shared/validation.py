@@ -1,7 +1,8 @@
 """Validation of the engine calls that arrive on the shared-mode socket.
 
 A client's `Queue` has validated them already, but engines trust their arguments, so the owner applies the rules of
-_arguments.py again. A check returns the value to use. The loop reports its TypeError or the like as InvalidType.
+_internal/arguments.py again. A check returns the value to use. The loop reports its TypeError or the like as
+InvalidType.
 """
 
 from __future__ import annotations
@@ -11,10 +12,10 @@ from functools import lru_cache, partial
 from typing import Any
 from uuid import UUID
 
-from telha_queue import _arguments as check
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._facade import worker
-from telha_queue._loop import check_each, check_job, check_jobs, check_optional, check_token
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import worker
+from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,

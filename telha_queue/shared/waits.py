@@ -10,8 +10,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from functools import partial
 
-from telha_queue._loop import Connection
-from telha_queue._wakeup_queue import Waiter, WakeupQueue
+from telha_queue._internal._loop import Connection
+from telha_queue._internal.wakeup_queue import Waiter, WakeupQueue
 from telha_queue.engines.interface import Kinds
 from telha_queue.job import Exact
 from telha_queue.queue import Queue

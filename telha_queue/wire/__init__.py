@@ -8,7 +8,7 @@ from __future__ import annotations
 from telha_queue.errors import ConfigError
 
 try:
-    from telha_queue._wire import pack_jobs  # noqa: F401
+    from telha_queue._internal._wire import pack_jobs  # noqa: F401
 except ImportError as error:  # callers would mistake an ImportError for a missing extra
     raise ConfigError(
         f"a compiled module of telha-queue is missing: reinstall it, or run make build in a checkout ({error})"

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from telha_queue._wire import pack_jobs, unpack_jobs
+from telha_queue._internal._wire import pack_jobs, unpack_jobs
 from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import BATCH_REFERENCE_PREFIX, CONFLICTS, POLICIES, UNTIL, JobRecord, JobSpec, Unique, unpack_ids
 from telha_queue.wire import messages
@@ -14,8 +14,8 @@ from telha_queue.wire.status_codes import error_of, problem_of
 from telha_queue.wire.values import job_id_of, scope_message, secs_of
 
 if TYPE_CHECKING:
-    from telha_queue._codec import RecordSource
-    from telha_queue._facade import NewJob
+    from telha_queue._internal._codec import RecordSource
+    from telha_queue._internal._facade import NewJob
 
 MAX_INLINE_BYTES = 4096
 """Larger payloads are stored outside the job's row."""

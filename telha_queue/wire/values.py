@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from telha_queue._text import unprintable
+from telha_queue._internal.text import unprintable
 from telha_queue.errors import InvalidArgument, InvalidScope
 from telha_queue.job import Exact, Lease
 from telha_queue.reports import MAX_ACTOR_BYTES
@@ -16,7 +16,7 @@ from telha_queue.scope import Scope
 from telha_queue.wire import messages
 
 if TYPE_CHECKING:
-    from telha_queue._facade import LeaseToken
+    from telha_queue._internal._facade import LeaseToken
 
 ID_BYTES = 16
 US_PER_SEC = 1_000_000

@@ -11,8 +11,8 @@ import re
 from collections.abc import Callable, Collection
 from typing import Any, Protocol, runtime_checkable
 
+from telha_queue._internal.extras import import_extra
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
-from telha_queue.worker.extras import import_extra
 from telha_queue.worker.retry_classification import Permanent
 
 _JSON_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))

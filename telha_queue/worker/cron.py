@@ -8,9 +8,9 @@ from itertools import takewhile
 from typing import Protocol
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
+from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError
 from telha_queue.scope import Scope
-from telha_queue.worker.extras import import_extra
 
 MISFIRE_POLICIES = ("one", "all", "none")
 _NICKNAMES = {

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Iterable
 from importlib.machinery import PathFinder
 
-from telha_queue._green import reject_green_threads
+from telha_queue._internal.green import reject_green_threads
 from telha_queue.worker.task import AnyTask
 
 _IMPORTED_SIMPLE_QUEUE = queue.SimpleQueue

@@ -17,9 +17,9 @@ import socketserver
 import threading
 from http.server import BaseHTTPRequestHandler
 
-from telha_queue._unix_socket import SocketFile
+from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra
+from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.errors import ConfigError, JobError
-from telha_queue.worker.extras import MISSING_METRICS_BODY, MissingExtra
 from telha_queue.worker.metrics import exposition
 from telha_queue.worker.status import WorkerView
 

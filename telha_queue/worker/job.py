@@ -13,7 +13,7 @@ from functools import partial
 from typing import Any, Protocol
 from uuid import UUID
 
-from telha_queue._arguments import progress
+from telha_queue._internal.arguments import progress
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue

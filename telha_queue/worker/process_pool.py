@@ -25,8 +25,7 @@ from multiprocessing.reduction import ForkingPickler
 from queue import SimpleQueue
 from weakref import WeakSet
 
-from telha_queue._pidfd import pidfd_open
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.process import pidfd_open, reserve_standard_descriptors
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, ChildSettings, serve

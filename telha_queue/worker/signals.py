@@ -9,7 +9,7 @@ from contextlib import ExitStack, suppress
 from types import FrameType
 from typing import Self
 
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.process import reserve_standard_descriptors
 
 
 class ShutdownSignals:

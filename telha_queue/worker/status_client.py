@@ -6,7 +6,7 @@ import http.client
 import json
 from typing import Any
 
-from telha_queue._unix_socket import connect
+from telha_queue._internal.unix_socket import connect
 from telha_queue.errors import ConfigError
 
 TIMEOUT_SECS = 5.0

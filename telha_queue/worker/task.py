@@ -21,7 +21,7 @@ from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
 from uuid import UUID
 
-from telha_queue import _arguments as check
+from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, Unique

@@ -12,8 +12,8 @@ from enum import Enum
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, InvalidType, short_repr
-from telha_queue.worker.extras import import_extra
 from telha_queue.worker.handler_annotations import defining_function, evaluate
 
 if TYPE_CHECKING:

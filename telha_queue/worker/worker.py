@@ -26,8 +26,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
 from typing import Any, Self
 
-from telha_queue import _arguments as check
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal import arguments as check
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,

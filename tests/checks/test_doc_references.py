@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import _arguments, errors
+from telha_queue import errors
+from telha_queue._internal import arguments
 from telha_queue.config import QueueConfig
 from tests.checks.pages import ROOT, SUFFIXES, page, quoted
 
@@ -71,8 +72,8 @@ def test_readme_lists_every_page() -> None:
 @pytest.mark.parametrize(
     ("argument", "validate"),
     [
-        ("recover", _arguments.recover),
-        ("late", _arguments.late),
+        ("recover", arguments.recover),
+        ("late", arguments.late),
         ("durability", lambda mode: QueueConfig(durability=mode)),
     ],
 )

@@ -11,7 +11,7 @@ EXT = ROOT / "ext"
 FOLDERS = ("record", "storage", "cache", "store", "ops", "fsck", "keeper", "python")  # lowest layer first
 SOURCES = sorted(path for path in EXT.rglob("*") if path.suffix in (".hpp", ".pxd", ".pyx"))
 # Attribute layouts of the extension types. They belong to the python/ layer.
-TYPE_DECLARATIONS = sorted((ROOT / "telha_queue").glob("*.pxd"))
+TYPE_DECLARATIONS = sorted((ROOT / "telha_queue" / "_internal").glob("*.pxd"))
 EXTERNAL_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")
 
 

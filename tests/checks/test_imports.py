@@ -21,15 +21,15 @@ def test_import_loads_no_third_party_package_or_rocksdb():
         "print(*(name for name in set(sys.modules) - before if sys.modules[name].__dict__.get('__spec__')))"
     ).split()
     assert {name.partition(".")[0] for name in loaded} - sys.stdlib_module_names == {"telha_queue"}
-    assert "telha_queue._codec" in loaded
-    assert "telha_queue._rocks" not in loaded
+    assert "telha_queue._internal._codec" in loaded
+    assert "telha_queue._internal._rocks" not in loaded
 
 
 @pytest.mark.parametrize(
     ("old", "new", "names"),
     [
         ("changes", "reports", "Changes JobChange"),
-        ("clock", "_clock", "Clock MAX_TIME_US"),
+        ("clock", "_internal.clock", "Clock MAX_TIME_US"),
         ("dependencies", "job", "MAX_DEPENDENCIES POLICIES"),
         ("engine", "engines.interface", "Engine JobRecords Outcomes"),
         ("pause", "reports", "Pause"),

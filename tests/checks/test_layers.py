@@ -69,7 +69,7 @@ def test_only_the_rocks_engine_imports_the_compiled_store():
     directories = {
         path.parent
         for name, path in modules().items()
-        if any(within(used, "telha_queue._rocks") for used in imports(path, name))
+        if any(within(used, "telha_queue._internal._rocks") for used in imports(path, name))
     }
     assert directories == {PACKAGE / "engines" / "rocks"}
 
@@ -81,7 +81,7 @@ def test_upper_layers_import_no_engine():
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files
         for used in imports(path, name)
-        if within(used, "telha_queue.engines", "telha_queue._rocks")
+        if within(used, "telha_queue.engines", "telha_queue._internal._rocks")
         # The client implements the engine interface.
         and not (within(name, "telha_queue.client") and within(used, "telha_queue.engines.interface"))
     }

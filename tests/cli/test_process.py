@@ -16,7 +16,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import __version__
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -104,7 +104,7 @@ def test_missing_cli_extra_is_reported(missing: str) -> None:
     [
         ("grpc", "server dependencies are missing ("),
         ("fastapi", "server dependencies are missing ("),
-        ("telha_queue._wire", "a compiled module of telha-queue is missing"),
+        ("telha_queue._internal._wire", "a compiled module of telha-queue is missing"),
     ],
 )
 def test_serve_reports_missing_dependency(path: Path, missing: str, message: str) -> None:

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from telha_queue import JobState, Queue, Scope
-from telha_queue._pidfd import pidfd_open
+from telha_queue._internal.process import pidfd_open
 from telha_queue.server import Server, ServerSettings
 from telha_queue.worker.status_client import fetch_status
 from tests.conftest import FAST_CONFIG

@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import _unix_socket, connect, connect_async
+from telha_queue import connect, connect_async
+from telha_queue._internal import unix_socket
 from telha_queue.client.address import ServerAddress
 from telha_queue.errors import ConfigError
 from tests.client.conftest import ACME, RestartableServer, run_life_cycle
@@ -39,7 +40,7 @@ def test_every_transport_serves(tmpfs_path: Path, monkeypatch: pytest.MonkeyPatc
         assert grpc_calls == []
         monkeypatch.undo()
         assert asyncio.run(count_jobs()) == 3
-        with _unix_socket.connect(f"{served.directory}/http.sock", TIMEOUT_SECS) as sock:
+        with unix_socket.connect(f"{served.directory}/http.sock", TIMEOUT_SECS) as sock:
             sock.sendall(b"GET /healthz HTTP/1.0\r\n\r\n")
             assert sock.recv(12) == b"HTTP/1.1 200"
     assert [path for path in served.directory.iterdir() if not path.is_file()] == []
@@ -69,9 +70,9 @@ def test_dead_socket_at_long_path_is_replaced(tmp_path: Path) -> None:
     (tmp_path / LONG).mkdir()
     path = str(tmp_path / LONG / "s")
     for _ in range(2):
-        with _unix_socket.SocketFile(path).listen():
-            assert not _unix_socket.is_dead_socket(path)
-        assert _unix_socket.is_dead_socket(path)
+        with unix_socket.SocketFile(path).listen():
+            assert not unix_socket.is_dead_socket(path)
+        assert unix_socket.is_dead_socket(path)
 
 
 def test_unusable_file_name_is_rejected(tmp_path: Path) -> None:

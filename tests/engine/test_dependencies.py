@@ -10,7 +10,7 @@ import pytest
 from finished_jobs import ACME, OTHER, completed, dead, run_retention
 
 from telha_queue import Unique
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, JobAwaited, JobNotFound
 from telha_queue.job import Exact, JobSpec, JobState
 from tests.stats_checks import assert_stats_match

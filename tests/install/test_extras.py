@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 
 METADATA = """Name: telha-queue
 Requires-Dist: click>=8; extra == "cli"

@@ -12,7 +12,7 @@ from contextlib import closing
 import pytest
 
 from telha_queue import JobState, QueueConfig, Scope, Unique, connect, errors
-from telha_queue._postgres_url import redact
+from telha_queue._internal.postgres_url import redact
 from telha_queue.engines.postgres import database as database_module
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.database import Database

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import _keeper
+from telha_queue._internal import _keeper
 from telha_queue.config import QueueConfig
 from telha_queue.errors import StoreClosed
 from telha_queue.job import JobSpec, JobState, Lease

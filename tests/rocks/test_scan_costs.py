@@ -10,7 +10,8 @@ from uuid import UUID
 
 import pytest
 
-from telha_queue import Exact, JobSpec, JobState, Queue, QueueConfig, Scope, _rocks
+from telha_queue import Exact, JobSpec, JobState, Queue, QueueConfig, Scope
+from telha_queue._internal import _rocks
 from telha_queue.render import counts
 from telha_queue.testing import ManualClock
 from tests.stats_checks import all_jobs, expected_oldest_ready

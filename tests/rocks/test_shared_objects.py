@@ -14,7 +14,7 @@ from functools import partial
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, Scope
-from telha_queue._facade import GuardedClock
+from telha_queue._internal._facade import GuardedClock
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 
 IS_FREE_THREADED = bool(sysconfig.get_config_var("Py_GIL_DISABLED"))
@@ -33,7 +33,7 @@ def queue(tmpfs_path):
 @pytest.mark.skipif(not IS_FREE_THREADED, reason="needs free-threaded Python")
 def test_no_extension_module_enables_the_gil():
     program = (
-        "from telha_queue import _channel, _codec, _facade, _keeper, _loop, _pool, _postgres, _rocks, _wire; "
+        "from telha_queue._internal import _channel, _codec, _facade, _keeper, _loop, _pool, _postgres, _rocks, _wire; "
         "import sys; print(sys._is_gil_enabled())"
     )
     environment = {name: value for name, value in os.environ.items() if name != "PYTHON_GIL"}

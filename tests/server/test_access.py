@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import pytest
 
-from telha_queue._facade import LeaseToken
+from telha_queue._internal._facade import LeaseToken
 from telha_queue.bulk import JobFilter
 from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, PermissionDenied
 from telha_queue.job import Failure, JobRecord, JobSpec, Lease

@@ -7,7 +7,7 @@ import inspect
 
 import pytest
 
-from telha_queue._operations import OPERATIONS, Check, Declaration
+from telha_queue._internal.operations import OPERATIONS, Check, Declaration
 from telha_queue.client import AsyncQueue, engine
 from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests

@@ -8,7 +8,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from telha_queue import Queue, _wakeup_queue
+from telha_queue import Queue
+from telha_queue._internal import wakeup_queue
 from telha_queue.shared import service as service_module
 from telha_queue.shared.protocol import encode
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
@@ -77,7 +78,7 @@ def clients(tmpfs_path, clock, monkeypatch):
 
 @pytest.mark.parametrize(("count", "delay_secs"), [(1, 0), (8, 0), (60, 0), (8, 3600)])
 def test_job_wakes_one_client(clients, clock, monkeypatch, count, delay_secs):
-    monkeypatch.setattr(_wakeup_queue, "_ROUND_SECS", TIMEOUT_SECS)
+    monkeypatch.setattr(wakeup_queue, "_ROUND_SECS", TIMEOUT_SECS)
     clients.add(count)
     clients.queue.enqueue(SCOPE, "x", delay_secs=delay_secs)
     if delay_secs:
@@ -128,7 +129,7 @@ def test_wake_applies_to_earlier_tickets_only(clients, clock):
 
 def test_wait_cancelled_before_it_begins_does_not_block(clients):
     clients.add(1)
-    wakeups, waiter = clients.waits._wakeups, _wakeup_queue.Waiter()
+    wakeups, waiter = clients.waits._wakeups, wakeup_queue.Waiter()
     wakeups.cancel(waiter)
     assert not wakeups.wait_as(waiter, None, None, wakeups.ticket(None), TIMEOUT_SECS)
     assert waiter.wakeup.is_set()

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from samples import JOB_ID, NOW
 
-from telha_queue import _codec
+from telha_queue._internal import _codec
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import transitions
 from telha_queue.model.record import RecordFields

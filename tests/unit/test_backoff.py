@@ -7,8 +7,8 @@ from itertools import product
 
 import pytest
 
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._codec import backoff_us
+from telha_queue._internal._codec import backoff_us
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.model import transitions as backoff
 from telha_queue.model.transitions import Policy

@@ -8,7 +8,7 @@ import pytest
 from samples import JOB_ID, NOW
 from state_machines import job, step_both
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.job import CANCEL, HOLD, POLICIES, JobState
 from telha_queue.model.transitions import Command, Operation, Rejection, set_waits_for
 

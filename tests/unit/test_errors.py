@@ -9,7 +9,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import errors
-from telha_queue._clock import ForkedClock
+from telha_queue._internal.clock import ForkedClock
 from telha_queue.errors import JobError, StorageError, StoreForked, short_repr
 from telha_queue.job import JobSpec, Lease
 from telha_queue.scope import Scope

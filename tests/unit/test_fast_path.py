@@ -1,4 +1,4 @@
-"""The compiled fast path for argument validation gives the same results and errors as telha_queue/_arguments.py."""
+"""The compiled fast path for argument validation gives the same results and errors as _internal/arguments.py."""
 
 from __future__ import annotations
 
@@ -8,8 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue import _arguments as arguments
-from telha_queue import _facade
+from telha_queue._internal import _facade, arguments
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobSpec, Lease, Unique
 from telha_queue.scope import Scope

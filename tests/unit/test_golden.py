@@ -20,7 +20,7 @@ from pathlib import Path
 import pytest
 from samples import NOW, fresh, leased
 
-from telha_queue._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
+from telha_queue._internal._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import record as reference
 from telha_queue.model.record import ExtendedEvent

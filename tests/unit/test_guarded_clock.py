@@ -8,7 +8,7 @@ import time
 
 import pytest
 
-from telha_queue._clock import GuardedClock
+from telha_queue._internal.clock import GuardedClock
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import START_US, ManualClock, memory_queue

@@ -12,7 +12,8 @@ import pytest
 from hypothesis import given
 from samples import JOB_ID, NOW, fresh, leased, records
 
-from telha_queue._codec import encode_key, encode_record
+from telha_queue._internal import _codec
+from telha_queue._internal._codec import encode_key, encode_record
 from telha_queue.errors import CorruptRecord, StorageError, UnsupportedVersion
 from telha_queue.job import JobEvent, JobRecord, JobState
 from telha_queue.model.record import RecordFields
@@ -208,11 +209,11 @@ def test_codec_imports_no_other_modules():
     program = (
         "import sys, importlib.util as u\n"
         "before = set(sys.modules)\n"
-        f"spec = u.spec_from_file_location('telha_queue._codec', {sys.modules['telha_queue._codec'].__file__!r})\n"
+        f"spec = u.spec_from_file_location({_codec.__name__!r}, {_codec.__file__!r})\n"
         "spec.loader.exec_module(u.module_from_spec(spec))\n"
         "print(*sorted(set(sys.modules) - before))"
     )
     run = subprocess.run([sys.executable, "-I", "-c", program], capture_output=True, text=True, check=True)
     loaded = {name for name in run.stdout.split() if not name.startswith(("_cython_", "cython_runtime"))}
     # Cython 3.2 imports zlib to decompress its string constants.
-    assert loaded <= {"zlib", "_codec", "telha_queue._codec"}
+    assert loaded <= {"zlib", "_codec", "telha_queue._internal._codec"}

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from telha_queue._codec import decode_key, encode_key, make_job_id, patch_state, prefix_successor
+from telha_queue._internal._codec import decode_key, encode_key, make_job_id, patch_state, prefix_successor
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.job import JobState
 

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from telha_queue import JobSpec
-from telha_queue._facade import new_jobs
-from telha_queue._wire import pack_new_jobs, unpack_new_jobs
+from telha_queue._internal._facade import new_jobs
+from telha_queue._internal._wire import pack_new_jobs, unpack_new_jobs
 
 
 def test_unpacked_specs_compare_and_hash_like_the_originals():

@@ -7,7 +7,7 @@ from pathlib import Path
 import telha_queue
 from telha_queue import Queue, Scope
 
-STUB = ast.parse(Path(telha_queue.__file__).with_name("_facade.pyi").read_text())
+STUB = ast.parse(Path(telha_queue.__file__).with_name("_internal").joinpath("_facade.pyi").read_text())
 METHODS = {
     method.name: method
     for node in STUB.body

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from samples import NOW, fresh, leased, records
 
-from telha_queue._codec import decode_record, encode_record
+from telha_queue._internal._codec import decode_record, encode_record
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
 from telha_queue.model import record as reference

@@ -10,7 +10,7 @@ import msgpack
 import pytest
 from samples import fresh, leased
 
-from telha_queue._codec import JobRecord, decode_record, encode_key
+from telha_queue._internal._codec import JobRecord, decode_record, encode_key
 from telha_queue.errors import CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobEvent
 from telha_queue.model import record as reference

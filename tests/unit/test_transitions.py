@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from samples import NOW, ids, records, strings, uint32, uint64
 from state_machines import BASE_EVENTS, holder_command, job, step_both
 
-from telha_queue import _codec
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal import _codec
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidType
 from telha_queue.job import Cause, JobEvent, JobState
 from telha_queue.model import transitions

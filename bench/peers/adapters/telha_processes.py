@@ -15,7 +15,7 @@ from bench.peers.adapters.telha import Telha, TelhaClient
 from bench.peers.protocol import LEASE_SECS, Client, Durability, expect, worker_name
 from bench.peers.server import STOP_SECS, accepts, running
 from telha_queue import Queue, QueueConfig, connect
-from telha_queue._pidfd import pidfd_open
+from telha_queue._internal.process import pidfd_open
 from telha_queue.shared.launch import describe
 
 

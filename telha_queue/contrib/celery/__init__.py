@@ -8,7 +8,7 @@
 See docs/guides/celery.md.
 """
 
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 from telha_queue.contrib.celery.location import close_queues
 from telha_queue.errors import ConfigError
 

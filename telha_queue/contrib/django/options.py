@@ -11,7 +11,7 @@ from django.conf import settings
 from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
-from telha_queue import _arguments as check
+from telha_queue._internal import arguments as check
 from telha_queue.errors import JobError
 from telha_queue.worker import ErrorRules
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitSpec
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.rules.limits import Backlog, LimitKey, job_limit_key, keeps_starts

@@ -7,8 +7,8 @@ from contextlib import contextmanager
 from functools import partial
 from typing import TypeVar
 
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._codec import encode_record, make_job_id
+from telha_queue._internal._codec import encode_record, make_job_id
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.memory.change_feed import ChangeFeed
 from telha_queue.engines.memory.job_table import JobTable

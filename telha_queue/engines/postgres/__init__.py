@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from telha_queue._extras import install_command
+from telha_queue._internal.extras import install_command
 from telha_queue.errors import ConfigError
 
 try:

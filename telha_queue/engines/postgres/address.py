@@ -12,7 +12,7 @@ from urllib.parse import unquote
 import psycopg
 from psycopg.conninfo import conninfo_to_dict
 
-from telha_queue._postgres_url import URL, redact
+from telha_queue._internal.postgres_url import URL, redact
 from telha_queue.errors import ConfigError, short_repr
 
 _OWN_DEFAULTS = {"schema": "telha", "pool_size": "10", "listen_host": "", "listen_port": ""}

@@ -9,7 +9,7 @@ from contextlib import suppress
 from functools import partial
 from typing import NamedTuple, TypeVar
 
-from telha_queue._codec import make_job_id
+from telha_queue._internal._codec import make_job_id
 from telha_queue.engines.interface import JobGroup
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBacklogs
 from telha_queue.engines.postgres.base import EngineBase

@@ -12,7 +12,7 @@ from secrets import randbits
 from typing import Any
 from uuid import UUID
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database

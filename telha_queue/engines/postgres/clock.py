@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from time import CLOCK_BOOTTIME, clock_gettime_ns
 
-from telha_queue._clock import GuardedClock
+from telha_queue._internal.clock import GuardedClock
 
 TIME_QUERY = "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint"
 _SYNC_INTERVAL_US = 10_000_000

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from telha_queue._codec import decode_record, make_job_id
+from telha_queue._internal._codec import decode_record, make_job_id
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.database import Database

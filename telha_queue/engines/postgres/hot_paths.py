@@ -12,7 +12,7 @@ from contextlib import suppress
 from secrets import randbits
 from typing import cast
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import FailureInfo, Kinds, LeaseToken, NewJob, Outcomes
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing

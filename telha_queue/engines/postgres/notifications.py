@@ -19,7 +19,7 @@ from contextlib import closing, suppress
 
 import psycopg
 
-from telha_queue._green import wait_for_socket
+from telha_queue._internal.green import wait_for_socket
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.pool import Pool
 from telha_queue.engines.postgres.session import OwnedSession, Session, log

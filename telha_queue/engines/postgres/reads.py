@@ -8,7 +8,7 @@ from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
-from telha_queue._codec import prefix_successor
+from telha_queue._internal._codec import prefix_successor
 from telha_queue.engines.interface import JobRecords, Kinds
 from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.filters import kind_bounds

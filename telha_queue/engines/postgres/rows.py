@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from telha_queue._postgres import Row as Row
-from telha_queue._postgres import derived_columns
-from telha_queue._postgres import read_row as read_row
+from telha_queue._internal._postgres import Row as Row
+from telha_queue._internal._postgres import derived_columns
+from telha_queue._internal._postgres import read_row as read_row
 from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import SCOPE_BYTES
 

@@ -19,8 +19,8 @@ from psycopg.adapt import Transformer
 from psycopg.pq import ConnStatus, ExecStatus, Format, TransactionStatus
 from psycopg.pq.abc import PGconn, PGresult
 
-from telha_queue._green import wait_for_socket
-from telha_queue._process import reserve_standard_descriptors
+from telha_queue._internal.green import wait_for_socket
+from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.engines.postgres import failures
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.parameters import encode

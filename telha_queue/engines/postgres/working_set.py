@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, NamedTuple
 from uuid import UUID
 
-from telha_queue._codec import decode_record, encode_record
+from telha_queue._internal._codec import decode_record, encode_record
 from telha_queue.engines.postgres.backlogs import LockedBacklogs
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
@@ -20,7 +20,7 @@ from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Policy, Rejection, step
 
 if TYPE_CHECKING:
-    from telha_queue._codec import RecordSource
+    from telha_queue._internal._codec import RecordSource
 
 PAGE_JOBS = 256
 """How many jobs one write handles when an operation has no bound of its own."""

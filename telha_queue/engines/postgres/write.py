@@ -5,9 +5,9 @@ from __future__ import annotations
 import os
 from typing import Any
 
-from telha_queue._postgres import COMPLETIONS as COMPLETIONS
-from telha_queue._postgres import FAILURES as FAILURES
-from telha_queue._postgres import JobWrites
+from telha_queue._internal._postgres import COMPLETIONS as COMPLETIONS
+from telha_queue._internal._postgres import FAILURES as FAILURES
+from telha_queue._internal._postgres import JobWrites
 from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
 from telha_queue.job import JobRecord
 

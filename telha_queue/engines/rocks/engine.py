@@ -5,8 +5,8 @@ from __future__ import annotations
 import os
 from heapq import nlargest
 
-from telha_queue._green import green_library, poll
-from telha_queue._rocks import Store, raise_if_forked
+from telha_queue._internal._rocks import Store, raise_if_forked
+from telha_queue._internal.green import green_library, poll
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, Kinds, LimitSpec, Weights
 from telha_queue.engines.rocks.fsck import check_meta_rows

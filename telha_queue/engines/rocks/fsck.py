@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterator
 
-from telha_queue._rocks import Store
+from telha_queue._internal._rocks import Store
 from telha_queue.engines.rocks import limit_rows, scope_names
 from telha_queue.reports import Finding, FindingKind, FsckReport
 from telha_queue.scope import SCOPE_BYTES

@@ -5,7 +5,7 @@ from __future__ import annotations
 import struct
 import sys
 
-from telha_queue._rocks import Store
+from telha_queue._internal._rocks import Store
 from telha_queue.engines.interface import Kinds, LimitSpec, Weights
 from telha_queue.scope import SCOPE_BYTES
 

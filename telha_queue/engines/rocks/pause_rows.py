@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._rocks import Store
+from telha_queue._internal._rocks import Store
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.reports import MAX_PAUSES, Pause
 from telha_queue.scope import SCOPE_BYTES, Scope
 

@@ -5,7 +5,7 @@ A name is valid if it hashes to its scope's key. This check is in Python because
 
 from __future__ import annotations
 
-from telha_queue._rocks import Store
+from telha_queue._internal._rocks import Store
 from telha_queue.errors import InvalidScope, JobError
 from telha_queue.scope import SCOPE_BYTES, Scope, scope_as_stored
 

@@ -14,8 +14,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
-from telha_queue._clock import MAX_TIME_US
-from telha_queue._rocks import Store, crc32c, mark_copy
+from telha_queue._internal._rocks import Store, crc32c, mark_copy
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import (
     DIRECTORY_MODE,

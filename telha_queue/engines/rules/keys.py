@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from telha_queue._clock import MAX_TIME_US
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob

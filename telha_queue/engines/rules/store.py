@@ -7,7 +7,7 @@ from enum import IntEnum
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
-from telha_queue._codec import encode_key
+from telha_queue._internal._codec import encode_key
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord
 from telha_queue.model.record import RecordFields

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from telha_queue._operations import OPERATIONS
+from telha_queue._internal.operations import OPERATIONS
 from telha_queue.config import MAX_BATCH_BYTES
 from telha_queue.errors import InvalidArgument, JobError, NotEnded, StorageError, TooBusy
 from telha_queue.job import JobRecord, JobState, KindArgument

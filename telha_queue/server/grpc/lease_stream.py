@@ -13,8 +13,8 @@ from typing import Any
 
 import grpc
 
-from telha_queue._facade import LeaseToken, tokens
-from telha_queue._wire import pack_tokens, unpack_tokens
+from telha_queue._internal._facade import LeaseToken, tokens
+from telha_queue._internal._wire import pack_tokens, unpack_tokens
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import JobRecord

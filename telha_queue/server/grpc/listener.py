@@ -19,7 +19,7 @@ from grpc_health.v1.health_pb2_grpc import add_HealthServicer_to_server
 from grpc_reflection.v1alpha.reflection import SERVICE_NAME as REFLECTION_SERVICE
 from grpc_reflection.v1alpha.reflection import enable_server_reflection
 
-from telha_queue._unix_socket import SocketFile, grpc_target, is_addressable
+from telha_queue._internal.unix_socket import SocketFile, grpc_target, is_addressable
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher

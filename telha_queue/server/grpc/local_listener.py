@@ -16,8 +16,8 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue._process import reserve_standard_descriptors
-from telha_queue._unix_socket import SocketFile
+from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_connection import LocalConnection

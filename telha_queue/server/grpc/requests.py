@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from telha_queue._wire import unpack_jobs, unpack_new_jobs, unpack_tokens
+from telha_queue._internal._wire import unpack_jobs, unpack_new_jobs, unpack_tokens
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.wire.jobs import spec_of, specs_of

@@ -9,7 +9,7 @@ from fastapi import APIRouter, Body
 from pydantic import Field, ValidationError
 from starlette.responses import JSONResponse
 
-from telha_queue._payload_fields import payload_of
+from telha_queue._internal.payload_fields import payload_of
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import JobRecord, JobSpec, Unique

@@ -9,11 +9,11 @@ from fastapi import APIRouter
 from starlette.requests import Request
 from starlette.responses import PlainTextResponse, Response
 
+from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra, import_extra
 from telha_queue.job import JobState
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.auth import Authenticator, CurrentSession
 from telha_queue.server.session import Session
-from telha_queue.worker.extras import MISSING_METRICS_BODY, MissingExtra, import_extra
 
 router = APIRouter(include_in_schema=False)
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import uvicorn
 
-from telha_queue._unix_socket import BACKLOG, SocketFile
+from telha_queue._internal.unix_socket import BACKLOG, SocketFile
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.http.app import make_app

@@ -10,7 +10,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from telha_queue._arguments import MAX_ATTEMPTS
+from telha_queue._internal.arguments import MAX_ATTEMPTS
 from telha_queue.config import (
     MAX_GROUP_BYTES,
     MAX_IDEMPOTENCY_KEY_BYTES,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from telha_queue import queue as queue_module
-from telha_queue._clock import MAX_TIME_US, GuardedClock
+from telha_queue._internal.clock import MAX_TIME_US, GuardedClock
 from tests.torture import runner
 from tests.torture.clock import backoff, jumps
 

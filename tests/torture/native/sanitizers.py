@@ -10,7 +10,7 @@ import subprocess
 from pathlib import Path
 from random import Random
 
-from telha_queue._codec import decode_key, encode_key
+from telha_queue._internal._codec import decode_key, encode_key
 from telha_queue.errors import InvalidArgument
 from tests.torture.harness import Harness, Request, Result
 

@@ -13,7 +13,7 @@ import grpc
 from google.protobuf.json_format import ParseDict
 
 from telha_queue import JobRecord, Scope
-from telha_queue._wire import pack_jobs
+from telha_queue._internal._wire import pack_jobs
 from telha_queue.errors import LeaseConflict
 from telha_queue.wire import headers, messages
 from telha_queue.wire.messages import CALLS, SERVICE

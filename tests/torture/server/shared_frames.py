@@ -15,9 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from telha_queue import JobRecord, Queue, QueueConfig, Scope
-from telha_queue import _arguments as check
-from telha_queue._facade import token
-from telha_queue._unix_socket import connect
+from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import token
+from telha_queue._internal.unix_socket import connect
 from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
 from telha_queue.errors import JobError, StorageError
 from telha_queue.job import Cause, JobState

@@ -10,7 +10,7 @@ from __future__ import annotations
 import time
 from typing import NamedTuple
 
-from telha_queue._clock import Clock
+from telha_queue._internal.clock import Clock
 from telha_queue.engines.interface import Engine, Kinds
 from telha_queue.errors import NotEnded
 from telha_queue.job import FINISHED_STATES, JobRecord, JobRecords

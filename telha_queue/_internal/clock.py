@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from telha_queue._facade import GuardedClock
+from telha_queue._internal._facade import GuardedClock
 from telha_queue.errors import StoreForked
 
 __all__ = ["MAX_TIME_US", "Clock", "ForkedClock", "GuardedClock"]

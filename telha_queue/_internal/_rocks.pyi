@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from typing_extensions import disjoint_base
 
-from telha_queue._keeper import Renewer
+from telha_queue._internal._keeper import Renewer
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     DataWrite,

@@ -1,4 +1,4 @@
-"""Process-wide safeguards: closes queues at exit, disables them after fork and reserves the standard descriptors."""
+"""Process-level helpers: closing queues at exit, disabling them after fork, and file descriptors."""
 
 from __future__ import annotations
 
@@ -76,3 +76,16 @@ def _abandon_all() -> None:
 
 
 os.register_at_fork(after_in_child=_abandon_all)
+
+
+def pidfd_open(pid: int) -> int:
+    """Like `os.pidfd_open`, which is missing from a Python built against old kernel headers, such as conda-forge's."""
+    if hasattr(os, "pidfd_open"):
+        return os.pidfd_open(pid)
+    import ctypes
+
+    number = 434  # SYS_pidfd_open on x86-64 and AArch64
+    descriptor: int = ctypes.CDLL(None, use_errno=True).syscall(*map(ctypes.c_long, (number, pid, 0)))
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), "pidfd_open failed")
+    return descriptor

@@ -13,8 +13,8 @@ from itertools import islice
 from typing import TypeVar
 from uuid import UUID
 
-from telha_queue._clock import MAX_TIME_US, Clock
-from telha_queue._text import unprintable
+from telha_queue._internal.clock import MAX_TIME_US, Clock
+from telha_queue._internal.text import unprintable
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,

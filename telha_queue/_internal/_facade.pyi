@@ -6,7 +6,7 @@ from uuid import UUID
 
 from typing_extensions import disjoint_base
 
-from telha_queue._clock import ForkedClock
+from telha_queue._internal.clock import ForkedClock
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, KindArgument, Lease, Unique

@@ -2,8 +2,8 @@
 
 from collections.abc import Iterable, Sequence
 
-from telha_queue._codec import RecordSource
-from telha_queue._facade import LeaseToken, NewJob
+from telha_queue._internal._codec import RecordSource
+from telha_queue._internal._facade import LeaseToken, NewJob
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobSpec
 

@@ -5,8 +5,8 @@ from typing import Any, Final, Never, final
 
 from typing_extensions import disjoint_base
 
-from telha_queue._codec import JobRecord, RecordSource
-from telha_queue._facade import LeaseToken, NewJob
+from telha_queue._internal._codec import JobRecord, RecordSource
+from telha_queue._internal._facade import LeaseToken, NewJob
 from telha_queue.model.transitions import Command, Policy
 
 COMPLETIONS: Final[int]

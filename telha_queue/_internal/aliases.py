@@ -2,14 +2,15 @@
 
 import sys
 
-from telha_queue import _arguments, _clock, job, queue, reports
+from telha_queue import job, queue, reports
+from telha_queue._internal import arguments, clock
 from telha_queue.engines import interface
 from telha_queue.model import transitions
 
 MOVED_MODULES = {
-    "arguments": _arguments,
+    "arguments": arguments,
     "changes": reports,
-    "clock": _clock,
+    "clock": clock,
     "dependencies": job,
     "engine": interface,
     "pause": reports,

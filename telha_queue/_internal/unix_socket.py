@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from urllib.parse import quote
 
-from telha_queue._directory import DirectoryHandle
+from telha_queue._internal.directory import DirectoryHandle
 
 BACKLOG = 128
 _MODE = 0o600

@@ -17,8 +17,8 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from telha_queue import _arguments as check
-from telha_queue._waiting import ticket_time_us
+from telha_queue._internal import arguments as check
+from telha_queue._internal.waiting import ticket_time_us
 from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope

@@ -6,7 +6,7 @@ from typing import Any
 
 from typing_extensions import disjoint_base
 
-from telha_queue._channel import Channel
+from telha_queue._internal._channel import Channel
 
 @disjoint_base
 class ConnectionBase:
