@@ -13,6 +13,7 @@ TELHA_ANNOTATE=1                  write Cython's annotated listings to build/ann
 """
 
 import os
+import re
 import shlex
 import shutil
 import subprocess
@@ -34,6 +35,9 @@ BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
 MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_pool", "_wire")
+EXT = Path("ext")
+PACKAGE = "telha_queue._internal"
+CYTHON_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")
 ROCKSDB_SCRIPT = "scripts/build-rocksdb.sh"
 PACKAGES_SCRIPT = "scripts/system-packages.sh"
 
@@ -165,6 +169,8 @@ class BuildExt(build_ext):
         from Cython.Compiler import Options
 
         Options.warning_errors = WERROR
+        for ext in self.extensions:
+            discard_stale_cpp(ext)
         generated = cythonize(
             [Extension(ext.name, ext.sources, language="c++") for ext in self.extensions], include_path=["ext", "."],
             build_dir=GENERATED, compiler_directives=DIRECTIVES, annotate=ANNOTATE, force=ANNOTATE, quiet=True,
@@ -203,12 +209,35 @@ class BuildExt(build_ext):
         return super().copy_file(infile, outfile, *args, **kwargs)
 
 
+def direct_dependencies(path: Path) -> set[Path]:
+    """Return the project files that a source file includes or cimports."""
+    text = path.read_text()
+    paths = {EXT / name for name in re.findall(r'(?:#include|cdef extern from) "(.+?\.hpp)"', text)}
+    for module in re.findall(r"^(?:cimport |from (?=\S+ cimport ))(\S+)", text, re.MULTILINE):
+        parts = module.split(".")
+        if parts[0] not in CYTHON_PACKAGES:
+            paths.add((EXT.parent if parts[0] == "telha_queue" else EXT).joinpath(*parts).with_suffix(".pxd"))
+    return paths
+
+
 def extension(name: str) -> Extension:
-    depends = sorted(str(path) for path in Path("ext").rglob("*") if path.suffix in (".pxd", ".hpp", ".pyx"))
-    depends += map(str, sorted(Path("telha_queue/_internal").glob("*.pxd")))
+    """Describe a module. It depends on its own .pxd file, if any, and on all that the two include or cimport."""
+    source = EXT / f"{name}.pyx"
+    depends, pending = set(), {source, *Path(*PACKAGE.split(".")).glob(f"{name}.pxd")}
+    while pending:
+        depends |= pending
+        pending = set().union(*map(direct_dependencies, pending)) - depends
     return Extension(
-        f"telha_queue._internal.{name}", [f"ext/{name}.pyx"], language="c++", include_dirs=["ext"], depends=depends
+        f"{PACKAGE}.{name}", [str(source)], language="c++", include_dirs=[str(EXT)], depends=sorted(map(str, depends))
     )
+
+
+def discard_stale_cpp(ext: Extension) -> None:
+    """Make Cython translate a module again if a .pxd file is newer. It overlooks one that is not beside the .pyx."""
+    cpp = Path(GENERATED, ext.sources[0]).with_suffix(".cpp")
+    declarations = [Path(path) for path in ext.depends if path.endswith(".pxd")]
+    if cpp.exists() and any(path.stat().st_mtime > cpp.stat().st_mtime for path in declarations):
+        cpp.unlink()
 
 
 if __name__ == "__main__":

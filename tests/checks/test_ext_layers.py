@@ -6,30 +6,20 @@ import re
 from graphlib import TopologicalSorter
 from pathlib import Path
 
+from setup import direct_dependencies
+
 ROOT = Path(__file__).resolve().parents[2]
 EXT = ROOT / "ext"
 FOLDERS = ("record", "storage", "cache", "store", "ops", "fsck", "keeper", "python")  # lowest layer first
 SOURCES = sorted(path for path in EXT.rglob("*") if path.suffix in (".hpp", ".pxd", ".pyx"))
 # Attribute layouts of the extension types. They belong to the python/ layer.
 TYPE_DECLARATIONS = sorted((ROOT / "telha_queue" / "_internal").glob("*.pxd"))
-EXTERNAL_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")
 
 
 def layer(path: Path) -> int:
     if path.suffix == ".pyx":
         return len(FOLDERS)
     return FOLDERS.index("python" if path in TYPE_DECLARATIONS else path.parent.name)
-
-
-def dependencies(path: Path) -> set[Path]:
-    """Return the project files that a source file includes or cimports."""
-    text = path.read_text()
-    paths = {EXT / name for name in re.findall(r'^(?:#include|cdef extern from) "(.+?\.hpp)"', text, re.MULTILINE)}
-    for module in re.findall(r"^(?:cimport |from (?=\S+ cimport ))(\S+)", text, re.MULTILINE):
-        parts = module.split(".")
-        if parts[0] not in EXTERNAL_PACKAGES:
-            paths.add((ROOT if parts[0] == "telha_queue" else EXT).joinpath(*parts).with_suffix(".pxd"))
-    return paths
 
 
 def touches_python(path: Path) -> bool:
@@ -40,7 +30,7 @@ def touches_python(path: Path) -> bool:
     return bool(uses_api) or any("nogil" not in clause for clause in clauses)
 
 
-GRAPH = {path: dependencies(path) for path in SOURCES + TYPE_DECLARATIONS}
+GRAPH = {path: {ROOT / each for each in direct_dependencies(path)} for path in SOURCES + TYPE_DECLARATIONS}
 
 
 def test_only_extension_modules_are_outside_the_layer_folders() -> None:

@@ -9,7 +9,7 @@ from importlib.util import module_from_spec, spec_from_file_location
 from pathlib import Path
 
 import pytest
-from setuptools import Distribution
+from setuptools import Distribution, Extension
 
 from scripts.wheels import train
 from telha_queue import JobState, Queue, QueueConfig
@@ -91,9 +91,9 @@ def test_output_of_an_interrupted_link_is_discarded(build, monkeypatch) -> None:
 
     monkeypatch.setattr(build.build_ext, "build_extension", link)
     with pytest.raises(InterruptedError):
-        command.build_extension(build.extension("_wire"))
+        command.build_extension(Extension("_wire", []))
     for _ in range(2):
-        command.build_extension(build.extension("_wire"))
+        command.build_extension(Extension("_wire", []))
     assert existed == [False, False, True]
 
 
