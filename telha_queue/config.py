@@ -20,6 +20,8 @@ FAIRNESS_MODES = ("priority", "fair")
 
 MAX_SECS = 10 * 365 * 24 * 3600
 """Upper limit for any duration in a setting or argument: ten years."""
+MAX_ATTEMPTS = 2**32 - 1
+MAX_KINDS = 64
 MAX_KIND_BYTES = 128
 MAX_WORKER_ID_BYTES = 128
 MAX_IDEMPOTENCY_KEY_BYTES = 255
@@ -34,6 +36,11 @@ MAX_BATCH_JOBS = 1000
 MAX_BATCH_BYTES = 16 * 1024 * 1024
 MAX_CONTINUATION_BYTES = 1024 * 1024
 HARD_PAYLOAD_BYTES = 64 * 1024 * 1024
+MAX_PATH_BYTES = 1024
+TRAIL_EVENTS = 256
+"""An event trail keeps its first event and this many of the newest. `events_dropped` counts the rest."""
+TRAIL_BYTES = 64 * 1024
+"""Limit on the total detail text in an event trail. The oldest events, except the first, are dropped to fit."""
 
 
 class _Settings(NamedTuple):
@@ -162,8 +169,8 @@ def _parse(variable: str, field: str, text: str) -> float | str:
 def _validate(config: QueueConfig) -> dict[str, Any]:
     _check_range(config, "lease_ttl_secs", 0.001, MAX_SECS, integer=False)
     _check_range(config, "lease_grace_secs", 0, MAX_SECS, integer=False)
-    _check_range(config, "max_attempts", 1, 2**32 - 1)
-    _check_range(config, "max_crashes", 0, 2**32 - 1)
+    _check_range(config, "max_attempts", 1, MAX_ATTEMPTS)
+    _check_range(config, "max_crashes", 0, MAX_ATTEMPTS)
     _check_range(config, "reaper_interval_secs", 0.001, MAX_SECS, integer=False)
     _check_range(config, "backoff_base_secs", 0, MAX_SECS)
     _check_range(config, "backoff_factor", 1, 2**32 - 1)

@@ -12,10 +12,11 @@ from telha_queue.errors import InvalidScope, short_repr
 
 NIL = UUID(int=0)
 SCOPE_BYTES = 32
+MAX_NAME_BYTES = 255
 
 # Names are hashed to tenant ids in a private UUIDv5 namespace, so they cannot collide with another system's ids.
 _NAMESPACE = UUID("6f1d0c5e-7d5b-5c39-9a0e-3d1f4c3c7a51")
-_MAX_NAME_BYTES = 255
+_MAX_NAME_BYTES = MAX_NAME_BYTES  # the name that earlier releases documented
 
 
 class Scope:
@@ -171,8 +172,8 @@ def _validate_name(name: str) -> str:
         raise InvalidScope(f"a scope name must be a str, not {type(name).__name__}")
     if not text.isprintable() and (char := unprintable(text)):
         raise InvalidScope(f"a scope name must be printable text, not {short_repr(text)}; remove {char}")
-    if not 0 < len(text.encode()) <= _MAX_NAME_BYTES:
-        raise InvalidScope(f"a scope name must be printable text of 1 to {_MAX_NAME_BYTES} bytes")
+    if not 0 < len(text.encode()) <= MAX_NAME_BYTES:
+        raise InvalidScope(f"a scope name must be printable text of 1 to {MAX_NAME_BYTES} bytes")
     return text
 
 

@@ -16,6 +16,7 @@ from uuid import UUID
 from telha_queue._internal.clock import MAX_TIME_US, Clock
 from telha_queue._internal.text import unprintable
 from telha_queue.config import (
+    MAX_ATTEMPTS,
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
     MAX_CONTINUATION_BYTES,
@@ -25,6 +26,7 @@ from telha_queue.config import (
     MAX_HEADERS_BYTES,
     MAX_IDEMPOTENCY_KEY_BYTES,
     MAX_KIND_BYTES,
+    MAX_KINDS,
     MAX_SECS,
     MAX_UNIQUE_KEY_BYTES,
     MAX_WORKER_ID_BYTES,
@@ -53,7 +55,6 @@ from telha_queue.job import (
 )
 from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT
 from telha_queue.model.record import PROGRESS_SCALE
-from telha_queue.model.transitions import MAX_ATTEMPTS as MAX_ATTEMPTS
 from telha_queue.model.transitions import MAX_GENERATION
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
 from telha_queue.scope import Scope, exact_text, uuid_as_bytes
@@ -61,7 +62,6 @@ from telha_queue.scope import Scope, exact_text, uuid_as_bytes
 T = TypeVar("T")
 Failures = Iterable[Failure | tuple[JobRecord | Lease, str]]
 
-MAX_KINDS = 64
 LATE = {"refuse": False, "accept_if_unclaimed": True}
 CAUSES = {"error": Cause.ERROR, "timeout": Cause.TIMEOUT, "crash": Cause.CRASH}
 _MAX_US = MAX_SECS * 1_000_000

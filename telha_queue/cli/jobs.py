@@ -12,7 +12,6 @@ from uuid import UUID
 
 import click
 
-from telha_queue._internal.arguments import MAX_ATTEMPTS
 from telha_queue.cli import arguments, exits, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
@@ -21,7 +20,7 @@ from telha_queue.cli.graph import count_dead_dependencies
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import create_option, queue_options
 from telha_queue.cli.tables import now_us
-from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
 from telha_queue.job import CONFLICTS, POLICIES, Unique
 from telha_queue.render import describe, scopes, waiting

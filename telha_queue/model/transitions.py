@@ -13,16 +13,11 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.config import QueueConfig
+from telha_queue.config import MAX_ATTEMPTS, TRAIL_BYTES, TRAIL_EVENTS, QueueConfig
 from telha_queue.job import CANCEL, HOLD, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields
 
-MAX_ATTEMPTS = 2**32 - 1
 MAX_GENERATION = 2**64 - 1
-TRAIL_EVENTS = 256
-"""An event trail keeps its first event and this many of the newest. `events_dropped` counts the rest."""
-TRAIL_BYTES = 64 * 1024
-"""Limit on the total detail text in an event trail. The oldest events, except the first, are dropped to fit."""
 
 
 class Operation(IntEnum):

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue import Queue, Scope
-from telha_queue._internal.arguments import MAX_KINDS
+from telha_queue.config import MAX_KINDS
 from telha_queue.contrib.celery.deliveries import Deliveries
 from telha_queue.errors import JobError
 

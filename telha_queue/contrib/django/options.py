@@ -12,6 +12,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue._internal import arguments as check
+from telha_queue.config import MAX_ATTEMPTS
 from telha_queue.errors import JobError
 from telha_queue.worker import ErrorRules
 
@@ -99,7 +100,7 @@ def _validate(options: Mapping[str, Any]) -> None:
             raise ValueError("DATABASE needs a postgresql:// ADDRESS; with other queues, use transaction.on_commit")
         if options["DATABASE"] not in settings.DATABASES:
             raise ValueError(f"DATABASE must be a key of DATABASES, not {options['DATABASE']!r}")
-    check.integer("MAX_ATTEMPTS", options.get("MAX_ATTEMPTS", 1), 1, check.MAX_ATTEMPTS)
+    check.integer("MAX_ATTEMPTS", options.get("MAX_ATTEMPTS", 1), 1, MAX_ATTEMPTS)
     for each in options.get("RETRY_ON", ()):
         if not (isinstance(each, type) and issubclass(each, BaseException)):
             raise ValueError(f"RETRY_ON must contain exception classes, not {each!r}")

@@ -7,9 +7,9 @@ import re
 import stat
 from contextlib import suppress
 
+from telha_queue.config import MAX_PATH_BYTES
 from telha_queue.errors import InvalidPath, InvalidType, path_error
 
-MAX_PATH_BYTES = 1024
 DIRECTORY_MODE = 0o700
 """The files inside are created with mode 0600; see ext/storage/file_system.hpp."""
 LOCK_NAME = "telha.lock"

@@ -10,8 +10,8 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from telha_queue._internal.arguments import MAX_ATTEMPTS
 from telha_queue.config import (
+    MAX_ATTEMPTS,
     MAX_GROUP_BYTES,
     MAX_IDEMPOTENCY_KEY_BYTES,
     MAX_KIND_BYTES,
