@@ -88,7 +88,7 @@ torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd || true
-	@$(PY) -m tests.torture --jobs 2 --report docs/internals/torture.md $(ARGS)
+	@$(PY) -m tests.torture --jobs 2 --report tests/torture/results.md $(ARGS)
 
 .venv/.peers: .venv/.installed
 	@$(INSTALL) ".[peers]"
@@ -131,14 +131,14 @@ bench-dashboard: rocksdb build ## Benchmark the dashboard with a million jobs (6
 # Benchmarks link the bundled RocksDB.
 .PHONY: bench bench-check bench-options bench-pytest
 bench bench-check bench-options bench-pytest: export TELHA_ROCKSDB = bundled
-bench: rocksdb build .venv/.bench ## Run benchmarks and write the performance page: make bench [ARGS="--only flat --quick"]
+bench: rocksdb build .venv/.bench ## Run benchmarks and publish the results: make bench [ARGS="--only flat --quick"]
 	@$(PY) -m bench $(ARGS)
 
 bench-check: rocksdb build ## Compare instruction counts with bench/counts.json: make bench-check [ARGS=--update]
 	@$(SYSTEM) bundled valgrind
 	@$(PY) -m bench.counts $(ARGS)
 
-bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write docs/internals/rocksdb-options.md
+bench-options: rocksdb build ## Compare RocksDB options (5 minutes) and write bench/results/rocksdb-options.md
 	@$(PY) -m bench.options $(ARGS)
 
 bench-pytest: rocksdb build .venv/.bench ## Run `pytest bench`: make bench-pytest [ARGS=--benchmark-compare]

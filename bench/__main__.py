@@ -1,6 +1,6 @@
 """Run the benchmarks and compare the results with their targets.
 
-A full run writes docs/reference/performance.md and its plot; benchmarks that are not selected keep their published
+A full run writes bench/results/embedded.md and its plot; benchmarks that are not selected keep their published
 results. A quick run uses far fewer jobs and only prints its results.
 """
 

@@ -1,4 +1,4 @@
-"""Time pages and lists in a large and a small queue. A full run writes docs/reference/performance-dashboard.md."""
+"""Time pages and lists in a large and a small queue. A full run writes bench/results/dashboard.md."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from telha_queue.search import JobFilter
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 
-PAGE = report.PAGE.with_name("performance-dashboard.md")
+PAGE = report.PAGE.with_name("dashboard.md")
 SMALL_JOBS, LARGE_JOBS = 10_000, 1_000_000
 MAX_RATIO = 2
 CONFIG = QueueConfig(durability="os")

@@ -1,4 +1,4 @@
-"""Measure alternative RocksDB options and write docs/internals/rocksdb-options.md.
+"""Measure alternative RocksDB options and write bench/results/rocksdb-options.md.
 
 Each trial alternates runs of the baseline with and without one option override and reports the ratios.
 """
@@ -15,13 +15,13 @@ from bench import baseline, report
 from bench.load import Options, payload_for_records
 from telha_queue.engines.rocks import build_info
 
-PAGE = report.ROOT / "docs" / "internals" / "rocksdb-options.md"
+PAGE = report.PAGE.with_name("rocksdb-options.md")
 ROUNDS = 3
 JOBS = {1: 40_000, 50: 200_000}
 HEADER = """# RocksDB options
 
 The queue sets its RocksDB options in `ext/storage/database.hpp`. Each row below changes one option and runs the
-[baseline](../reference/performance.md) (`bench/baseline.cc`, durability `os`). Values are ratios to the unchanged
+[baseline](embedded.md#method) (`bench/baseline.cc`, durability `os`). Values are ratios to the unchanged
 options in the same run.
 
 - **One at a time** and **batches of 50** are throughput: 0.90 is 10% slower.

@@ -1,4 +1,4 @@
-"""Write the results to docs/reference/performance.md and its plot. Text outside the markers is preserved."""
+"""Write the results to bench/results/embedded.md and its plot. Text outside the markers is preserved."""
 
 from __future__ import annotations
 
@@ -11,13 +11,14 @@ from pathlib import Path
 from typing import Any
 from xml.sax.saxutils import escape
 
+from bench import headlines
 from bench.load import Measurement
 
 ROOT = Path(__file__).resolve().parent.parent
-PAGE = ROOT / "docs" / "reference" / "performance.md"
-PLOT = ROOT / "docs" / "images" / "performance.svg"
+PAGE = headlines.RESULTS / "embedded.md"
+PLOT = PAGE.with_suffix(".svg")
 FOLDER = ROOT / "build" / "bench"
-RESULTS = ROOT / "bench" / "results.json"
+RESULTS = PAGE.with_suffix(".json")
 """The published results. They are committed with the page, so that a partial run keeps the other rows."""
 BEGIN, END = "<!-- written by make bench: begin -->", "<!-- written by make bench: end -->"
 
@@ -67,14 +68,14 @@ def write(new_results: dict[str, list[Measurement]], order: list[str], rocksdb: 
     rows = {name: published[name] for name in order if name in published}
     RESULTS.write_text(json.dumps(rows, indent=1) + "\n")
     results = [Measurement(**fields) for row in rows.values() for fields in row["measurements"]]
-    replace_section(PAGE, _section(rows, order, results))
     PLOT.write_text(_plot([result for result in results if result.target is not None]))
+    replace_section(PAGE, _section(rows, order, results))
 
 
 def replace_section(page: Path, section: str) -> None:
     """Replace the text between the markers of a page, or append it if there are none."""
     before, _, rest = (page.read_text() if page.exists() else "# Performance\n\n").partition(BEGIN)
-    page.write_text(f"{before}{BEGIN}\n\n{section}\n{END}{rest.partition(END)[2]}")
+    headlines.save(page, f"{before}{BEGIN}\n\n{section}\n{END}{rest.partition(END)[2]}")
 
 
 def table(results: list[Measurement]) -> list[str]:
@@ -88,7 +89,7 @@ def table(results: list[Measurement]) -> list[str]:
 
 
 def _section(rows: dict[str, dict[str, Any]], order: list[str], results: list[Measurement]) -> str:
-    lines = ["![Each result relative to its target](../images/performance.svg)", "", *table(results)]
+    lines = [f"![Each result relative to its target]({PLOT.name})", "", *table(results)]
     runs: dict[str, list[str]] = {}
     for name, row in rows.items():
         runs.setdefault(row["run"], []).append(name)

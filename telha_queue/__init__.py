@@ -53,7 +53,8 @@ __version__ = "0.1.0"
 def build_info() -> dict[str, str | bool]:
     """Describe the build: versions, whether RocksDB is "system" or "bundled", and whether its assertions are enabled.
 
-    With assertions, RocksDB aborts the process on some errors that it otherwise returns. See docs/guides/operating.md.
+    With assertions, RocksDB aborts the process on some errors that it otherwise returns.
+    See docs/guides/installation.md.
     """
     from telha_queue.engines.rocks import build_info as rocks_build_info
 

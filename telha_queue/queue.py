@@ -154,7 +154,7 @@ class Queue(QueueBase):
         With `shared=True`, any number of this user's processes, including forked children, can use the directory. A
         background process owns it, and is started and replaced as needed. Without `config`, settings that the
         environment leaves unset are the owner's. Conflicting settings or a `clock` raise ConfigError, and `recover`
-        applies only if this call starts the owner. See docs/guides/processes.md.
+        applies only if this call starts the owner. See docs/guides/deployment.md.
         """
         check.queue_components(None, config, clock)  # fail before creating or locking the directory
         recovers = check.recover(recover)
@@ -551,7 +551,7 @@ class Queue(QueueBase):
         One call examines at most 10,000 jobs, so a page can be short or empty although older jobs match. Pass the
         page's `after` to continue, until it is None. The scope, state, time range, id prefix and idempotency key narrow
         the jobs that are examined; the other fields are compared with each of them. With `id_prefix` or
-        `idempotency_key`, jobs are ordered by id, highest first. See docs/guides/search.md.
+        `idempotency_key`, jobs are ordered by id, highest first. See docs/guides/managing-jobs.md.
         """
         return self._search(which, limit, read_cursor(after), MAX_SCANNED_JOBS)
 
@@ -581,7 +581,7 @@ class Queue(QueueBase):
         """Return an exact, consistent count of jobs per state, for one scope or all. Excludes archived jobs.
 
         `kinds` filters as in `lease_next`. Corrupt rows are counted only if `kinds` is None. The counts are kept in
-        memory, so polling is cheap, but the first call after a crash scans all jobs. See docs/guides/counts.md.
+        memory, so polling is cheap, but the first call after a crash scans all jobs. See docs/guides/monitoring.md.
         """
         return self._engine.counts(None if scope is None else scope_key(scope), check.kind_filter(kinds))
 
@@ -608,7 +608,7 @@ class Queue(QueueBase):
         A job becomes ready at the later of `created_at` and `not_before`, which after a failure is the end of the
         backoff. Paused, expired and dependency-blocked jobs are ignored, but jobs that wait only for a limit count. The
         first call scans the head of the queue; after that the cost does not depend on the number of jobs. See
-        docs/guides/counts.md.
+        docs/guides/monitoring.md.
         """
         key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
         return self._engine.oldest_ready(key, kind_filter, self._now_us())

@@ -1,4 +1,4 @@
-"""Compare with Celery on Redis. A full run writes docs/reference/performance-celery.md."""
+"""Compare with Celery on Redis. A full run writes bench/results/celery.md."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from bench.peers.rounds import rotated, scratch_directory
 from bench.peers.server import stop_on_sigterm
 from telha_queue import build_info
 
-PAGE = report.PAGE.with_name("performance-celery.md")
+PAGE = report.PAGE.with_name("celery.md")
 REDIS, TRANSPORT, NATIVE = "Celery on Redis", "Celery on telha-queue", "native worker"
 SYSTEMS = {REDIS: celery_on_redis, TRANSPORT: celery_on_telha, NATIVE: native_worker}
 TARGETS = {TRANSPORT: {"publishing": 1, "consuming": 1}, NATIVE: {"publishing": None, "consuming": 10}}

@@ -1,4 +1,4 @@
-"""Benchmark leases under limits on RocksDB and PostgreSQL. A full run writes docs/reference/performance-limits.md."""
+"""Benchmark leases under limits on RocksDB and PostgreSQL. A full run writes bench/results/limits.md."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from bench.limits import measure
 from bench.limits.scenarios import SCENARIOS, Scenario
 from bench.load import Measurement, Options
 
-PAGE = report.PAGE.with_name("performance-limits.md")
+PAGE = report.PAGE.with_name("limits.md")
 
 
 def main() -> int:

@@ -17,6 +17,7 @@ from bench.peers.report import PAGE, Run, machine, replace_part, wrap, write
 from bench.peers.rounds import Failures, run_rounds, scratch_directory
 from bench.peers.server import stop_on_sigterm
 from bench.peers.smoke import smoke
+from bench.report import FOLDER
 
 IN_MEMORY = ("tmpfs", "ramfs")
 EMBEDDED_SECS, PROCESSES_SECS = 0.8, 1.5
@@ -139,13 +140,16 @@ def parse_arguments() -> argparse.Namespace:
         "--directory", type=Path, default=Path(tempfile.gettempdir()), help="data directory; must be on a disk"
     )
     parser.add_argument(
-        "--output", type=Path, default=PAGE, help="the page to write; default docs/reference/performance-peers.md"
+        "--output", type=Path, help="the page to write; default peers.md in bench/results/, or build/bench/ with names"
     )
     options = parser.parse_args()
     known = {"embedded": PEERS, "processes": section.QUEUES, None: (*PEERS, *section.QUEUES)}[options.only]
     unknown = [word for word in options.peers if not select(known, [word])]
     if unknown:
         parser.error(f"no peer matches {unknown[0]!r}; choose from {'; '.join(sorted({peer.name for peer in known}))}")
+    if options.output is None:  # a run of some peers must not replace the published results
+        options.output = FOLDER / PAGE.name if options.peers else PAGE
+        options.output.parent.mkdir(parents=True, exist_ok=True)
     return options
 
 

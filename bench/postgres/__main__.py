@@ -1,4 +1,4 @@
-"""Benchmark the PostgreSQL engine. A full run writes docs/reference/performance-postgres.md."""
+"""Benchmark the PostgreSQL engine. A full run writes bench/results/postgres.md."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import stop_on_sigterm
 from bench.postgres import lease_cost, storage, throughput
 
-PAGE = report.PAGE.with_name("performance-postgres.md")
+PAGE = report.PAGE.with_name("postgres.md")
 BENCHMARKS = {
     "throughput": throughput.run,
     "backlog": lease_cost.backlog,

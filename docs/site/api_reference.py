@@ -18,7 +18,7 @@ from tests.compat.public_api import PRIVATE_CONSTRUCTORS, python_facts
 # Compiled properties have no annotations at run time.
 STUB_TYPES = {
     f"{cls.name}.{member.name}": ast.unparse(member.returns)
-    for stub in Path(telha_queue.__file__).parent.glob("*.pyi")
+    for stub in Path(telha_queue.__file__).parent.rglob("*.pyi")
     for cls in ast.parse(stub.read_text()).body
     if isinstance(cls, ast.ClassDef)
     for member in cls.body

@@ -12,7 +12,7 @@ release = telha_queue.__version__
 extensions = ["myst_parser", "sphinx.ext.autodoc", "markdown_pages", "api_reference"]
 
 root_doc = "README"
-include_patterns = ["*.md", "docs/**", "*/README.md"]
+include_patterns = ["*.md", "docs/**", "*/README.md", "bench/results/*.md", "tests/torture/results.md"]
 exclude_patterns = [".*", "build"]
 myst_heading_anchors = 6
 highlight_language = "text"

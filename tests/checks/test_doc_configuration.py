@@ -42,14 +42,15 @@ def test_all_durability_modes_are_documented() -> None:
 @pytest.mark.parametrize("row", table(CONFIGURATION, "item"), ids=lambda row: row["constant"].strip("`"))
 def test_limit_matches_constant(row: dict[str, str]) -> None:
     [constant] = quoted(row["constant"])
-    if ": " in constant:  # "path: NAME", in Cython or C++
-        path, name = constant.split(": ")
-        [expression] = re.findall(rf"^    {name} = ([\d_]+)$| {name} = ([\d *]+);$", page(path), re.MULTILINE)
-        value = prod(map(int, "".join(expression).split("*")))
-    else:
-        module, _, name = constant.rpartition(".")
-        value = getattr(import_module(module), name)
-    assert number(row["limit"]) == float(value)
+    module, _, name = constant.rpartition(".")
+    assert number(row["limit"]) == getattr(import_module(module), name)
+
+
+@pytest.mark.parametrize("row", table(CONFIGURATION, "internal bound"), ids=lambda row: row["defined in"].strip("`"))
+def test_internal_bound_matches_source(row: dict[str, str]) -> None:
+    path, name = quoted(row["defined in"])[0].split(": ")
+    [expression] = re.findall(rf"^    {name} = ([\d_]+)$| {name} = ([\d *]+);$", page(path), re.MULTILINE)
+    assert number(row["limit"]) == prod(map(int, "".join(expression).split("*")))
 
 
 def test_write_buffer_total() -> None:
@@ -66,4 +67,4 @@ def test_write_buffer_total() -> None:
 def test_all_errors_are_documented() -> None:
     documented = {name for row in table(OPERATING, "error") for name in quoted(row["error"])}
     actual = {name for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)}
-    assert documented == actual - {"JobError", "UnsupportedByEngine"}
+    assert documented == actual - {"JobError"}

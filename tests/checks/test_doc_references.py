@@ -9,10 +9,12 @@ import pytest
 
 from telha_queue import errors
 from telha_queue._internal import arguments
+from telha_queue._internal.aliases import MOVED_MODULES
 from telha_queue.config import QueueConfig
 from tests.checks.pages import ROOT, SUFFIXES, page, quoted
 
-PAGES = sorted(path for pattern in ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md") for path in ROOT.glob(pattern))
+PATTERNS = ("*.md", "docs/**/*.md", "ext/**/*.md", "demo/*.md", "bench/**/*.md", "tests/torture/*.md")
+PAGES = sorted(path for pattern in PATTERNS for path in ROOT.glob(pattern))
 each_page = pytest.mark.parametrize("path", PAGES, ids=lambda path: str(path.relative_to(ROOT)))
 
 
@@ -51,16 +53,38 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
     assert [name for name in sorted(error_names) if not hasattr(errors, name)] == []
 
 
+@each_page
+def test_no_internal_import_path_is_named(path: Path) -> None:
+    internal = {"_internal", "engines", "model", *MOVED_MODULES}
+    names = re.findall(r"\btelha_queue\.([\w.]+)", path.read_text())
+    assert [name for name in names if name.split(".")[0] in internal or re.search(r"\._[^_]", name)] == []
+
+
+def test_pages_named_in_sources_exist() -> None:
+    folders = ("bench", "demo", "docs", "ext", "scripts", "telha_queue", "tests")
+    suffixes = (*SUFFIXES, ".proto", ".sql", ".html")
+    sources = [path for folder in folders for path in (ROOT / folder).rglob("*") if path.suffix in suffixes]
+    missing = [
+        (path, link)
+        for path in [ROOT / "Makefile", ROOT / "setup.py", *sources]
+        for link in re.findall(r"\b(?:docs|bench)/[\w/-]+\.md(?:#[\w-]+)?", path.read_text())
+        if not link_resolves(ROOT / "README.md", link)
+    ]
+    assert missing == []
+
+
 def test_install_commands_use_a_clone() -> None:
-    """The project is not on PyPI, so no page may install it by name."""
+    """The project is not on PyPI, so no page may install it by name. pip 23.2 rejects a URL without a host."""
     installs = {
         (path, target)
         for path in PAGES
         for target in re.findall(r"pip install '?(?:\S+ @ )?([^\s'`]+)", path.read_text())
     }
-    assert (ROOT / "README.md", ".[cli]") in installs
+    assert (ROOT / "docs/guides/installation.md", ".[cli]") in installs
     extras = "|".join(re.findall(r"^(\w+) = \[", page("pyproject.toml"), re.MULTILINE))
-    allowed = re.compile(rf"(\.|\./\S+\.tar\.gz|dist/\S+\.whl)(\[({extras})(,({extras}))*\])?|git\+file://\S+")
+    allowed = re.compile(
+        rf"(\.|\./\S+\.tar\.gz|dist/\S+\.whl)(\[({extras})(,({extras}))*\])?|git\+file://localhost/\S+"
+    )
     assert [(path, target) for path, target in sorted(installs) if not allowed.fullmatch(target)] == []
 
 

@@ -69,7 +69,7 @@ def _parse_arguments() -> argparse.Namespace:
     parser.add_argument("--jobs", type=int, default=1, help="harnesses to run in parallel (default: 1)")
     parser.add_argument("--folder", type=Path, help="working directory (default: /dev/shm if it has 1 GiB free)")
     parser.add_argument("--keep", type=Path, help="copy the files that reproduce a failure to this directory")
-    parser.add_argument("--report", type=Path, help="Markdown page to update, such as docs/internals/torture.md")
+    parser.add_argument("--report", type=Path, help="Markdown page to update, such as tests/torture/results.md")
     return parser.parse_args()
 
 

@@ -1,4 +1,4 @@
-"""Saves harness results and renders them into docs/internals/torture.md. A result is kept until its harness reruns."""
+"""Saves harness results and renders them into tests/torture/results.md. A result is kept until its harness reruns."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Run the commands of the fleet guide in order and compare their output with the page."""
+"""Run the commands of the deployment walkthrough in order and compare their output with the page."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ import pytest
 from tests.checks.pages import commands, page
 from tests.owners import end_owners
 
-PAGE = page("docs/guides/fleet.md")
+PAGE = page("docs/guides/deployment.md").partition("\n## Walkthrough\n")[2]
 JOB_ID = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}")
 VARIABLE_PATTERNS = (JOB_ID, re.compile(r"127\.0\.0\.1:\d+"), re.compile(r"worker \S+-(\d+)-[0-9a-f]{8}"))
 """Values that differ between runs and are reused by later commands: job IDs, addresses and PIDs."""
@@ -92,7 +92,7 @@ def shell(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Shell]:
     end_owners(tmp_path)
 
 
-def test_fleet_guide_commands_match_output(shell: Shell, tmp_path: Path) -> None:
+def test_walkthrough_commands_match_output(shell: Shell, tmp_path: Path) -> None:
     pytest.importorskip("grpc")
     [module] = re.findall(r"```python\n(.*?)```", PAGE, re.DOTALL)
     (tmp_path / "mytasks.py").write_text(module)
