@@ -188,7 +188,7 @@ struct Renewer {
   void (*finish)(void* store) = nullptr;
 };
 
-// Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/model/keeper.py
+// Renews leases on its own thread, independently of handlers and the Python interpreter. telha_queue/keeper.py
 // is the reference implementation.
 //
 // Lease deadlines use queue time. Timeouts and stall detection use the monotonic clock, which stops during a suspend.

@@ -8,7 +8,7 @@
 #include "cache/finished_windows.hpp"
 #include "cache/job_counts.hpp"
 #include "record/job_id.hpp"
-#include "storage/durability_sync.hpp"
+#include "storage/group_commit.hpp"
 #include "store/client_calls.hpp"
 
 namespace telha {

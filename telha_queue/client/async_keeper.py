@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Any
 
 from telha_queue.client.greenlets import Condition, run, wait
-from telha_queue.model.keeper import ThreadKeeper
+from telha_queue.keeper import ThreadKeeper
 
 
 class TaskKeeper(ThreadKeeper):

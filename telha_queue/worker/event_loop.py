@@ -6,21 +6,85 @@ The worker never waits for the loop, so a handler that blocks it delays only oth
 from __future__ import annotations
 
 import asyncio
+import os
 import threading
+import time
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from concurrent import futures
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import AbstractAsyncContextManager, contextmanager, suppress
 from contextvars import Context, copy_context
 from functools import partial
 from typing import Any, Generic, TypeVar
 
-from telha_queue.worker.loop_executor import LoopExecutor
+from telha_queue.worker.thread_pool import ThreadPool
 
 T = TypeVar("T")
 R = TypeVar("R")
 
 CANCEL_TIMEOUT_SECS = 5.0
 """A handler that is still running this long after cancellation is considered hung."""
+
+
+class LoopExecutor(ThreadPoolExecutor):  # asyncio accepts no other base class
+    """The loop's default executor, which serves `asyncio.to_thread` and DNS lookups. Thread-safe.
+
+    It uses daemon threads, and replaces the thread of a call that is cancelled while it runs. The standard executor may
+    have fewer threads than the worker has jobs, never replaces a hung thread, and waits for it at interpreter exit.
+    """
+
+    def __init__(self, concurrency: int) -> None:
+        self.max_threads = concurrency + min(32, (os.cpu_count() or 1) + 4)
+        """One per job, plus the size of the standard executor for handlers that make several calls at once."""
+        super().__init__(self.max_threads)
+        self._pool: ThreadPool[_Call] = ThreadPool("telha-loop-call", self.max_threads, _Call.run)
+        self._cancelled_at: dict[Future[Any], float] = {}
+
+    def submit(self, fn: Callable[..., T], /, *args: Any, **kwargs: Any) -> Future[T]:
+        call = _Call(partial(fn, *args, **kwargs), self._abandon)
+        self._pool.submit(call)
+        return call
+
+    def shutdown(self, wait: bool = True, *, cancel_futures: bool = False) -> None:
+        """Ask the threads to exit. Never waits, because a call may be hung."""
+        self._pool.stop()
+
+    def count_hung(self, after_secs: float) -> int:
+        """Return the number of calls that are still running `after_secs` after they were cancelled."""
+        cutoff = time.monotonic() - after_secs
+        return sum(cancelled_at <= cutoff for cancelled_at in self._cancelled_at.copy().values())
+
+    def _abandon(self, call: _Call) -> None:
+        self._cancelled_at[call] = time.monotonic()
+        call.add_done_callback(lambda done: self._cancelled_at.pop(done, None))
+        if self._pool.may_abandon():
+            self._pool.abandon(call.thread_id)
+
+
+class _Call(Future[Any]):
+    """A future that reports an attempt to cancel it while it runs."""
+
+    def __init__(self, function: Callable[[], object], on_late_cancel: Callable[[_Call], None]) -> None:
+        super().__init__()
+        self._function = function
+        self._on_late_cancel = on_late_cancel
+        self.thread_id = 0
+
+    def run(self) -> None:
+        self.thread_id = threading.get_ident()
+        if self.set_running_or_notify_cancel():
+            try:
+                result = self._function()
+            except BaseException as error:  # noqa: BLE001  # raised again in the awaiting coroutine
+                self.set_exception(error)
+            else:
+                self.set_result(result)
+
+    def cancel(self) -> bool:
+        is_cancelled = super().cancel()
+        if self.running():
+            self._on_late_cancel(self)
+        return is_cancelled
 
 
 class LoopThread:
@@ -38,7 +102,7 @@ class LoopThread:
     def is_started(self) -> bool:
         return self._loop is not None
 
-    def schedule(self, coroutine: Coroutine[Any, Any, T]) -> futures.Future[T]:
+    def schedule(self, coroutine: Coroutine[Any, Any, T]) -> Future[T]:
         """Run a coroutine in a copy of the calling thread's context."""
         return asyncio.run_coroutine_threadsafe(coroutine, self._ensure_started())
 
@@ -54,8 +118,8 @@ class LoopThread:
         A single asyncio task creates, enters and exits it, as task groups and cancel scopes require. Those can end
         the block before the caller does, which is reported to `on_early_exit`, on the loop.
         """
-        entered: futures.Future[tuple[T, Context]] = futures.Future()
-        left: futures.Future[BaseException | None] = futures.Future()
+        entered: Future[tuple[T, Context]] = Future()
+        left: Future[BaseException | None] = Future()
         left.set_running_or_notify_cancel()  # cancelling the task must not cancel this future
 
         async def hold() -> BaseException | None:
@@ -75,7 +139,7 @@ class LoopThread:
             return None
 
         exited = self.schedule(hold())
-        either: list[futures.Future[Any]] = [entered, exited]
+        either: list[Future[Any]] = [entered, exited]
         futures.wait(either, return_when=futures.FIRST_COMPLETED)
         if entered.done():
             value, context = entered.result()

@@ -16,9 +16,8 @@ from typing import Any, TypeVar
 
 from telha_queue.worker import handler, tracing
 from telha_queue.worker.event_loop import LoopThread
-from telha_queue.worker.hooks import Hooks, Manager, create_manager
+from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
 from telha_queue.worker.job import Job
-from telha_queue.worker.lifespan import Lifespan
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Outcome
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, classify_exception

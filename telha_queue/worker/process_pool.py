@@ -30,8 +30,7 @@ from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, ChildSettings, serve
 from telha_queue.worker.environment import shadowing_hint
-from telha_queue.worker.hooks import NO_HOOKS, Hooks
-from telha_queue.worker.lifespan import CLOSE_TIMEOUT_SECS
+from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.retry_classification import ErrorRules, classify_exception

@@ -15,7 +15,6 @@ A task can still be called like the original function. Type checkers check `enqu
 from __future__ import annotations
 
 import inspect
-import sys
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
@@ -28,10 +27,10 @@ from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
-from telha_queue.worker.batch_signature import single_job_function
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.cron import Recurrence
 from telha_queue.worker.job import Job
+from telha_queue.worker.signatures import payload_signature, single_job_function
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -217,7 +216,7 @@ class Task(_Task[R], Generic[P, R]):
         codec: Codec | CodecFactory,
     ) -> None:
         super().__init__(kind, function, limits, defaults, keeps_result)
-        self._signature = _payload_signature(function, is_batch=limits.batch is not None)
+        self._signature = payload_signature(function, is_batch=limits.batch is not None)
         if isinstance(codec, CodecFactory):
             codec = codec.for_handler(self._annotated_function(), self._signature.parameters.keys())
         self.codec = codec
@@ -445,20 +444,3 @@ def task(
     except InvalidArgument as error:
         raise ConfigError(str(error)) from None
     return decorate
-
-
-def _payload_signature(function: Callable[..., Any], *, is_batch: bool) -> inspect.Signature:
-    """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
-    if sys.version_info >= (3, 14):  # annotations are evaluated on demand, and may use names that are not defined yet
-        from annotationlib import Format
-
-        signature = inspect.signature(function, annotation_format=Format.FORWARDREF)
-    else:
-        signature = inspect.signature(function)
-    parameters = list(signature.parameters.values())[1:]
-    for parameter in parameters:
-        if parameter.kind in (parameter.POSITIONAL_ONLY, parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):
-            raise ConfigError(f"{function.__qualname__}: parameter {parameter} must not be positional-only or variadic")
-        if is_batch and parameter.default is not parameter.empty:
-            raise ConfigError(f"parameter {parameter.name} of a batch task receives a list, so remove its default")
-    return signature.replace(parameters=parameters)

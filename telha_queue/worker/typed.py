@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError, InvalidType, short_repr
-from telha_queue.worker.handler_annotations import defining_function, evaluate
+from telha_queue.worker.signatures import defining_function, evaluate
 
 if TYPE_CHECKING:
     from pydantic import ConfigDict, TypeAdapter

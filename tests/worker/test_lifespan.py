@@ -11,7 +11,7 @@ import pytest
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, PermissionDenied
 from telha_queue.testing import memory_queue, run_due
-from telha_queue.worker import JSON, ErrorRules, Worker, lifespan, task
+from telha_queue.worker import JSON, ErrorRules, Worker, hooks, task
 
 ACME = Scope.named("acme")
 ACT = hook_tasks.in_every_mode(hook_tasks.act.function, codec=JSON, keeps_result=True)
@@ -153,7 +153,7 @@ def test_failure_to_close_is_logged_and_the_others_still_close(caplog, monkeypat
         yield
         await asyncio.Event().wait()
 
-    monkeypatch.setattr(lifespan, "CLOSE_TIMEOUT_SECS", 0.01)
+    monkeypatch.setattr(hooks, "CLOSE_TIMEOUT_SECS", 0.01)
     with Worker(memory_queue(), tasks=[ACT["thread"]], lifespan={"p": hook_tasks.pool, "a": raises, "b": hangs}):
         pass
     errors = [(line.message, line.exc_info[0]) for line in caplog.records if line.exc_info]

@@ -18,7 +18,7 @@ from telha_queue.contrib.django.framework import TaskContext, TaskResult, TaskRe
 from telha_queue.contrib.django.results import describe_error, encode_json, parse_error
 from telha_queue.errors import JobError, PayloadTooLarge
 from telha_queue.worker import ErrorRules, Job, Released
-from telha_queue.worker.loop_executor import LoopExecutor
+from telha_queue.worker.event_loop import LoopExecutor
 
 
 def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: type) -> bytes:
