@@ -12,7 +12,6 @@ from collections.abc import Callable, Sequence
 
 from telha_queue.job import Exact
 from telha_queue.worker.lanes import Share
-from telha_queue.worker.outcome import Outcome
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Slots
 
@@ -23,14 +22,12 @@ class RunningBatch(RunningJob):
     Leases, timeouts and outcomes belong to its `members`. Here, `has_outcome` means that the handler is to be stopped.
     """
 
-    __slots__ = ("due_at", "members", "outcomes")
+    __slots__ = ("due_at", "members")
 
     def __init__(self, first: RunningJob) -> None:
         super().__init__(first.queue, first.record, first.task, first.backend.held, first.share, first.leased_ns, 0)
         self.members = [first]
         self.due_at = time.monotonic() + first.task.limits.batch_wait_secs
-        self.outcomes: Sequence[Outcome] = ()
-        """One per member, once the handler has returned."""
 
     @property
     def jobs(self) -> Sequence[RunningJob]:

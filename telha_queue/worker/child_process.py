@@ -19,7 +19,7 @@ from typing import NamedTuple
 
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.queue import Queue
-from telha_queue.worker import handler, pipe
+from telha_queue.worker import pipe
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker
@@ -182,7 +182,6 @@ class _Runner:
     def __init__(self, channel: _Channel, settings: ChildSettings) -> None:
         self._channel = channel
         self._settings = settings
-        self._has_hooks = not settings.hooks.is_empty
         self._invoker = Invoker(settings.hooks, settings.rules, None, LoopThread())
         self._tasks: dict[str, AnyTask] = {}
 
@@ -205,7 +204,6 @@ class _Runner:
             if kind not in self._tasks:
                 self._tasks[kind] = pipe.import_task(*self._settings.task_paths[kind])
             task = self._tasks[kind]
-            needs_invoker = self._has_hooks or task.limits.batch is not None
         except BaseException as error:  # noqa: BLE001  # importing the task's module can raise anything
             return [classify_exception(error, rules)] * len(jobs)
         try:
@@ -214,7 +212,7 @@ class _Runner:
             return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
         if kind in self._settings.timed_kinds:
             self._channel.send(pipe.encode_message(pipe.HELLO, first_number))
-        return self._invoker.call(task, jobs) if needs_invoker else [handler.call(task, jobs[0], rules, worker_id=None)]
+        return self._invoker.call(task, jobs)
 
 
 def _flush_output() -> None:

@@ -1,4 +1,8 @@
-"""Runs handlers in threads, on the event loop or in child processes, and submits exactly one outcome per attempt."""
+"""Runs handlers in threads, on the event loop or in child processes, and submits exactly one outcome per attempt.
+
+A *holder* occupies one slot: a single job, or a `RunningBatch`. Threads, coroutines and processes belong to holders,
+whereas leases, timeouts and outcomes belong to each of a holder's `jobs`.
+"""
 
 from __future__ import annotations
 
@@ -8,17 +12,19 @@ import secrets
 import threading
 import time
 from collections.abc import Callable, Sequence
+from contextlib import ExitStack
 
 from telha_queue.config import QueueConfig
 from telha_queue.job import Exact
 from telha_queue.model.transitions import backoff_us, policy_for
-from telha_queue.worker import handler, tracing
+from telha_queue.worker import tracing
+from telha_queue.worker.batch_collector import RunningBatch
 from telha_queue.worker.event_loop import EventLoop
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.lease_monitor import LeaseMonitor
-from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued, format_error, limit_result_size
+from telha_queue.worker.outcome import CANCELLED, DONE, Done, Failed, Outcome, Requeued, format_error, limit_result_size
 from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome
@@ -75,6 +81,8 @@ class Executor:
         self._batches_leases = batches_leases
         self._leasing: set[RunningJob] = set()
         """Finished jobs whose thread is leasing the next one."""
+        self._batch_of: dict[RunningJob, RunningBatch] = {}
+        """The batch of each job whose timers may be running. An attribute of the job would form a cycle."""
         self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
         self._loop = EventLoop(concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine)
         self._hung_coroutines = 0
@@ -110,8 +118,8 @@ class Executor:
         for job in jobs:
             if not job.task.limits.is_async:
                 thread_jobs.append(job)
-            elif (outcome := self._prepare(job)) is not None:
-                self._finish_on_loop(job, outcome)
+            elif (skipped := self._prepare(job)) is not None:
+                self._finish_on_loop(job, skipped)
             else:
                 async_jobs.append(job)
         if thread_jobs:
@@ -130,11 +138,20 @@ class Executor:
 
     def on_lease_ended(self, job: RunningJob, reason: str) -> None:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
+        holder = self._batch_of.get(job, job)
         if reason == "lost":
             job.mark_lost()
-        elif self._slots.claim_outcome(job):
-            self._time_out(job, reason)
-            self._interrupt(job)
+        expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
+        for each in expired:
+            self._time_out(each, reason)
+        if expired if holder is job else _should_stop_batch(holder, reason):
+            holder.has_outcome = True
+            if not self._stop_handler(holder) and holder.thread_id:
+                self._abandon_thread(holder)
+
+    def _claim_outcomes(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
+        """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
+        return [job for job in jobs if self._slots.claim_outcome(job)]
 
     def _time_out(self, job: RunningJob, reason: str) -> None:
         """Fail a job whose outcome the caller has claimed, and notify its handler."""
@@ -150,16 +167,15 @@ class Executor:
         self._writer.put(job, self._add_jitter(job, failed))
         job.handle.lost.set(reason)
 
-    def _interrupt(self, job: RunningJob) -> None:
-        if not self._stop_handler(job) and job.thread_id:
-            self._abandon_thread(job)
-
-    def requeue(self, job: RunningJob) -> None:
-        """Release an unfinished job during shutdown, then stop its handler if possible."""
-        if self._slots.claim_outcome(job):
+    def requeue(self, holder: RunningJob) -> None:
+        """Release the unfinished jobs of a holder during shutdown, then stop its handler if possible."""
+        unfinished = self._claim_outcomes(holder.jobs)
+        for job in unfinished:
             job.handle.lost.set("stopped")
             self._writer.put(job, Requeued())
-            self._stop_handler(job)
+        if unfinished or isinstance(holder, RunningBatch):
+            holder.has_outcome = True
+            self._stop_handler(holder)
 
     def stop(self) -> None:
         """Shut down the threads, the child processes and the event loop, and close the resources.
@@ -189,41 +205,61 @@ class Executor:
         next_job: RunningJob | None = job
         while next_job is not None:
             job = next_job
-            outcome = self._prepare(job)
-            if outcome is None:
+            outcomes = self._prepare(job)
+            if outcomes is None:
                 job.thread_id = threading.get_ident()
-                outcome = self._call(job)
-            next_job = self._finish_in_thread(job, outcome)
+                outcomes = self._call(job)
+            next_job = self._finish_in_thread(job, outcomes)
             if next_job is not None and next_job.task.limits.is_async:
                 self.start([next_job])
                 next_job = None
 
-    def _call(self, job: RunningJob) -> Outcome:
-        if job.task.limits.is_process:
-            with tracing.span(job.record, self._worker_id):
-                return tracing.record_outcome(self._processes.run(job, self._on_handler_start))
-        if self._has_hooks:
-            return self._invoker.call(job.task, [job.handle])[0]
-        return handler.call(job.task, job.handle, self._rules, self._worker_id)
+    def _call(self, holder: RunningJob) -> list[Outcome]:
+        if not holder.task.limits.is_process:
+            return self._invoker.call(holder.task, [job.handle for job in holder.jobs])
+        spans = [ExitStack() for _ in holder.jobs]
+        for span, job in zip(spans, holder.jobs, strict=True):
+            span.enter_context(tracing.span(job.record, self._worker_id))
+        outcomes = self._processes.run(holder, self._on_handler_start)
+        for span, outcome in zip(reversed(spans), reversed(outcomes), strict=True):
+            with span:
+                tracing.record_outcome(outcome)
+        return outcomes
 
-    async def _call_async(self, job: RunningJob) -> Outcome:
-        if job.has_outcome:  # it timed out or was released while the loop was blocked
-            return handler.CANCELLED
-        self._on_handler_start(job)
-        if self._has_hooks:
-            return (await self._invoker.call_async(job.task, [job.handle]))[0]
-        return await handler.call_async(job.task, job.handle, self._rules, self._worker_id)
+    async def _call_async(self, holder: RunningJob) -> list[Outcome] | None:
+        if holder.has_outcome:  # it timed out or was released while the loop was blocked
+            return None
+        self._on_handler_start(holder)
+        return await self._invoker.call_async(holder.task, [job.handle for job in holder.jobs])
 
-    def _on_handler_start(self, job: RunningJob) -> None:
+    def _on_handler_start(self, holder: RunningJob) -> None:
         """Replace the startup limit with the task's own timeouts."""
-        if job.is_starting and not job.has_outcome:
-            job.is_starting = False
-            self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
+        for job in holder.jobs:
+            if job.is_starting and not job.has_outcome:
+                job.is_starting = False
+                self._monitor.set_timeouts(job, job.task.limits.timeout_secs, job.task.limits.progress_secs)
 
-    def _prepare(self, job: RunningJob) -> Outcome | None:
-        """Start the job's timers. Returns an outcome if the handler must be skipped, otherwise None."""
+    def _prepare(self, holder: RunningJob) -> list[Outcome] | None:
+        """Start the jobs' timers. Returns their outcomes if the handler must be skipped, otherwise None.
+
+        A job of a batch that must skip the handler is finished at once and leaves the batch.
+        """
+        if type(holder) is not RunningBatch:
+            return None if (skipped := self._prepare_job(holder)) is None else [skipped]
+        runnable = []
+        for job in holder.members:
+            self._batch_of[job] = holder
+            if (skipped := self._prepare_job(job)) is None:
+                runnable.append(job)
+            else:
+                del self._batch_of[job]
+                self._submit_outcome(job, skipped)
+        holder.members = runnable
+        return None if runnable and not holder.has_outcome else [CANCELLED] * len(runnable)
+
+    def _prepare_job(self, job: RunningJob) -> Outcome | None:
         if job.has_outcome:  # shutdown released it before its thread started
-            return handler.CANCELLED
+            return CANCELLED
         job.started_ns = time.monotonic_ns()
         if job.backend.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
@@ -244,17 +280,17 @@ class Executor:
             return Failed(format_error(error))
         return None
 
-    def _finish_on_loop(self, job: RunningJob, outcome: Outcome | None) -> None:
+    def _finish_on_loop(self, job: RunningJob, outcomes: list[Outcome] | None) -> None:
         job.is_finishing = True
         if job.is_hung:
             job.is_hung = False
             self._hung_coroutines -= 1
-        self._submit_outcome(job, handler.CANCELLED if outcome is None else outcome)
+        self._submit_outcomes(job, outcomes or [CANCELLED] * len(job.jobs))
         next_job = self._release_slot(job)
         if next_job is not None:
             self.start([next_job])
 
-    def _finish_in_thread(self, job: RunningJob, outcome: Outcome) -> RunningJob | None:
+    def _finish_in_thread(self, job: RunningJob, outcomes: list[Outcome]) -> RunningJob | None:
         """Finish a job and return the next one for this thread, if any.
 
         The thread leases that job itself to avoid a handoff, unless the poller can fill many slots in one write.
@@ -263,7 +299,7 @@ class Executor:
         # An estimate, read without a lock: either choice is correct.
         idle_slots = job.share.free + self._threads.queued() + len(self._leasing)
         kinds = () if self._batches_leases and idle_slots >= _MIN_LEASE_BATCH else self._slots.direct_lease_kinds(job)
-        self._submit_outcome(job, outcome)
+        self._submit_outcomes(job, outcomes)
         if not kinds:
             return self._release_slot(job)
         self._leasing.add(job)
@@ -275,6 +311,14 @@ class Executor:
             self._submit_outcome(next_job, Requeued())  # the worker is stopping, or the slot was reassigned
         return self._release_slot(job)
 
+    def _submit_outcomes(self, holder: RunningJob, outcomes: list[Outcome]) -> None:
+        if type(holder) is not RunningBatch:
+            self._submit_outcome(holder, outcomes[0])
+            return
+        for job, outcome in zip(holder.jobs, outcomes, strict=True):
+            self._submit_outcome(job, outcome)
+            del self._batch_of[job]
+
     def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
         if job.handle.is_completed and not isinstance(outcome, Done):
             log.error("job %s (%s): handler raised after completing the job: %s",
@@ -282,7 +326,7 @@ class Executor:
             outcome = Done()
         if self._slots.claim_outcome(job):
             job.backend.flush_progress()
-            if outcome is not handler.DONE:
+            if outcome is not DONE:
                 outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
             self._writer.put(job, outcome)
 
@@ -335,3 +379,19 @@ class Executor:
 
 def _startup_secs(job: RunningJob) -> float:
     return max(STARTUP_SECS, job.task.limits.timeout_secs or 0, job.task.limits.progress_secs or 0)
+
+
+def _expired_jobs(holder: RunningJob, job: RunningJob, reason: str) -> Sequence[RunningJob]:
+    """Return the jobs that expire together with `job`: all of them on a timeout, otherwise those that have stalled."""
+    if reason == "lost":
+        return ()
+    return [each for each in holder.jobs if reason == "timeout" or each is job or each.backend.held.over == reason]
+
+
+def _should_stop_batch(batch: RunningJob, reason: str) -> bool:
+    """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
+    if batch.has_outcome or batch.is_finishing:
+        return False
+    reasons = [job.handle.lost.reason for job in batch.jobs if not job.handle.is_completed]
+    has_timed_out = reason != "lost" or "stalled" in reasons
+    return has_timed_out and all(reasons)

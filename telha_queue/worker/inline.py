@@ -14,10 +14,9 @@ from telha_queue.errors import ConfigError, JobError, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker import handler
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
-from telha_queue.worker.invoker import Invoker
+from telha_queue.worker.invoker import Invoker, job_context
 from telha_queue.worker.job import Job
 from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, limit_result_size, rejection_failure
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -125,8 +124,8 @@ def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequen
     if not task.limits.is_async:
         return invoker.call(task, jobs)
     if loop.is_started:  # async resources are bound to it
-        return handler.job_context().run(loop.schedule, invoker.call_async(task, jobs)).result()
-    return handler.job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
+        return job_context().run(loop.schedule, invoker.call_async(task, jobs)).result()
+    return job_context().run(asyncio.run, _call_interruptibly(invoker, task, jobs))
 
 
 async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:

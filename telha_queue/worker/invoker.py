@@ -1,25 +1,28 @@
-"""Calls a handler that has middleware, resources or a batch of jobs. `handler.py` is the fast path for all others.
+"""Calls a task's handler and converts its return value or exception into an `Outcome` for each job.
 
-Each job has its own stack of context managers: its tracing span, then the middleware. The stacks are entered in the
-order of the jobs, the handler is called once, and each stack is exited, in reverse order, with its own job's exception.
-A batch handler runs outside the context of those stacks, whose variables would belong to an arbitrary job.
+With middleware, resources or a batch, each job has its own stack of context managers: its tracing span, then the
+middleware. The stacks are entered in the order of the jobs, the handler is called once, and each stack is exited, in
+reverse order, with its own job's exception. A batch handler runs outside the context of those stacks, whose variables
+would belong to an arbitrary job. Other handlers are called directly, which is several times cheaper.
 """
 
 from __future__ import annotations
 
 import asyncio
+import decimal
 import inspect
 from collections.abc import Coroutine, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
-from contextvars import Context
+from contextvars import Context, copy_context
 from typing import Any, TypeVar
 
-from telha_queue.worker import handler, tracing
+from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.worker import tracing
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
 from telha_queue.worker.job import Job
 from telha_queue.worker.logs import current_job
-from telha_queue.worker.outcome import Outcome
+from telha_queue.worker.outcome import CANCELLED, DONE, Done, Failed, Outcome, format_error, limit_result_size
 from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, classify_exception
 from telha_queue.worker.task import AnyTask
 
@@ -44,6 +47,7 @@ class Invoker:
 
     def __init__(self, hooks: Hooks, rules: ErrorRules, worker_id: str | None, loop: LoopThread) -> None:
         self._middleware = hooks.middleware
+        self._has_hooks = not hooks.is_empty
         self._rules = rules
         self._worker_id = worker_id
         self._loop = loop
@@ -51,12 +55,35 @@ class Invoker:
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
-        return _run_without_loop(self.call_async(task, jobs), handler.job_context())
+        if self._has_hooks or task.limits.batch is not None:
+            return _run_without_loop(self._call_in_stacks(task, jobs), job_context())
+        return [job_context().run(self._call_directly, task, jobs[0])]
 
     async def call_async(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
-        """Run a handler, and return one outcome per job. Cancellation unwinds the middleware and is not propagated."""
+        """Like `call`, for an async handler. Cancellation unwinds the middleware and is not propagated."""
+        if self._has_hooks or task.limits.batch is not None:
+            return await self._call_in_stacks(task, jobs)
+        [job] = jobs
+        current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
+        try:
+            with tracing.span(job.record, self._worker_id):
+                value = await task.run(job)
+        except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
+            return [self._classify(error)]
+        return [_outcome_of_value(task, value)]
+
+    def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
+        current_job.set(job.record)
+        try:
+            with tracing.span(job.record, self._worker_id):
+                value = task.run(job)
+        except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
+            return classify_exception(error, self._rules)
+        return DONE if value is None and not task.keeps_result else _outcome_of_return(task, value)
+
+    async def _call_in_stacks(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         attempts = [_Attempt(job) for job in jobs]
-        batch_context = None if task.limits.batch is None else handler.job_context()
+        batch_context = None if task.limits.batch is None else job_context()
         try:
             for attempt in attempts:
                 await self._enter(task, attempt)
@@ -103,9 +130,9 @@ class Invoker:
         try:
             if error is None:
                 await attempt.stack.aclose()
-                return handler.outcome_of_return(task, attempt.value)
+                return _outcome_of_return(task, attempt.value)
             if await attempt.stack.__aexit__(type(error), error, error.__traceback__):
-                return handler.DONE
+                return DONE
             return self._classify(error)
         except BaseException as replacement:  # noqa: BLE001  # user code
             return self._classify(replacement)
@@ -114,7 +141,36 @@ class Invoker:
 
     def _classify(self, error: BaseException) -> Outcome:
         is_cancelled = isinstance(error, asyncio.CancelledError)
-        return handler.CANCELLED if is_cancelled else classify_exception(error, self._rules)
+        return CANCELLED if is_cancelled else classify_exception(error, self._rules)
+
+
+def job_context() -> Context:
+    """Return a copy of the current context, so that the context variables set by one job do not reach the next."""
+    context = copy_context()
+    if context:  # the decimal context is changed in place, so it needs its own copy
+        context.run(lambda: decimal.setcontext(decimal.getcontext().copy()))
+    return context
+
+
+def _outcome_of_return(task: AnyTask, value: object) -> Outcome:
+    """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
+    if inspect.iscoroutine(value):
+        value.close()
+        return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
+    if inspect.isgenerator(value) or inspect.isasyncgen(value):
+        return Failed("the function returned a generator, which nobody runs", retryable=False)
+    return _outcome_of_value(task, value)
+
+
+def _outcome_of_value(task: AnyTask, value: object) -> Outcome:
+    """Build the outcome of a handler that returned, encoding the value if the task has `keeps_result`."""
+    if not task.keeps_result:
+        return DONE
+    try:
+        result = task.encoded(value)
+    except Exception as error:  # noqa: BLE001  # the codec and the value are user code
+        return Failed(f"what the function returned cannot be kept: {format_error(error)}", retryable=False)
+    return limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
 def _run_without_loop(coroutine: Coroutine[Any, Any, T], context: Context) -> T:

@@ -41,6 +41,9 @@ class Requeued(NamedTuple):
 
 
 Outcome = Done | Failed | Requeued
+DONE = Done()
+"""The outcome of a handler that returned and keeps no result."""
+CANCELLED = Failed("the handler was cancelled")
 
 
 def limit_result_size(outcome: Outcome, limit_bytes: int) -> Outcome:

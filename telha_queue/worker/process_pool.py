@@ -60,15 +60,12 @@ class ProcessPool:
             _require_importable("middleware and lifespan functions", hooks)
             _live_pools.add(self)
 
-    def run(self, job: RunningJob, on_start: Callable[[RunningJob], None] = lambda job: None) -> Outcome:
-        """Run the job in a child process. Blocks until the handler finishes or the child dies.
+    def run(self, holder: RunningJob, on_start: Callable[[RunningJob], None] = lambda holder: None) -> list[Outcome]:
+        """Run a job or a batch in a child process, and return the outcome of each of its `jobs`.
 
-        If the task has a timeout, `on_start` is called once the child has imported it and is about to run the handler.
+        Blocks until the handler finishes or the child dies. If the task has a timeout, `on_start` is called once the
+        child has imported it and is about to run the handler.
         """
-        return self.run_all(job, on_start)[0]
-
-    def run_all(self, holder: RunningJob, on_start: Callable[[RunningJob], None]) -> list[Outcome]:
-        """Like `run`, for a job or a batch. Returns the outcome of each of its `jobs`."""
         bodies: dict[RunningJob, bytes] = {}
         outcomes: dict[RunningJob, Outcome] = {}
         for job in holder.jobs:

@@ -38,8 +38,8 @@ def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[Non
     return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else _NO_SPAN
 
 
-def record_outcome(outcome: Outcome) -> Outcome:
-    """Mark the current span as failed if a child process failed, which raises nothing here. Returns `outcome`."""
+def record_outcome(outcome: Outcome) -> None:
+    """Mark the current span as failed if a child process failed, which raises nothing here."""
     if isinstance(outcome, Failed) and _is_enabled():
         from opentelemetry import trace
 
@@ -50,7 +50,6 @@ def record_outcome(outcome: Outcome) -> Outcome:
         current = trace.get_current_span()
         current.set_attribute("error.type", error_type)
         current.set_status(trace.Status(trace.StatusCode.ERROR, summary))
-    return outcome
 
 
 def _is_enabled() -> bool:

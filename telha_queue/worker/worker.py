@@ -42,7 +42,6 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.announcer import Announcer
-from telha_queue.worker.batch_executor import BatchExecutor
 from telha_queue.worker.counters import Counters
 from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
@@ -184,8 +183,7 @@ class Worker:
         # Leases from many threads overlap their network round trips, which batches from one poller do not.
         # A poll is also too expensive if it reaps.
         batches_leases = not (capabilities.networked or reaps)
-        has_batches = any(task.limits.batch is not None for task in tasks)
-        self._executor: Executor = (BatchExecutor if has_batches else Executor)(
+        self._executor: Executor = Executor(
             tasks,
             queue.config,
             self._slots,

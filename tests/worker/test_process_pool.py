@@ -51,6 +51,11 @@ def stats_details(job: RunningJob) -> list[str]:
     return [event.detail for event in events if event.transition == "stats"]
 
 
+def run_one(pool, job):
+    [outcome] = pool.run(job)
+    return outcome
+
+
 def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wait_until, caplog):
     job = worker_tasks.report_pid.enqueue(queue, ACME, word="hello")
     worker = start_worker(worker_tasks.report_pid, processes=1)
@@ -105,7 +110,7 @@ def test_child_is_killed_on_timeout(queue, clock, start_worker, wait_until):
 def test_lease_loss_reaches_only_the_affected_job(pool, lease_job, wait_until, tmp_path):
     first, second, third = (lease_job(worker_tasks.report_lease_loss, str(tmp_path / name).encode()) for name in "abc")
     (tmp_path / "a").touch()
-    assert pool.run(first) == Done()
+    assert run_one(pool, first) == Done()
     for job, lost, name in ((second, first, "b"), (third, third, "c")):
         thread = threading.Thread(target=pool.run, args=(job,))
         thread.start()
@@ -119,7 +124,7 @@ def test_lease_loss_reaches_only_the_affected_job(pool, lease_job, wait_until, t
 
 def test_leftover_thread_cannot_affect_next_job(pool, lease_job):
     first, second = lease_job(worker_tasks.leak_thread), lease_job(worker_tasks.join_leaked_threads)
-    assert (pool.run(first), pool.run(second)) == (Done(), Done())
+    assert (run_one(pool, first), run_one(pool, second)) == (Done(), Done())
     assert stats_details(second) == ["the attempt has already finished; the attempt has already finished"]
     assert stats_details(first) == []
     assert second.queue.get(ACME, second.record.job_id).continuation is None
@@ -130,24 +135,24 @@ def test_queue_error_keeps_class_and_fields_across_pipe(pool, lease_job):
     job = lease_job(worker_tasks.checkpoint_stale_lease)
     job.queue.release(job.record)
     job.queue.lease_many(ACME, 1, worker_id="other")
-    outcome = pool.run(job)
+    outcome = run_one(pool, job)
     assert outcome.error.startswith("Permanent: True 2 1\n")
 
 
 def test_handler_threads_can_send_concurrent_requests(pool, lease_job):
     job = lease_job(worker_tasks.concurrent_requests)
-    assert pool.run(job) == Done()
+    assert run_one(pool, job) == Done()
 
 
 def test_handler_can_start_subprocesses(pool, lease_job):
     job = lease_job(worker_tasks.use_fork_pool)
-    assert pool.run(job) == Done()
+    assert run_one(pool, job) == Done()
     assert stats_details(job) == ["pool True"]
 
 
 def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
     job = lease_job(worker_tasks.signal_self)
-    assert pool.run(job) == Done()
+    assert run_one(pool, job) == Done()
     assert stats_details(job) == ["alive", f"subprocess killed by signal {int(signal.SIGTERM)}"]
 
 
@@ -164,17 +169,17 @@ def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
     ],
 )
 def test_abnormal_exit_fails_job_and_pool_recovers(pool, lease_job, mode, error, cause):
-    outcome = pool.run(lease_job(worker_tasks.fail_with, mode=mode))
+    outcome = run_one(pool, lease_job(worker_tasks.fail_with, mode=mode))
     assert isinstance(outcome, Failed)
     assert (outcome.error[: len(error)], outcome.cause) == (error, cause)
-    assert pool.run(lease_job(worker_tasks.report_pid, word="next")) == Done()
+    assert run_one(pool, lease_job(worker_tasks.report_pid, word="next")) == Done()
     assert len(pool.pids) == 1
 
 
 @pytest.mark.parametrize("cause", ["killed by the system", "stopped by the worker"])
 def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait_until, tmp_path, cause):
     job, outcomes = lease_job(worker_tasks.fork_and_sleep, str(tmp_path / "end").encode()), []
-    thread = threading.Thread(target=lambda: outcomes.append(pool.run(job)))
+    thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
     thread.start()
     wait_until(lambda: stats_details(job))
     if cause == "killed by the system":
@@ -187,11 +192,11 @@ def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait
 
 
 def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
-    assert pool.run(lease_job(worker_tasks.report_pid, word="first")) == Done()
+    assert run_one(pool, lease_job(worker_tasks.report_pid, word="first")) == Done()
     [pid] = pool.pids
     os.kill(pid, signal.SIGSTOP)
     job, outcomes = lease_job(worker_tasks.report_lease_loss, b"/" * (1 << 20)), []
-    thread = threading.Thread(target=lambda: outcomes.append(pool.run(job)))
+    thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
     thread.start()
     wait_until(lambda: job.stop)
     job.handle.lost.set("timeout")  # must not block: the lease monitor's thread makes this call
@@ -203,7 +208,7 @@ def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
 def test_job_with_outcome_is_not_sent_to_child(pool, lease_job):
     job = lease_job(worker_tasks.report_pid, word="never")
     job.has_outcome = True
-    pool.run(job)
+    run_one(pool, job)
     assert stats_details(job) == []
 
 
@@ -214,9 +219,9 @@ def test_unreadable_payload_fails_attempt(pool, lease_job, monkeypatch):
     job = lease_job(worker_tasks.report_pid, word="x")
     with monkeypatch.context() as patched:
         patched.setattr(pipe, "encode_job", unreadable)
-        outcome = pool.run(job)
+        outcome = run_one(pool, job)
     assert outcome.error.startswith("CorruptionError: the payload is gone")
-    assert pool.run(job) == Done()
+    assert run_one(pool, job) == Done()
 
 
 def test_worker_rejects_unpicklable_rules():
