@@ -17,9 +17,9 @@ from telha_queue.search import JobFilter
 Options = Mapping[str, Any]
 """The values of a command's options, by parameter name."""
 
-SEARCH_PARAMS = ("since", "until", "id_prefix", "cause", "worker", "header", "idempotency_key")
+SEARCH_PARAMS = tuple(name for name in parse.SEARCH_FIELDS if name != "error")
+"""The options that select the newest-first order."""
 FILTER_PARAMS = ("scope", "state", "kinds", "group", "error", *SEARCH_PARAMS)
-_TEXT_PARAMS = ("error", "cause", "group", "worker", "header", "id_prefix", "idempotency_key")
 
 
 def combine(*options: Callable[[Any], Any]) -> Callable[[Command], Command]:
@@ -76,19 +76,9 @@ archived_option = click.option("--archived", is_flag=True, help="Select archived
 
 def job_filter(options: Options, now_us: int) -> JobFilter:
     """Build the filter that the options describe. Relative times count back from `now_us`."""
-    since, until = (
-        None if options[name] is None else parse.time_of(options[name], now_us) for name in ("since", "until")
-    )
-    return JobFilter(
-        options["scope"],
-        None if options["state"] is None else parse.STATES[options["state"]],
-        options["kinds"] or None,
-        older_than_secs=options.get("older_secs"),
-        archived=options.get("archived", False),
-        since=since,
-        until=until,
-        **{name: options[name] for name in _TEXT_PARAMS},
-    )
+    fields = {name: options[name] for name in FILTER_PARAMS} | {"kinds": options["kinds"] or None}
+    archived, older_secs = options.get("archived", False), options.get("older_secs")
+    return parse.job_filter(now_us, **fields, archived=archived, older_than_secs=older_secs)
 
 
 def flag_of(name: str) -> str:

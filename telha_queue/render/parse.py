@@ -1,10 +1,11 @@
-"""Parse scopes, job IDs, state names and times from user input."""
+"""Parse scopes, job IDs, state names, times and job filters from user input."""
 
 from __future__ import annotations
 
 import re
 from contextlib import suppress
 from datetime import datetime
+from typing import Any
 from uuid import UUID
 
 from telha_queue._internal.text import parse_duration
@@ -12,6 +13,7 @@ from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
 from telha_queue.job import JobState
 from telha_queue.render.text import microseconds
 from telha_queue.scope import Scope
+from telha_queue.search import JobFilter
 
 STATUSES = {
     JobState.PENDING: "runnable",
@@ -22,6 +24,8 @@ STATUSES = {
 """The work-item API's status name for each state."""
 STATES = {**{str(state): state for state in STATUSES}, **{status: state for state, status in STATUSES.items()}}
 """States by state name or status name."""
+SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key")
+"""The fields of a `JobFilter` that a listing in key order cannot evaluate."""
 _UUID = re.compile(r"[0-9a-f]{8}-?([0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
 _LIKE_A_UUID = re.compile(r"[0-9a-f]{6,}(-[0-9a-f]*){3,}|[0-9a-f]{24,}", re.IGNORECASE)
 _ID_PREFIX = "work_item:"
@@ -83,3 +87,17 @@ def time_of(text: str, now_us: int) -> int:
             f"invalid time {short_repr(text)}; use a duration before now, such as 90s, 5m, 1h or 7d, "
             "or ISO 8601, such as 2026-12-01T08:30:00Z"
         ) from None
+
+
+def job_filter(now_us: int, state: str | None, **fields: Any) -> JobFilter:
+    """Build a filter from the name of a state and other fields of `JobFilter`. Raises InvalidArgument.
+
+    `since` and `until` may be text, as for `time_of`.
+    """
+    for name in ("since", "until"):
+        if isinstance(fields.get(name), str):
+            try:
+                fields[name] = time_of(fields[name], now_us)
+            except InvalidArgument as error:
+                raise InvalidArgument(f"{name}: {error}") from None
+    return JobFilter(state=None if state is None else STATES[state], **fields)

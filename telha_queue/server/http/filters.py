@@ -11,9 +11,10 @@ from pydantic import BaseModel, Field
 
 from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
-from telha_queue.job import KEY_BYTES, JobRecords, JobState, KindArgument
+from telha_queue.job import KEY_BYTES, JobRecords, KindArgument
 from telha_queue.render import parse
 from telha_queue.render.paging import JobPage
+from telha_queue.render.parse import SEARCH_FIELDS
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
 from telha_queue.server.http.models import AnyStatus
@@ -22,7 +23,6 @@ from telha_queue.server.session import Session
 KindPrefix = Annotated[str, Field(min_length=1, max_length=MAX_KIND_BYTES)]
 Text = Annotated[str, Field(min_length=1)]
 _TIME = "A duration before now (`5m`, `1h`, `7d`), ISO 8601, or microseconds since the Unix epoch."
-_SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "header", "idempotency_key")
 
 
 class Filter(BaseModel):
@@ -46,30 +46,16 @@ class Filter(BaseModel):
         None, description="The last job enqueued with this key in each scope. Covers archived jobs."
     )
 
-    def job_state(self) -> JobState | None:
-        """Return the selected state, or None for all. Raises InvalidArgument."""
-        if self.status is not None and self.state is not None:
-            raise InvalidArgument("specify status or state, not both")
-        name = self.status or self.state
-        return None if name is None else parse.STATES[name]
-
     def job_filter(self, session: Session, kinds: KindArgument, now_us: int) -> JobFilter:
         """Resolve the default scope and relative times. Raises InvalidArgument."""
-        return JobFilter(
-            scope_of(session, self.scope),
-            self.job_state(),
-            kinds,
-            error=self.error,
-            archived=self.archived,
-            group=self.group,
-            since=_time_of("since", self.since, now_us),
-            until=_time_of("until", self.until, now_us),
-            worker=self.worker,
-            header=self.header,
-            cause=self.cause,
-            id_prefix=self.id_prefix,
-            idempotency_key=self.idempotency_key,
-        )
+        scope = scope_of(session, self.scope)
+        if self.status is not None and self.state is not None:
+            raise InvalidArgument("specify status or state, not both")
+        fields = {name: getattr(self, name) for name in ("group", "archived", *SEARCH_FIELDS)}
+        for name in ("since", "until"):
+            if isinstance(fields[name], str) and re.fullmatch(r"[0-9]{1,19}", fields[name].strip()):
+                fields[name] = int(fields[name])
+        return parse.job_filter(now_us, self.status or self.state, scope=scope, kinds=kinds, **fields)
 
 
 class Listing(Filter):
@@ -77,14 +63,14 @@ class Listing(Filter):
 
     ready: bool = Field(False, description="Only jobs that could be leased now; `runnable` also includes blocked ones.")
     newest: bool = Field(
-        False, description=f"Latest first, by end time or else enqueue time. Implied by {', '.join(_SEARCH_FIELDS)}."
+        False, description=f"Latest first, by end time or else enqueue time. Implied by {', '.join(SEARCH_FIELDS)}."
     )
     after: str | None = Field(None, description="The `next` cursor of the previous page, with the same filters.")
 
     def page(self, session: Session, kinds: KindArgument, limit: int) -> JobPage:
         """Search if `newest` or a field that only a search evaluates is set. Otherwise list in key order."""
         which = self.job_filter(session, kinds, session.now_us())
-        searched = [name for name in _SEARCH_FIELDS if getattr(self, name) is not None]
+        searched = [name for name in SEARCH_FIELDS if getattr(self, name) is not None]
         if self.newest or searched:
             if self.ready:
                 raise InvalidArgument(f"ready cannot be combined with {' or '.join(searched) or 'newest'}")
@@ -121,14 +107,3 @@ def key_of(cursor: str | None) -> bytes | None:
         if len(key) == KEY_BYTES:
             return key
     raise InvalidArgument("'after' is not a valid cursor; pass the 'next' value of the previous page")
-
-
-def _time_of(name: str, value: int | str | None, now_us: int) -> int | None:
-    if value is None:
-        return None
-    if isinstance(value, str) and not re.fullmatch(r"[0-9]{1,19}", value.strip()):
-        try:
-            return parse.time_of(value, now_us)
-        except InvalidArgument as error:
-            raise InvalidArgument(f"{name}: {error}") from None
-    return int(value)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from telha_queue.errors import InvalidArgument, short_repr
-from telha_queue.job import Exact, JobState
+from telha_queue.job import Exact
 from telha_queue.render import parse
 from telha_queue.search import JobFilter
 from telha_queue.server.pages.context import PageContext
@@ -29,6 +29,7 @@ FIELDS = (*(name for name in LABELS if name != "scope"), "exact")
 """The filter's parameters, in addition to `scope` and `state`."""
 PERIODS = {"5m": "5 minutes", "1h": "1 hour", "24h": "24 hours", "7d": "7 days"}
 """Values of `since` that are offered as links, with their labels."""
+_SHORT_NAMES = {"id_prefix": "id", "idempotency_key": "key"}
 _PARSED = ("id", "since", "until")
 """These are trimmed. The other fields are compared with stored text, in which outer spaces are significant."""
 
@@ -46,22 +47,14 @@ def query_of(ctx: PageContext) -> Query:
 
 def filter_of(ctx: PageContext, query: Query, now_us: int) -> JobFilter:
     """Convert parameters to a filter in the selected scope, with times relative to `now_us`. Raises InvalidArgument."""
-    state, kind = query.get("state", ""), query.get("kind")
-    since, until = (parse.time_of(query[name], now_us) if name in query else None for name in ("since", "until"))
-    return JobFilter(
-        ctx.scope,
-        JobState.PENDING if state == READY else parse.STATES.get(state),
-        Exact(kind) if "exact" in query else kind,
-        error=query.get("error"),
+    state, kind = query.get("state"), query.get("kind")
+    return parse.job_filter(
+        now_us,
+        {READY: "pending", ARCHIVED: None}.get(state or "", state),
+        scope=ctx.scope,
+        kinds=Exact(kind) if "exact" in query else kind,
         archived=state == ARCHIVED,
-        group=query.get("group"),
-        since=since,
-        until=until,
-        worker=query.get("worker"),
-        header=query.get("header"),
-        cause=query.get("cause"),
-        id_prefix=query.get("id"),
-        idempotency_key=query.get("key"),
+        **{name: query.get(_SHORT_NAMES.get(name, name)) for name in ("group", *parse.SEARCH_FIELDS)},
     )
 
 
