@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import os
 import re
-import threading
-from contextlib import ExitStack
 from dataclasses import dataclass, field, replace
 from urllib.parse import parse_qsl, quote, unquote
 
 from telha_queue import Queue, connect
+from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.errors import ConfigError
 
 DEFAULT_PATIENCE_SECS = 10
@@ -26,6 +24,7 @@ _FORMS = (
 )
 _HOSTS = re.compile(r"(?:(?:\[[^\]]*\]|[^:,]*)(?::[0-9]+)?(?:,|$))*")
 _TLS_FLAGS = {"true": True, "false": False}
+_queues = QueueCache()
 
 
 @dataclass(frozen=True)
@@ -62,16 +61,7 @@ class Location:
 
     def open(self, patience_secs: float) -> Queue:
         """Return this process's queue for the location. It stays open until `close_queues` or exit."""
-        with _opened.lock:
-            queue = _opened.queues.get((self, patience_secs))
-        if queue is not None:
-            return queue
-        new = self._connect(patience_secs)  # without the lock, because this can block
-        with _opened.lock:
-            queue = _opened.queues.setdefault((self, patience_secs), new)
-        if queue is not new:
-            new.close()
-        return queue
+        return _queues.get((self, patience_secs), lambda: self._connect(patience_secs))
 
     @property
     def is_postgres(self) -> bool:
@@ -105,26 +95,6 @@ class Location:
             raise ConfigError("the only URL parameter is tls=true or tls=CA_FILE, for telha://HOST:PORT")
 
 
-class _Opened:
-    """The queues that this process has opened."""
-
-    def __init__(self) -> None:
-        self.lock = threading.Lock()
-        self.queues: dict[tuple[Location, float], Queue] = {}
-        self._inherited: list[Queue] = []
-
-    def after_fork(self) -> None:
-        """Make the child open its own queues. Finalizing the inherited ones could disturb the parent's connections."""
-        self._inherited += self.queues.values()
-        self.lock, self.queues = threading.Lock(), {}
-
-
-_opened = _Opened()
-os.register_at_fork(after_in_child=_opened.after_fork)
-
-
 def close_queues() -> None:
     """Close the queues that Celery has opened in this process, for example after a test. Close the app first."""
-    with ExitStack() as queues, _opened.lock:
-        while _opened.queues:
-            queues.callback(_opened.queues.popitem()[1].close)
+    _queues.close()

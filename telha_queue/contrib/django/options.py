@@ -12,6 +12,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue._internal import arguments as check
+from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.config import MAX_ATTEMPTS
 from telha_queue.errors import JobError
 from telha_queue.worker import ErrorRules
@@ -32,8 +33,7 @@ _TYPES: dict[str, tuple[type, ...]] = {
 _CONNECTION_OPTIONS = ("TOKEN", "TLS", "PATIENCE_SECS")
 _LOCATION_OPTIONS = ("PATH", "ADDRESS", "CONFIG", *_CONNECTION_OPTIONS)
 
-_queues: dict[tuple[int, str], tuple[dict[str, Any], Queue]] = {}
-"""The open queue of each process id and alias, with its options. Django creates a backend per thread or request."""
+_queues = QueueCache()
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,14 +51,10 @@ class Options:
 
     def open_queue(self) -> Queue:
         """Return this process's queue, opening it on first use. Thread-safe. It is closed at exit."""
-        key = os.getpid(), self.alias  # a connection to a server does not survive a fork
-        if key in _queues and _queues[key][0] != self.location:  # override_settings
-            _queues.pop(key)[1].close()
-        if key not in _queues:
-            queue = Queue.open(**self.location, shared=True) if "path" in self.location else connect(**self.location)
-            if _queues.setdefault(key, (self.location, queue))[1] is not queue:  # a lock could be held during a fork
-                queue.close()
-        return _queues[key][1]
+        return _queues.get(self.alias, self._connect, self.location)  # override_settings can change the location
+
+    def _connect(self) -> Queue:
+        return Queue.open(**self.location, shared=True) if "path" in self.location else connect(**self.location)
 
 
 def parse_options(alias: str, options: Mapping[str, Any] | None) -> Options:

@@ -56,8 +56,7 @@ def configure():
 
     with ExitStack() as stack:
         yield configure
-    while options._queues:
-        options._queues.popitem()[1][1].close()
+    options._queues.close()
 
 
 @pytest.fixture
