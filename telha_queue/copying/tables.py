@@ -10,7 +10,7 @@ from telha_queue.copying.interface import Row, Section
 from telha_queue.engines.postgres.limit_rows import LIMIT_COLUMNS, limit_values, read_limit
 from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, decode_limit, encode_limit
 from telha_queue.errors import CorruptionError
-from telha_queue.model.record import JOB_ID_BYTES
+from telha_queue.job import ID_BYTES
 from telha_queue.scope import SCOPE_BYTES
 
 _CHANGE_HEADER = struct.Struct(">qB32s16sB")
@@ -93,7 +93,7 @@ TABLES = {
         "dependency || dependent, ''::bytea",
         "ORDER BY dependency, dependent",
         "dependency, dependent",
-        lambda key, _: (key[:JOB_ID_BYTES], key[JOB_ID_BYTES:]),
+        lambda key, _: (key[:ID_BYTES], key[ID_BYTES:]),
     ),
     Section.DATA: Table("data", "key, value", "ORDER BY key", "key, value", lambda *row: row),
     Section.SCOPES: Table("scope", "scope, name", "ORDER BY scope", "scope, name", lambda *row: row),

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from telha_queue.config import QueueConfig
 from telha_queue.job import JobState, Unique
-from telha_queue.model.record import decode, encode
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.reference_codec import decode, encode
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 OS_CONFIG = QueueConfig(durability="os")

@@ -6,9 +6,10 @@ from collections import Counter
 from uuid import UUID
 
 from telha_queue.job import JobRecord, JobState
-from telha_queue.model.record import RecordFields, decode
+from telha_queue.model.record import RecordFields
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.reference_codec import decode
 from tests.rocks.kill_worker import OPERATIONS
 
 UNREPORTED_EVENTS = {"reaped", "dead", "expired", "replaced", "settled"}

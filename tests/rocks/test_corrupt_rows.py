@@ -7,9 +7,9 @@ import pytest
 from telha_queue.config import QueueConfig
 from telha_queue.errors import CorruptionError, CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobState, Lease
-from telha_queue.model.record import decode, encode
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.reference_codec import decode, encode
 
 ACME = Scope.named("acme")
 OS_CONFIG = QueueConfig(durability="os")

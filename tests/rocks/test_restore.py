@@ -14,9 +14,9 @@ import pytest
 from telha_queue import JobState, Queue, QueueConfig, Scope, restore
 from telha_queue.engines.rocks.snapshots import label
 from telha_queue.errors import InvalidPath, LeaseConflict
-from telha_queue.model.record import decode, encode
 from telha_queue.reports import FindingKind
 from telha_queue.testing import START_US, ManualClock
+from tests.reference_codec import decode, encode
 
 ACME = Scope.named("acme")
 NO_BACKOFF_CONFIG = QueueConfig(durability="os", backoff_base_secs=0)

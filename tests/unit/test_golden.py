@@ -22,9 +22,9 @@ from samples import NOW, fresh, leased
 
 from telha_queue._internal._codec import JobRecord, decode_key, decode_record, encode_key, encode_record
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model import record as reference
 from telha_queue.model.record import ExtendedEvent
 from telha_queue.scope import Scope
+from tests import reference_codec as reference
 
 GOLDEN_DIR = Path(__file__).parent / "golden"
 ORIGINAL = json.loads((GOLDEN_DIR / "record_v1.json").read_text())

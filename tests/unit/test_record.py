@@ -10,8 +10,8 @@ from samples import NOW, fresh, leased, records
 from telha_queue._internal._codec import decode_record, encode_record
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model import record as reference
 from telha_queue.model.record import ExtendedEvent, RecordFields
+from tests import reference_codec as reference
 
 CODECS = [
     pytest.param((encode_record, decode_record), id="compiled"),

@@ -13,8 +13,8 @@ from samples import fresh, leased
 from telha_queue._internal._codec import JobRecord, decode_record, encode_key
 from telha_queue.errors import CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobEvent
-from telha_queue.model import record as reference
 from telha_queue.model.record import RecordFields
+from tests import reference_codec as reference
 from tests.seed import SEED
 
 MUTANTS = int(os.environ.get("TELHA_MUTANTS", "20000"))

@@ -15,8 +15,9 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidType
 from telha_queue.job import Cause, JobEvent, JobState
 from telha_queue.model import transitions
-from telha_queue.model.record import PROGRESS_SCALE, encode
+from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_ATTEMPTS, MAX_GENERATION, Command, Operation, Policy, Rejection
+from tests.reference_codec import encode
 
 GRACE_US = 10
 TTL_US = 60_000_000
