@@ -13,7 +13,7 @@ from libcpp.string cimport string
 
 from python.values cimport append_value, checked_bytes, checked_utf8, int_or_none, read_values, text_or_none
 from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
-from record.record cimport Bytes, is_printable_ascii, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
+from record.record cimport Bytes, is_printable_ascii, kMaxBatchJobs, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
 from telha_queue._internal._codec cimport JobRecord
 
 cdef extern from *:
@@ -34,7 +34,6 @@ cdef extern from "cache/clock.hpp" namespace "telha" nogil:
 cdef enum:
     MAX_WORKER_ID_BYTES = 128
     MAX_IDEMPOTENCY_KEY_BYTES = 255
-    MAX_BATCH_JOBS = 1000
     SPEC_FIELDS = 14
     MAX_BATCH_BYTES = 16 << 20
 
@@ -231,7 +230,7 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
     cdef list jobs = []
     cdef int64_t remaining_bytes = MAX_BATCH_BYTES
     cdef tuple spec
-    if (type(specs) is list or type(specs) is tuple) and len(specs) <= MAX_BATCH_JOBS:
+    if (type(specs) is list or type(specs) is tuple) and <size_t>len(specs) <= kMaxBatchJobs:
         specs = list(specs)  # copy, so that other threads cannot modify it; generators take the slow path
         for item in specs:
             if type(item) is not _spec_type() or len(<tuple>item) != SPEC_FIELDS:
@@ -248,7 +247,7 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
             remaining_bytes -= PyBytes_GET_SIZE((<NewJob>job).payload)
             jobs.append(job)
         else:
-            if remaining_bytes >= 0 and len(jobs) <= MAX_BATCH_JOBS:  # the list may have grown before the copy
+            if remaining_bytes >= 0 and <size_t>len(jobs) <= kMaxBatchJobs:  # the list may have grown meanwhile
                 return jobs
     return _checks().new_jobs(specs, max_payload_bytes, now_us, atomic, first)
 
@@ -259,7 +258,7 @@ cpdef object token(lease):
 
 def tokens(leases):
     cdef list lease_tokens = []
-    if (type(leases) is list or type(leases) is tuple) and len(leases) <= MAX_BATCH_JOBS:
+    if (type(leases) is list or type(leases) is tuple) and <size_t>len(leases) <= kMaxBatchJobs:
         leases = list(leases)
         for lease in leases:
             if type(lease) is LeaseToken and (<LeaseToken>lease).scope_key != NULL:
@@ -269,7 +268,7 @@ def tokens(leases):
             else:
                 break
         else:
-            if len(lease_tokens) <= MAX_BATCH_JOBS:
+            if <size_t>len(lease_tokens) <= kMaxBatchJobs:
                 return lease_tokens
     return _checks().tokens(leases)
 
@@ -416,7 +415,7 @@ cdef class QueueBase:
         """
         cdef bint needs_fsync
         if type(then) is not tuple or <tuple>then:
-            follow_ups = _checks().spec_list("then", then, MAX_BATCH_JOBS - 1)  # the completed job takes one slot
+            follow_ups = _checks().spec_list("then", then, kMaxBatchJobs - 1)  # the completed job takes one slot
             if follow_ups:
                 return self._chain(lease, result, late, follow_ups, durability)[0]
         needs_fsync = durability is not None and _checks().requires_sync(durability)

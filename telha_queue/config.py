@@ -20,9 +20,11 @@ FAIRNESS_MODES = ("priority", "fair")
 
 MAX_SECS = 10 * 365 * 24 * 3600
 """Upper limit for any duration in a setting or argument: ten years."""
+MAX_US = MAX_SECS * 1_000_000
 MAX_ATTEMPTS = 2**32 - 1
-MAX_KINDS = 64
 MAX_KIND_BYTES = 128
+MAX_KINDS = 64
+"""In one kind filter."""
 MAX_WORKER_ID_BYTES = 128
 MAX_IDEMPOTENCY_KEY_BYTES = 255
 MAX_UNIQUE_KEY_BYTES = 255
@@ -41,6 +43,8 @@ TRAIL_EVENTS = 256
 """An event trail keeps its first event and this many of the newest. `events_dropped` counts the rest."""
 TRAIL_BYTES = 64 * 1024
 """Limit on the total detail text in an event trail. The oldest events, except the first, are dropped to fit."""
+MAX_INLINE_BYTES = 4096
+"""A larger payload or result is stored outside the record."""
 
 
 class _Settings(NamedTuple):

@@ -13,6 +13,8 @@ from telha_queue.scope import Scope
 MAX_PAUSES = 4096
 """Per queue. Must match ext/cache/pauses.hpp."""
 MAX_ACTOR_BYTES = 128
+MAX_FINDINGS = 1000
+"""Of each kind, in the report of fsck. Must match ext/fsck/findings.hpp."""
 WORKER_HEARTBEAT_SECS = 5
 """How often a `Worker` announces itself."""
 WORKER_EXPIRY_SECS = 30

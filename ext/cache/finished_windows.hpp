@@ -103,7 +103,7 @@ class FinishedWindow {
 
   // Starts with the range below the query's `high`. Eviction raises the lower bound.
   explicit FinishedWindow(const NewestQuery& query) noexcept
-      : scope_(query.scope == nullptr ? std::string_view() : std::string_view(query.scope, JobKey::kScopeBytes)),
+      : scope_(query.scope == nullptr ? std::string_view() : std::string_view(query.scope, kScopeBytes)),
         state_(query.state),
         is_archived_(query.is_archived),
         high_(query.high) {}
@@ -143,7 +143,7 @@ class FinishedWindow {
     out->clear();
     jobs_.visit_descending(query.high, [&](const FinishedJob& job) {
       if (job.key() < query.low) return false;
-      if (query.scope == nullptr || std::memcmp(job.job_key.bytes, query.scope, JobKey::kScopeBytes) == 0) {
+      if (query.scope == nullptr || std::memcmp(job.job_key.bytes, query.scope, kScopeBytes) == 0) {
         *out->add() = job;
       }
       return out->size() < limit;
@@ -167,7 +167,7 @@ class FinishedWindow {
     for (auto job = newest.rbegin(); job != newest.rend(); ++job) {
       const uint64_t ended_at_us = big_endian((*job)->ended_at_us);
       out->append(reinterpret_cast<const char*>(&ended_at_us), sizeof ended_at_us);
-      out->append((*job)->job_key.bytes, JobKey::kBytes);
+      out->append((*job)->job_key.bytes, kKeyBytes);
     }
   }
 
@@ -189,10 +189,10 @@ class FinishedWindow {
 
  private:
   static constexpr size_t kHeaderBytes = 1 + Position::kBytes + 8;
-  static constexpr size_t kJobBytes = 8 + JobKey::kBytes;
+  static constexpr size_t kJobBytes = 8 + kKeyBytes;
 
   bool includes_scope(const char* scope) const noexcept {
-    return scope_.empty() || std::memcmp(scope_.data(), scope, JobKey::kScopeBytes) == 0;
+    return scope_.empty() || std::memcmp(scope_.data(), scope, kScopeBytes) == 0;
   }
 
   std::string scope_;  // empty: all

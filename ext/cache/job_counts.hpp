@@ -19,8 +19,6 @@
 namespace telha {
 
 inline constexpr size_t kJobStates = 5;
-inline constexpr size_t kScopeBytes = 32;
-inline constexpr size_t kMaxKindBytes = 128;
 
 using StateCounts = std::array<int64_t, kJobStates>;  // job counts indexed by state
 

@@ -46,7 +46,7 @@ struct KeyPart {
   }
 };
 
-using ScopeKey = KeyPart<JobKey::kScopeBytes>;
+using ScopeKey = KeyPart<kScopeBytes>;
 using JobOrder = KeyPart<JobKey::kOrderBytes>;  // identifies a job and gives its place in lease order
 
 // The properties of a job that limits depend on.
@@ -56,7 +56,7 @@ struct JobTraits {
   std::string_view group;  // empty if there is none
 
   static JobTraits of(const char* key, const record::RecordView& job) noexcept {
-    return {{key, JobKey::kScopeBytes}, view_of(job.kind), view_of(job.group)};
+    return {{key, kScopeBytes}, view_of(job.kind), view_of(job.group)};
   }
 };
 
@@ -85,7 +85,7 @@ struct LimitRule {
     }
     is_ordered = value[0] != 0;
     by = static_cast<By>(value[1]);
-    const size_t scope_bytes = value[2] != 0 ? JobKey::kScopeBytes : 0;
+    const size_t scope_bytes = value[2] != 0 ? kScopeBytes : 0;
     if (by > By::kAll || value.size() < kFlagBytes + scope_bytes) return false;
     scope = value.substr(kFlagBytes, scope_bytes);
     kinds = value.substr(kFlagBytes + scope_bytes);
@@ -140,12 +140,12 @@ class Limit : public LimitRule {
   // The inverse of key_of(). Traits that differ among the key's jobs are empty.
   JobTraits traits_of(std::string_view key) const noexcept {
     if (by > By::kScope) return {scope, key, {}};
-    return {key.substr(0, JobKey::kScopeBytes), {}, key.substr(JobKey::kScopeBytes)};
+    return {key.substr(0, kScopeBytes), {}, key.substr(kScopeBytes)};
   }
 
   bool is_key(std::string_view key) const noexcept {
-    if (by == By::kGroup) return key.size() > JobKey::kScopeBytes;
-    return by == By::kScope ? key.size() == JobKey::kScopeBytes : key.empty() == (by == By::kAll);
+    if (by == By::kGroup) return key.size() > kScopeBytes;
+    return by == By::kScope ? key.size() == kScopeBytes : key.empty() == (by == By::kAll);
   }
 
   const KeyUsage& usage_of(const JobTraits& job) noexcept {

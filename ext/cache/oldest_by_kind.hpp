@@ -68,7 +68,7 @@ class OldestByKind {
   bool pop_earliest(const Bytes& kind, char* key) noexcept {
     const auto found = kinds_.find(text_of(kind));
     if (found == kinds_.end() || found->second.size() == 0) return false;
-    std::memcpy(key, found->second.top(TimerHeap::kNever), JobKey::kBytes);
+    std::memcpy(key, found->second.top(TimerHeap::kNever), kKeyBytes);
     found->second.pop();
     return true;
   }
@@ -80,7 +80,7 @@ class OldestByKind {
   static constexpr size_t kBuildRowsPerChargedRow = 4;
 
   static std::string_view scope_text(const char* scope) noexcept {
-    return scope == nullptr ? std::string_view() : std::string_view(scope, JobKey::kScopeBytes);
+    return scope == nullptr ? std::string_view() : std::string_view(scope, kScopeBytes);
   }
   static std::string_view text_of(const Bytes& kind) noexcept { return {kind.data, kind.size}; }
 

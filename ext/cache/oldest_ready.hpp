@@ -37,7 +37,7 @@ class OldestReady {
   OldestReady(const char* scope, const KindFilter& filter, size_t delayed_limit) noexcept
       : filter_(filter.name()),
         has_scope_(scope != nullptr),
-        scope_(scope != nullptr ? std::string(scope, JobKey::kScopeBytes) : std::string()),
+        scope_(scope != nullptr ? std::string(scope, kScopeBytes) : std::string()),
         delayed_(delayed_limit) {
     kinds = KindFilter::of(filter_);
   }
@@ -51,7 +51,7 @@ class OldestReady {
     return has_scope_ == (scope != nullptr) && (scope == nullptr || covers(scope)) && kinds == filter;
   }
   bool covers(const char* scope) const noexcept {
-    return !has_scope_ || std::memcmp(scope, scope_.data(), JobKey::kScopeBytes) == 0;
+    return !has_scope_ || std::memcmp(scope, scope_.data(), kScopeBytes) == 0;
   }
 
   // True once tracking has started. The caller of begin() must register every existing band.
@@ -115,7 +115,7 @@ class OldestReady {
   // Removes the earliest candidate and copies its key to `key`.
   void pop_earliest(char* key) noexcept {
     TimerHeap& heap = earliest_of(front_heap_) <= earliest_of(delayed_) ? front_heap_ : delayed_;
-    std::memcpy(key, heap.top(heap.next_us()), JobKey::kBytes);
+    std::memcpy(key, heap.top(heap.next_us()), kKeyBytes);
     heap.pop();
   }
   void reinsert(const char* key, int64_t ready_us) noexcept {

@@ -87,7 +87,7 @@ struct PendingChanges {
       for (size_t i = jobs->size(); i > 0; --i) {
         const Outcome& job = *jobs->at(i - 1);
         if (!job.is_written || !job.status.ok()) continue;
-        if (std::memcmp(job.row.job_id(), row.job_id(), JobId::kBytes) == 0) return job.row;
+        if (std::memcmp(job.row.job_id(), row.job_id(), kJobIdBytes) == 0) return job.row;
       }
     }
     return row;

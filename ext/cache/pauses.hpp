@@ -20,11 +20,10 @@ namespace telha {
 // when there is a scope.
 struct PauseKey {
   static constexpr std::string_view kPrefix = "pause:";
-  static constexpr size_t kMaxKindBytes = record::kMaxKindBytes;
   static constexpr char kEveryScope = 0;
   static constexpr char kOneScope = 1;
 
-  char bytes[kPrefix.size() + 1 + JobKey::kScopeBytes + kMaxKindBytes];
+  char bytes[kPrefix.size() + 1 + kScopeBytes + kMaxKindBytes];
   size_t size = kPrefix.size() + 1;
 
   PauseKey() noexcept = default;
@@ -32,7 +31,7 @@ struct PauseKey {
   PauseKey(const char* scope, const Bytes& kind) noexcept {
     std::memcpy(bytes, kPrefix.data(), kPrefix.size());
     bytes[kPrefix.size()] = scope == nullptr ? kEveryScope : kOneScope;
-    if (scope != nullptr) add(scope, JobKey::kScopeBytes);
+    if (scope != nullptr) add(scope, kScopeBytes);
     if (kind.size != 0) add(kind.data, kind.size);
   }
 
@@ -43,7 +42,7 @@ struct PauseKey {
     if (key.size <= kPrefix.size()) return false;
     const bool has_scope = key.data[kPrefix.size()] == kOneScope;
     if (!has_scope && key.data[kPrefix.size()] != kEveryScope) return false;
-    const size_t kind_offset = kPrefix.size() + 1 + (has_scope ? JobKey::kScopeBytes : 0);
+    const size_t kind_offset = kPrefix.size() + 1 + (has_scope ? kScopeBytes : 0);
     const size_t min_size = has_scope ? kind_offset : kind_offset + 1;  // needs a scope or a kind
     if (key.size < min_size || key.size > kind_offset + kMaxKindBytes) return false;
     return is_utf8({key.data + kind_offset, key.size - kind_offset});
@@ -79,7 +78,7 @@ class Pauses {
   bool is_paused(const char* scope, const Bytes& kind) const noexcept {
     if (keys_.empty()) return false;
     if (has({scope, {}})) return true;
-    return 0 < kind.size && kind.size <= PauseKey::kMaxKindBytes && (has({nullptr, kind}) || has({scope, kind}));
+    return 0 < kind.size && kind.size <= kMaxKindBytes && (has({nullptr, kind}) || has({scope, kind}));
   }
 
  private:

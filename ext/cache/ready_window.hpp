@@ -47,7 +47,7 @@ class ReadyWindow {
 
   ReadyWindow(const char* scope, std::string filter, size_t ready_limit)
       : filter_(std::move(filter)),
-        scope_(scope ? std::string(scope, JobKey::kScopeBytes) : std::string()),
+        scope_(scope ? std::string(scope, kScopeBytes) : std::string()),
         ready_limit_(ready_limit),
         delayed_(ready_limit * kDelayedPerReady) {
     kinds = KindFilter::of(filter_);
@@ -62,7 +62,7 @@ class ReadyWindow {
 
   bool matches(const char* scope, const KindFilter& target) const noexcept {
     return (scope == nullptr) == scope_.empty() &&
-           (scope == nullptr || std::memcmp(scope, scope_.data(), JobKey::kScopeBytes) == 0) && kinds == target;
+           (scope == nullptr || std::memcmp(scope, scope_.data(), kScopeBytes) == 0) && kinds == target;
   }
 
   // Reports a matching pending job that was just written. A job after the cursor is left for a later scan. If the job
@@ -265,7 +265,7 @@ class ReadyWindows {
       return &lru_.front().window;
     }
     // The tag byte prevents a scope from colliding with a serialized filter.
-    std::string name = scope ? "s" + std::string(scope, JobKey::kScopeBytes) : std::string("a");
+    std::string name = scope ? "s" + std::string(scope, kScopeBytes) : std::string("a");
     name += kinds.name();
     const auto found = by_name_.find(name);
     if (found != by_name_.end()) {
@@ -277,7 +277,7 @@ class ReadyWindows {
     lru_.emplace_front(std::move(name), scope, kinds.name(), ready_limit_);
     Slot& slot = lru_.front();
     by_name_.emplace(slot.name, lru_.begin());
-    (scope ? by_scope_[std::string(scope, JobKey::kScopeBytes)] : all_scopes_).push_back(&slot.window);
+    (scope ? by_scope_[std::string(scope, kScopeBytes)] : all_scopes_).push_back(&slot.window);
     last_scope_.clear();
     trim();
     return &slot.window;
@@ -286,7 +286,7 @@ class ReadyWindows {
   // Returns the windows restricted to `scope`, or for null, the windows that span all scopes.
   const Group* for_scope(const char* scope) const noexcept {
     if (scope == nullptr) return &all_scopes_;
-    const std::string_view target(scope, JobKey::kScopeBytes);
+    const std::string_view target(scope, kScopeBytes);
     if (target != last_scope_) {  // consecutive jobs usually share a scope
       const auto found = by_scope_.find(target);
       last_scope_ = target;
@@ -318,8 +318,7 @@ class ReadyWindows {
     oldest_ready.reset();
     for (Slot& slot : lru_) {
       const char* const window_scope = slot.window.scope();
-      if (scope != nullptr && window_scope != nullptr && std::memcmp(scope, window_scope, JobKey::kScopeBytes) != 0)
-        continue;
+      if (scope != nullptr && window_scope != nullptr && std::memcmp(scope, window_scope, kScopeBytes) != 0) continue;
       slot.window.restart();
       update_totals(&slot.window);
     }
@@ -350,7 +349,7 @@ class ReadyWindows {
   void evict(std::list<Slot>::iterator position) noexcept {
     Slot& slot = *position;
     const char* scope = slot.window.scope();
-    const auto found = scope ? by_scope_.find(std::string_view(scope, JobKey::kScopeBytes)) : by_scope_.end();
+    const auto found = scope ? by_scope_.find(std::string_view(scope, kScopeBytes)) : by_scope_.end();
     Group& windows = scope ? found->second : all_scopes_;
     entries_ -= slot.window.counted_entries_;
     row_bytes_ -= slot.window.counted_bytes_;

@@ -279,7 +279,7 @@ class Scheduler {
 
   void for_each_flow(const char* scope, const KindFilter& kinds, auto visit) noexcept {
     auto& scopes = index_.scopes;
-    auto found = scope ? scopes.find(std::string_view(scope, JobKey::kScopeBytes)) : scopes.begin();
+    auto found = scope ? scopes.find(std::string_view(scope, kScopeBytes)) : scopes.begin();
     for (; found != scopes.end(); found = scope ? scopes.end() : std::next(found)) {
       for (auto& [kind, flow] : found->second) {
         if (kinds.matches(kind)) visit(flow);
@@ -289,7 +289,7 @@ class Scheduler {
 
   static JobKey key_of(const Job& job) noexcept {
     JobKey key;
-    std::memcpy(key.bytes, job.lane->flow->scope.data(), JobKey::kScopeBytes);
+    std::memcpy(key.bytes, job.lane->flow->scope.data(), kScopeBytes);
     key.bytes[Row::kStateAt] = kPending;
     std::memcpy(key.bytes + JobKey::kOrderAt, job.order.bytes, JobKey::kOrderBytes);
     return key;

@@ -26,7 +26,7 @@ class KnownScopes {
 
   void add(const char* scope) noexcept {
     if (!is_tracking_) return;
-    const std::string_view bytes(scope, JobKey::kScopeBytes);
+    const std::string_view bytes(scope, kScopeBytes);
     if (bytes == last_) return;  // consecutive jobs usually share a scope
     last_ = *scopes_.emplace(bytes).first;
   }

@@ -14,15 +14,13 @@ namespace telha {
 
 // A job key (layout in record/keys.pxd). order() is the suffix after scope and state, which determines lease order.
 struct JobKey {
-  static constexpr size_t kBytes = 58;
-  static constexpr size_t kScopeBytes = 32;
   static constexpr size_t kOrderAt = 33;
-  static constexpr size_t kOrderBytes = kBytes - kOrderAt;
+  static constexpr size_t kOrderBytes = kKeyBytes - kOrderAt;
 
-  char bytes[kBytes];
+  char bytes[kKeyBytes];
 
   JobKey() noexcept = default;
-  explicit JobKey(const char* data) noexcept { std::memcpy(bytes, data, kBytes); }
+  explicit JobKey(const char* data) noexcept { std::memcpy(bytes, data, kKeyBytes); }
   const char* order() const noexcept { return bytes + kOrderAt; }
 };
 

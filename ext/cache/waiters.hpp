@@ -68,7 +68,7 @@ class FinishWaiters {
   void notify(const char* job_id) noexcept {
     ++tickets_[shard(job_id)];
     for (Waiter* waiter = waiters_.first(); waiter != nullptr; waiter = waiter->next) {
-      if (std::memcmp(waiter->job_id, job_id, kIdBytes) == 0) WaiterList::wake(waiter);
+      if (std::memcmp(waiter->job_id, job_id, kJobIdBytes) == 0) WaiterList::wake(waiter);
     }
   }
 
@@ -83,11 +83,10 @@ class FinishWaiters {
   }
 
  private:
-  static constexpr size_t kIdBytes = 16;
   static constexpr size_t kShards = 64;
 
   // The last byte of a job id is random.
-  static size_t shard(const char* job_id) noexcept { return static_cast<uint8_t>(job_id[kIdBytes - 1]) % kShards; }
+  static size_t shard(const char* job_id) noexcept { return static_cast<uint8_t>(job_id[kJobIdBytes - 1]) % kShards; }
 
   std::array<uint64_t, kShards> tickets_{};
   WaiterList waiters_;
@@ -135,7 +134,6 @@ class Waiters {
   }
 
  private:
-  static constexpr size_t kScopeBytes = 32;
   static constexpr size_t kShards = 64;
 
   static size_t shard(const char* scope) noexcept {

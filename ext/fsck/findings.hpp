@@ -61,7 +61,6 @@ struct Finding {
 class Findings {
  public:
   static constexpr size_t kMaxListed = 1000;  // per kind
-  static constexpr size_t kScopeBytes = 32;
 
   // `scope` and `job_id` are null if unknown. `detail` is not copied, so it must be a static string.
   void add(FindingCode kind, const char* row, size_t size, const char* scope, const char* job_id,
@@ -71,7 +70,7 @@ class Findings {
     finding.kind = kind;
     finding.row.assign(row, size);
     if (scope != nullptr) finding.scope.assign(scope, kScopeBytes);
-    if (job_id != nullptr) finding.job_id.assign(job_id, JobId::kBytes);
+    if (job_id != nullptr) finding.job_id.assign(job_id, kJobIdBytes);
     finding.detail = detail;
   }
 

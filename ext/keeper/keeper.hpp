@@ -179,7 +179,7 @@ inline HoldPtr make_hold(const Renewal& lease, int64_t timeout_us, int64_t progr
 // The callbacks through which a Keeper accesses a store.
 struct Renewer {
   void* store = nullptr;
-  // Renews up to kMaxBatch leases in one write. Called without the keeper's mutex. Returns false if the store is
+  // Renews up to kMaxBatchJobs leases in one write. Called without the keeper's mutex. Returns false if the store is
   // permanently closed.
   bool (*renew)(void* store, Renewal* renewals, size_t count, int64_t now_us) = nullptr;
   // Returns the latest queue time that the store has seen. Called with the keeper's mutex held, so it must not lock.
@@ -196,7 +196,6 @@ struct Renewer {
 // Thread-safe. A forked child has no keeper thread and may call only is_forked().
 class Keeper {
  public:
-  static constexpr size_t kMaxBatch = 1000;
   static constexpr int64_t kMinRenewIntervalUs = 1000;  // per lease, however short its TTL
   // Far below the time for which a new owner postpones reaping, so that overdue leases are renewed first.
   static constexpr int64_t kReconnectIntervalUs = 50'000;
@@ -346,15 +345,15 @@ class Keeper {
   }
 
   // If any hold is due, collects all that are due within a tenth of their TTL, so that they share one write. Keeps the
-  // kMaxBatch most overdue.
+  // kMaxBatchJobs most overdue.
   void find_due(int64_t now_us, std::vector<HoldPtr>* due) noexcept {
     const auto is_due = [now_us](const HoldPtr& entry) { return entry->renew_at_us_ <= now_us; };
     if (std::none_of(holds_.begin(), holds_.end(), is_due)) return;
     for (const HoldPtr& entry : holds_) {
       if (entry->renew_at_us_ <= now_us + entry->ttl_us_ / 10) due->push_back(entry);
     }
-    if (due->size() <= kMaxBatch) return;
-    const auto end = due->begin() + kMaxBatch;
+    if (due->size() <= kMaxBatchJobs) return;
+    const auto end = due->begin() + kMaxBatchJobs;
     std::nth_element(due->begin(), end, due->end(), [](const HoldPtr& left, const HoldPtr& right) {
       return left->renew_at_us_ < right->renew_at_us_;
     });

@@ -40,7 +40,7 @@ inline std::string pack_renewals(std::span<const Renewal> renewals) noexcept {
 inline bool answer_renewals(const Renewer& renewer, Bytes request, int64_t now_us, std::string* reply) noexcept {
   std::vector<Renewal> renewals;
   for (std::string_view rest(request.data, request.size); !rest.empty();) {
-    if (rest.size() < kPackedLeaseBytes || renewals.size() == Keeper::kMaxBatch) return false;
+    if (rest.size() < kPackedLeaseBytes || renewals.size() == kMaxBatchJobs) return false;
     const char* const lease = rest.data();
     rest.remove_prefix(kPackedLeaseBytes);
     const size_t worker_bytes = load<uint32_t>(lease + 57);

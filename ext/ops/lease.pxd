@@ -14,7 +14,7 @@ from ops.release_dependents cimport release_dependents
 from ops.update cimport JobUpdate, find_leased
 from record.command cimport Command
 from record.keys cimport JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_state
-from record.record cimport RecordView, Row, UninitializedView
+from record.record cimport RecordView, Row, UninitializedView, kMaxBatchJobs
 from record.transitions cimport is_expired
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
@@ -38,9 +38,6 @@ cdef extern from "ops/lease.hpp" namespace "telha" nogil:
         bint is_in_flight
         bint would_block
         bint has_released_turn
-
-cdef enum:
-    MAX_RESERVED = 1000
 
 
 cdef inline Status lease(
@@ -188,8 +185,8 @@ cdef inline Status _stage_leases(
     """Pick jobs and stage their leases until there are `n`, none is ready, or the byte limit is reached."""
     cdef MutexLock lock = MutexLock(store.mutex)
     cdef Status status
-    out.reserve(min(n, <size_t>MAX_RESERVED))
-    leases.picked.reserve(min(n, <size_t>MAX_RESERVED))
+    out.reserve(min(n, <size_t>kMaxBatchJobs))
+    leases.picked.reserve(min(n, <size_t>kMaxBatchJobs))
     if store.scheduler.is_changing and not may_wait:
         leases.would_block = True
         return status

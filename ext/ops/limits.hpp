@@ -81,7 +81,7 @@ inline Status change_scheduler(Store* store, auto apply) noexcept {
 
 [[gnu::cold]] inline Status write_weight(Store* store, const char* scope, uint16_t weight) noexcept {
   return change_scheduler(store, [&](SchedulerChange& change) {
-    const std::string key = std::string(kWeightPrefix).append(scope, JobKey::kScopeBytes);
+    const std::string key = std::string(kWeightPrefix).append(scope, kScopeBytes);
     const char value[] = {static_cast<char>(weight >> 8), static_cast<char>(weight)};
     weight == 1 ? change.erase(key) : change.put(key, {value, sizeof value});
     const Status status = change.commit();
@@ -114,7 +114,7 @@ struct UsedKey {
   const Status status = read_scheduler(store, now_us, [&](Scheduler& scheduler) {
     const Limit* const limit = scheduler.limits.find(view_of(name));
     if (limit == nullptr) return;
-    const size_t scope_bytes = limit->by <= Limit::By::kScope ? JobKey::kScopeBytes : 0;
+    const size_t scope_bytes = limit->by <= Limit::By::kScope ? kScopeBytes : 0;
     for (const auto& [key, usage] : limit->keys) {
       if (usage.running == 0 && usage.starts == 0) continue;
       *out->add() = {key.substr(0, scope_bytes), key.substr(scope_bytes), usage.running, usage.starts};
@@ -137,7 +137,7 @@ struct LimitBlock {
 // Lists the rules that forbid leasing a job now.
 [[gnu::cold]] inline Status list_blocks(Store* store, const Row& row, int64_t now_us, List<LimitBlock>* out) noexcept {
   record::RecordView job;
-  if (!decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job) || job.state != Scheduler::kPending) {
+  if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job) || job.state != Scheduler::kPending) {
     return Status{};
   }
   const JobTraits traits = JobTraits::of(row.key(), job);
@@ -148,8 +148,8 @@ struct LimitBlock {
       if (limit.is_at_running(usage)) *out->add() = {limit.name, "running", -1, {}};
       if (limit.is_at_rate(usage)) *out->add() = {limit.name, "rate", limit.next_start_us(usage), {}};
       if (usage.retried.empty() || *usage.retried.begin() == JobOrder(row.key() + JobKey::kOrderAt)) continue;
-      const char* const holder = std::end(usage.retried.begin()->bytes) - JobId::kBytes;
-      *out->add() = {limit.name, "ordered", -1, {holder, JobId::kBytes}};
+      const char* const holder = std::end(usage.retried.begin()->bytes) - kJobIdBytes;
+      *out->add() = {limit.name, "ordered", -1, {holder, kJobIdBytes}};
     }
   });
 }

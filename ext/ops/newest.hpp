@@ -11,7 +11,7 @@ namespace telha {
 
 // The position of an unfinished job, whose key ends with created_at and the id.
 inline Position position_in_key(const char* key) noexcept {
-  return Position::decode(key + Row::kKeyBytes - Position::kBytes);
+  return Position::decode(key + kKeyBytes - Position::kBytes);
 }
 
 // Keeps the rows with the highest positions in a query's range.

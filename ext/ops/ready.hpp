@@ -128,11 +128,11 @@ inline Status count_ready_by_scan(Store* store, const char* scope, const KindFil
   record::RecordView job;
   rows.skip_block_cache();
   rows.use_empty_ranges();
-  rows.open(store, scope, scope ? JobKey::kScopeBytes : 0);
+  rows.open(store, scope, scope ? kScopeBytes : 0);
   while (rows.valid()) {
     const std::string_view key = rows.key().ToStringView();
-    if (key.size() == JobKey::kBytes && key[Row::kStateAt] != Scheduler::kPending) {
-      if (scope != nullptr || !rows.skip_prefix(key.data(), JobKey::kScopeBytes)) break;
+    if (key.size() == kKeyBytes && key[Row::kStateAt] != Scheduler::kPending) {
+      if (scope != nullptr || !rows.skip_prefix(key.data(), kScopeBytes)) break;
       continue;
     }
     if (decode_job(key, rows.value().ToStringView(), &job) && kinds.matches(view_of(job.kind)) &&

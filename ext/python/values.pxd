@@ -8,6 +8,7 @@ from libcpp.string cimport string
 
 from record.backoff cimport Policy
 from record.command cimport CAUSE_CRASH, LINK, Cause, Command, Operation
+from record.keys cimport JOB_ID_BYTES
 from record.record cimport Bytes, is_nil, kProgressScale, nil
 
 
@@ -105,7 +106,6 @@ cdef inline object make_error(str name, str message):
 
 cdef enum:
     EVENTS_AT = 14
-    ID_BYTES = 16
 
 cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     enum:
@@ -168,7 +168,7 @@ cdef inline tuple ids_of(const Bytes& span):
     from uuid import UUID
 
     cdef bytes ids = b"" if is_nil(span) else PyBytes_FromStringAndSize(span.data, <Py_ssize_t>span.size)
-    return tuple([UUID(bytes=ids[at : at + ID_BYTES]) for at in range(0, len(ids), ID_BYTES)])
+    return tuple([UUID(bytes=ids[at : at + JOB_ID_BYTES]) for at in range(0, len(ids), JOB_ID_BYTES)])
 
 
 cdef inline object headers_of(const Bytes& span):

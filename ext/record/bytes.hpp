@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <cstring>
 
+#include "record/sizes.hpp"
+
 namespace telha {
 
 // Valid only while the underlying buffer lives. Null `data` means nil, which is distinct from an empty string.

@@ -15,12 +15,10 @@ namespace telha {
 
 // A job id stored inline, for use as a hash table key.
 struct JobId {
-  static constexpr size_t kBytes = 16;
-
   uint64_t words[2] = {0, 0};
 
   JobId() noexcept = default;
-  explicit JobId(const char* bytes) noexcept { std::memcpy(words, bytes, kBytes); }
+  explicit JobId(const char* bytes) noexcept { std::memcpy(words, bytes, kJobIdBytes); }
 
   // Hashes a string to a pseudo-id. Only for lock tables, where a collision merely causes an unnecessary wait.
   static JobId of_text(std::string_view text) noexcept {
@@ -61,7 +59,7 @@ class IdSet {
   void clear() noexcept { ids_.clear(); }
 
   bool has_id_at_or_before(const char* id) const noexcept {
-    return !ids_.empty() && std::memcmp(ids_.begin()->data(), id, JobId::kBytes) <= 0;
+    return !ids_.empty() && std::memcmp(ids_.begin()->data(), id, kJobIdBytes) <= 0;
   }
 
   // Removes the smallest id and copies it to `out`. The set must not be empty.
@@ -71,7 +69,7 @@ class IdSet {
   }
 
  private:
-  using Id = std::array<unsigned char, JobId::kBytes>;  // unsigned, to sort like RocksDB keys
+  using Id = std::array<unsigned char, kJobIdBytes>;  // unsigned, to sort like RocksDB keys
 
   std::set<Id> ids_;
 };

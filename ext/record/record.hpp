@@ -18,8 +18,6 @@ using msgpack::Writer;
 constexpr uint32_t kOptionalFields = 14;
 constexpr uint64_t kProgressScale = 1'000'000;
 constexpr uint64_t kMaxOptionalNumber = INT64_MAX;
-constexpr size_t kMaxGroupBytes = 255;
-constexpr size_t kListedIdBytes = 16;  // size of each id in depends_on and waits_for
 
 // The trailing fields of a record, which few jobs use. Trailing nils are not written, so a job without these fields
 // pays nothing for them. In integer fields, -1 means nil.
@@ -42,7 +40,7 @@ struct OptionalFields {
 
 // Reads a list of job ids.
 inline bool optional_ids(Reader& in, Bytes* out) noexcept {
-  return in.optional_binary(out) && out->size % kListedIdBytes == 0;
+  return in.optional_binary(out) && out->size % kJobIdBytes == 0;
 }
 
 inline bool optional_group(Reader& in, Bytes* out) noexcept {
@@ -130,8 +128,6 @@ constexpr char kVersion = 1;
 constexpr uint32_t kRequiredFields = 15;
 constexpr uint32_t kWrittenFields = 22;  // always written by this release; the optional fields follow
 constexpr uint32_t kKnownFields = kWrittenFields + kOptionalFields;
-constexpr size_t kJobIdBytes = 16;
-constexpr size_t kMaxKindBytes = 128;
 constexpr uint64_t kMaxState = 4;
 constexpr uint8_t kLeased = 1;
 constexpr uint8_t kCompleted = 2;

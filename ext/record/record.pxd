@@ -15,10 +15,14 @@ cdef extern from "record/bytes.hpp" namespace "telha" nogil:
     Bytes nil() noexcept
     Bytes text(const char* literal) noexcept
 
-cdef extern from "record/record.hpp" namespace "telha::record" nogil:
+cdef extern from "record/sizes.hpp" namespace "telha" nogil:
     enum:
         kMaxKindBytes
         kMaxGroupBytes
+        kMaxBatchJobs
+
+cdef extern from "record/record.hpp" namespace "telha::record" nogil:
+    enum:
         kProgressScale
 
     ctypedef struct NewEvent:

@@ -16,7 +16,6 @@ namespace telha {
 // A nullable handle. Different handles to the same row may be copied and destroyed concurrently.
 class Row {
  public:
-  static constexpr size_t kKeyBytes = 58;  // see record/keys.pxd for the layout
   static constexpr size_t kStateAt = 32;
   static constexpr size_t kJobIdAt = 42;
 

@@ -132,11 +132,11 @@ class GroupCommit {
     }
   }
 
-  // Dequeues the first writer and as many more as fit in kMaxGroupBytes. Returns their number. Requires the mutex.
+  // Dequeues the first writer and as many more as fit in kMaxCommitBytes. Returns their number. Requires the mutex.
   size_t pop_group() noexcept {
     size_t size = 1, bytes = head_->batch->GetDataSize();
     Writer* end = head_;
-    while (end->next != nullptr && bytes + end->next->batch->GetDataSize() <= kMaxGroupBytes) {
+    while (end->next != nullptr && bytes + end->next->batch->GetDataSize() <= kMaxCommitBytes) {
       end = end->next;
       bytes += end->batch->GetDataSize();
       ++size;
@@ -180,7 +180,7 @@ class GroupCommit {
   rocksdb::Status write_group(const Database& database, Writer* group, bool sync, bool follows_unsynced) noexcept {
     PrefilledWal::is_sync_next = sync && !follows_unsynced;
     if (group->next == nullptr && !follows_unsynced) return database.write(sync, group->batch);
-    if (merged_batch_.GetDataSize() > 2 * kMaxGroupBytes) merged_batch_ = rocksdb::WriteBatch();
+    if (merged_batch_.GetDataSize() > 2 * kMaxCommitBytes) merged_batch_ = rocksdb::WriteBatch();
     merged_batch_.Clear();
     if (follows_unsynced) (void)merged_batch_.PutLogData({});
     Appender appender(database, &merged_batch_);
@@ -192,7 +192,7 @@ class GroupCommit {
   }
 
   static constexpr std::chrono::nanoseconds kMaxWait{1'000'000};
-  static constexpr size_t kMaxGroupBytes = 1024 * 1024;
+  static constexpr size_t kMaxCommitBytes = 1024 * 1024;
 
   std::mutex mutex_;
   Writer* head_ = nullptr;

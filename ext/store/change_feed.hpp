@@ -151,7 +151,7 @@ class ChangeFeed {
       if (!is_job(family, key)) return rocksdb::Status::OK();
       if (std::exchange(skip_next_put_, false)) return rocksdb::Status::OK();
       if (!deleted_key_.empty() &&
-          std::memcmp(deleted_key_.data() + Row::kJobIdAt, key.data() + Row::kJobIdAt, JobId::kBytes) == 0) {
+          std::memcmp(deleted_key_.data() + Row::kJobIdAt, key.data() + Row::kJobIdAt, kJobIdBytes) == 0) {
         deleted_key_.clear();
       }
       end();
@@ -200,7 +200,7 @@ class ChangeFeed {
 
    private:
     bool is_job(uint32_t family, const rocksdb::Slice& key) const noexcept {
-      return (family == jobs_ || family == archive_) && key.size() == Row::kKeyBytes;
+      return (family == jobs_ || family == archive_) && key.size() == kKeyBytes;
     }
 
     void add(uint64_t at_us, const char* key, const Bytes& kind, const Bytes& transition) noexcept {
@@ -220,7 +220,7 @@ class ChangeFeed {
     put(&value, at_us);
     value.push_back(job_key[Row::kStateAt]);
     value.append(job_key, Row::kStateAt);
-    value.append(job_key + Row::kJobIdAt, JobId::kBytes);
+    value.append(job_key + Row::kJobIdAt, kJobIdBytes);
     value.push_back(static_cast<char>(kind.size));
     value.append(kind.data, kind.size);
     value.append(transition.data, transition.size);

@@ -149,7 +149,7 @@ class Cursor {
   std::string end_of_empty_range() const noexcept {
     if (valid()) return key().ToString();
     if (!iterator_->status().ok()) return {};
-    return bound_.empty() ? std::string(JobKey::kBytes, '\xFF') : bound_;
+    return bound_.empty() ? std::string(kKeyBytes, '\xFF') : bound_;
   }
 
   // The smallest string greater than every key with the prefix, or empty if there is none.

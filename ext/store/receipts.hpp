@@ -38,12 +38,12 @@ class Key {
  public:
   explicit Key(const Slot& slot) noexcept {
     std::memcpy(bytes_, kPrefix.data(), kPrefix.size());
-    std::memcpy(bytes_ + kPrefix.size(), slot.words, Slot::kBytes);
+    std::memcpy(bytes_ + kPrefix.size(), slot.words, kJobIdBytes);
   }
   rocksdb::Slice slice() const noexcept { return {bytes_, sizeof bytes_}; }
 
  private:
-  char bytes_[kPrefix.size() + Slot::kBytes];
+  char bytes_[kPrefix.size() + kJobIdBytes];
 };
 
 inline ClientCall* thread_call() noexcept { return &ThreadBatch::of_thread().call; }
@@ -84,12 +84,12 @@ inline void append(ReceiptKind kind, const Outcome& outcome, std::string* out) n
   if (outcome.status.code == StatusCode::kBacklogFull) {
     record = text(outcome.status.limit_name());
   } else if (!row.is_null() && is_stored_by_id(kind, outcome)) {
-    head = {row.job_id(), JobId::kBytes};
+    head = {row.job_id(), kJobIdBytes};
   } else if (!row.is_null()) {
-    head = {row.key(), Row::kKeyBytes};
+    head = {row.key(), kKeyBytes};
     record = row.value();
   }
-  char fields[32 + Row::kKeyBytes];
+  char fields[32 + kKeyBytes];
   msgpack::Writer writer(fields);
   writer.uint(static_cast<uint64_t>(outcome.status.code));
   writer.uint((outcome.is_new ? kIsNew : 0u) | (!row.is_null() && row.is_archived() ? kIsArchived : 0u));
@@ -160,12 +160,12 @@ inline bool parse(msgpack::Reader* reader, Outcome* out) noexcept {
     out->status = Status::from_read(rocksdb::Status::IOError("the job could not be read"));
   }
   out->is_new = (flags & kIsNew) != 0;
-  if (job.size == JobId::kBytes) {
-    char key[Row::kKeyBytes] = {};
+  if (job.size == kJobIdBytes) {
+    char key[kKeyBytes] = {};
     std::memcpy(key + Row::kJobIdAt, job.data, job.size);
     out->row = Row::of(key, nil());
-  } else if (job.size > Row::kKeyBytes) {
-    const Bytes record{job.data + Row::kKeyBytes, job.size - Row::kKeyBytes};
+  } else if (job.size > kKeyBytes) {
+    const Bytes record{job.data + kKeyBytes, job.size - kKeyBytes};
     out->row = (flags & kIsArchived) != 0 ? Row::of_archived(job.data, record) : Row::of(job.data, record);
   }
   return !out->row.is_null() || !out->status.ok();
@@ -245,7 +245,7 @@ inline void expire(Store* store) noexcept {
   Cursor rows;
   rows.set_source(ColumnFamily::kMeta, nullptr);
   for (rows.open(store, kPrefix.data(), kPrefix.size()); rows.valid(); rows.next()) {
-    if (rows.key().size() != kPrefix.size() + Slot::kBytes) continue;
+    if (rows.key().size() != kPrefix.size() + kJobIdBytes) continue;
     const uint64_t sequence = rows.value().size() < kSequenceBytes ? 0 : sequence_of(rows.value());
     receipts.push_back({sequence, Slot(rows.key().data() + kPrefix.size())});
   }

@@ -14,7 +14,7 @@ inline constexpr std::string_view kWeightPrefix = "weight:";
 
 inline bool decode_job(std::string_view key, std::string_view value, record::RecordView* job) noexcept {
   const char* reason = nullptr;
-  return key.size() == JobKey::kBytes && record::decode(value.data(), value.size(), job, &reason) == record::kOk &&
+  return key.size() == kKeyBytes && record::decode(value.data(), value.size(), job, &reason) == record::kOk &&
          record::matches_key(*job, key.data());
 }
 
@@ -68,7 +68,7 @@ inline void load_start(Limits* limits, std::string_view row, std::string_view ke
   });
   read(Limit::kStartPrefix, [&](std::string_view row, std::string_view key) { load_start(&limits, row, key); });
   read(kWeightPrefix, [&](std::string_view scope, std::string_view value) {
-    if (scope.size() != JobKey::kScopeBytes || value.size() != 2) return;
+    if (scope.size() != kScopeBytes || value.size() != 2) return;
     const int weight = static_cast<uint8_t>(value[0]) << 8 | static_cast<uint8_t>(value[1]);
     scheduler.turns.set_weight(ScopeKey(scope.data()), weight);
   });
@@ -95,8 +95,8 @@ inline Status load_next_jobs(Store* store) noexcept {
       scheduler.scan_position = key;
       return Status{};
     }
-    if (key.size() == JobKey::kBytes && static_cast<uint8_t>(key[Row::kStateAt]) > record::kLeased) {
-      if (!rows.skip_prefix(key.data(), JobKey::kScopeBytes)) break;
+    if (key.size() == kKeyBytes && static_cast<uint8_t>(key[Row::kStateAt]) > record::kLeased) {
+      if (!rows.skip_prefix(key.data(), kScopeBytes)) break;
       continue;
     }
     if (decode_job(key, value, &job)) {
@@ -135,7 +135,7 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   const Row& row = outcome->row;
   if (row.key()[Row::kStateAt] == record::kLeased && store->scheduler.confirm_lease(row.key())) return;
   record::UninitializedView job;
-  if (!decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job.view)) return;
+  if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job.view)) return;
   const char* const old_key = outcome->old_row.is_null() ? row.key() : outcome->old_row.key();
   if (!store->scheduler.update(old_key, row.key(), job.view, row)) {
     store->scheduler.stale_before = store->cache_version.load();  // its enqueue may not have been reported yet
@@ -148,13 +148,13 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
     if (store->scheduler.is_running(row.key())) return;
     rocksdb::PinnableSlice value;
     const rocksdb::Status status = store->database.db()->Get(
-        rocksdb::ReadOptions(), store->database.family(ColumnFamily::kJobs), {row.key(), JobKey::kBytes}, &value);
+        rocksdb::ReadOptions(), store->database.family(ColumnFamily::kJobs), {row.key(), kKeyBytes}, &value);
     if (status.IsNotFound()) return;
     if (!status.ok()) return store->failure.set_if_first(status);  // reopening loads the scheduler again
     row = Row::of(row.key(), {value.data(), value.size()});
   }
   record::UninitializedView job;
-  if (decode_job({row.key(), JobKey::kBytes}, view_of(row.value()), &job.view)) {
+  if (decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job.view)) {
     store->scheduler.update(row.key(), row.key(), job.view, row);
   }
 }
@@ -173,7 +173,7 @@ inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
   options.max_skippable_internal_keys = kMaxTombstones;
   const std::unique_ptr<rocksdb::Iterator> rows(
       store->database.db()->NewIterator(options, store->database.family(ColumnFamily::kJobs)));
-  for (rows->Seek({first.bytes, JobKey::kBytes}); rows->Valid() && rows->key().size() == JobKey::kBytes; rows->Next()) {
+  for (rows->Seek({first.bytes, kKeyBytes}); rows->Valid() && rows->key().size() == kKeyBytes; rows->Next()) {
     const Bytes value{rows->value().data(), rows->value().size()};
     if (!store->scheduler.cache_row(job.lane, rows->key().data(), value) || --count == 0) break;
   }

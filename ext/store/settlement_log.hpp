@@ -19,12 +19,12 @@
 
 namespace telha {
 
-constexpr size_t kLinkBytes = 1 + 2 * JobId::kBytes;
+constexpr size_t kLinkBytes = 1 + 2 * kJobIdBytes;
 
 inline void encode_link(char* out, const char* dependency, const char* dependent) noexcept {
   *out = kLinkPrefix;
-  std::memcpy(out + 1, dependency, JobId::kBytes);
-  std::memcpy(out + 1 + JobId::kBytes, dependent, JobId::kBytes);
+  std::memcpy(out + 1, dependency, kJobIdBytes);
+  std::memcpy(out + 1 + kJobIdBytes, dependent, kJobIdBytes);
 }
 
 class SettlementLog {
@@ -86,7 +86,7 @@ class SettlementLog {
   // Appends the ids of the dependencies that still block the job. Requires a log that is not empty.
   void remaining_ids(std::string* out) const noexcept {
     for (size_t i = 0; i < is_blocking_.size(); ++i) {
-      if (is_blocking_[i]) out->append(dependency(i), JobId::kBytes);
+      if (is_blocking_[i]) out->append(dependency(i), kJobIdBytes);
     }
   }
 
@@ -101,7 +101,7 @@ class SettlementLog {
     uint64_t at_us;
   };
 
-  const char* dependency(size_t index) const noexcept { return job_.depends_on.data + index * JobId::kBytes; }
+  const char* dependency(size_t index) const noexcept { return job_.depends_on.data + index * kJobIdBytes; }
   bool is_at(size_t index, const char* id) const noexcept { return JobId(dependency(index)) == JobId(id); }
   uint64_t events_before(size_t start) const noexcept { return job_.events_dropped + job_.events_count + start; }
 
@@ -110,13 +110,13 @@ class SettlementLog {
 
   // Matches waits_for against depends_on, of which it is a subsequence. Returns false if the job cannot have a log.
   bool index_blockers() noexcept {
-    const size_t dependencies = job_.depends_on.size / JobId::kBytes;
-    const size_t blockers = job_.waits_for.size / JobId::kBytes;
+    const size_t dependencies = job_.depends_on.size / kJobIdBytes;
+    const size_t blockers = job_.waits_for.size / kJobIdBytes;
     if (dependencies < kMinDependencies) return false;
     is_blocking_.resize(dependencies);
     size_t matched = 0;
     for (size_t i = 0; i < dependencies && matched < blockers; ++i) {
-      is_blocking_[i] = is_at(i, job_.waits_for.data + matched * JobId::kBytes);
+      is_blocking_[i] = is_at(i, job_.waits_for.data + matched * kJobIdBytes);
       matched += is_blocking_[i];
     }
     if (matched == blockers) blockers_ = blockers;

@@ -77,14 +77,14 @@ inline ThreadBatch* thread_state_of(const rocksdb::WriteBatch* batch) noexcept {
 
 constexpr char kLinkPrefix = 1;
 constexpr char kReleaseMarkerPrefix = 2;
-constexpr size_t kReleaseMarkerBytes = 1 + JobId::kBytes;
+constexpr size_t kReleaseMarkerBytes = 1 + kJobIdBytes;
 
 // The finished jobs whose dependents this thread must release at the end of its operation.
 inline IdSet* thread_finished_jobs() noexcept { return &ThreadBatch::of_thread().finished; }
 
 inline void encode_release_marker(char* out, const char* job_id) noexcept {
   *out = kReleaseMarkerPrefix;
-  std::memcpy(out + 1, job_id, JobId::kBytes);
+  std::memcpy(out + 1, job_id, kJobIdBytes);
 }
 
 // The nonce differs each time the job finishes, so that the release for one finish cannot delete the marker of a later

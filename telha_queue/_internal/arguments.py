@@ -29,6 +29,7 @@ from telha_queue.config import (
     MAX_KINDS,
     MAX_SECS,
     MAX_UNIQUE_KEY_BYTES,
+    MAX_US,
     MAX_WORKER_ID_BYTES,
     TRACE_HEADERS,
     QueueConfig,
@@ -64,7 +65,6 @@ Failures = Iterable[Failure | tuple[JobRecord | Lease, str]]
 
 LATE = {"refuse": False, "accept_if_unclaimed": True}
 CAUSES = {"error": Cause.ERROR, "timeout": Cause.TIMEOUT, "crash": Cause.CRASH}
-_MAX_US = MAX_SECS * 1_000_000
 # If the clock is past 2001, it is a real clock, and a timestamp before 1973 must be in the wrong unit.
 _YEAR_2001_US = 10**15
 _YEAR_1973_US = 10**14
@@ -157,7 +157,7 @@ def _with_prefix(prefix: str, error: InvalidArgument) -> InvalidArgument:
 
 def timestamp_us(label: str, at_us: int, now_us: int) -> int:
     """Validate a timestamp that is at most ten years in the future."""
-    return integer(label, at_us, 0, min(now_us + _MAX_US, MAX_TIME_US))
+    return integer(label, at_us, 0, min(now_us + MAX_US, MAX_TIME_US))
 
 
 def duration_us(label: str, secs: float) -> int:

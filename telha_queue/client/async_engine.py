@@ -11,11 +11,11 @@ from telha_queue._internal._facade import token
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.greenlets import in_greenlet, run, wait
 from telha_queue.client.transport import Transport
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import JobRecords, Outcomes
 from telha_queue.errors import JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
-from telha_queue.wire.jobs import MAX_INLINE_BYTES
 
 T = TypeVar("T")
 

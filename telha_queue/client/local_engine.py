@@ -9,10 +9,10 @@ from typing import Any
 from telha_queue.client.channel_pool import NOT_SENT, ChannelPool
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import JobRecords, Kinds, LeaseToken, NewJob, Outcomes
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
-from telha_queue.wire.jobs import MAX_INLINE_BYTES
 from telha_queue.wire.tickets import pack_ticket
 
 

@@ -13,13 +13,12 @@ from typing import Any, TypeVar
 from telha_queue._internal._facade import token
 from telha_queue._internal.clock import Clock
 from telha_queue.client.greenlets import in_greenlet, wait
-from telha_queue.config import QueueConfig
+from telha_queue.config import MAX_INLINE_BYTES, QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.engines.postgres.database import MIN_POOL_WAIT_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
-from telha_queue.engines.rules.store import MAX_INLINE_BYTES
 from telha_queue.errors import JobError, ServerUnreachable, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import SCOPE_BYTES, Scope

@@ -21,8 +21,8 @@ from telha_queue.config import (
     MAX_BATCH_JOBS,
     MAX_IDEMPOTENCY_KEY_BYTES,
     MAX_KIND_BYTES,
-    MAX_SECS,
     MAX_UNIQUE_KEY_BYTES,
+    MAX_US,
 )
 from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
 from telha_queue.engines.interface import (
@@ -61,7 +61,6 @@ from telha_queue.shared.protocol import METHODS
 
 Check = Callable[[Any], Any]
 
-_MAX_US = MAX_SECS * 1_000_000
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
 _UNFENCED = (Operation.RETRY, Operation.CANCEL)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, Operation.CHECKPOINT)
@@ -179,8 +178,8 @@ def _integer(label: str, low: int, high: int) -> Check:
 
 
 _time = partial(check.integer, "a time in microseconds", low=0, high=MAX_TIME_US)
-_duration = _integer("a duration in microseconds", 0, _MAX_US)
-_lease_ttl = _integer("ttl_us", 1, _MAX_US)
+_duration = _integer("a duration in microseconds", 0, MAX_US)
+_lease_ttl = _integer("ttl_us", 1, MAX_US)
 _scope = _cached(lambda key: Scope(key).key)
 
 

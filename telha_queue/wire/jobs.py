@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from telha_queue._internal._wire import pack_jobs, unpack_jobs
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import BATCH_REFERENCE_PREFIX, CONFLICTS, POLICIES, UNTIL, JobRecord, JobSpec, Unique, unpack_ids
 from telha_queue.wire import messages
@@ -17,8 +18,6 @@ if TYPE_CHECKING:
     from telha_queue._internal._codec import RecordSource
     from telha_queue._internal._facade import NewJob
 
-MAX_INLINE_BYTES = 4096
-"""Larger payloads are stored outside the job's row."""
 _CONVERTED_FIELDS = {
     "job_id",
     "scope",

@@ -10,7 +10,7 @@ from uuid import UUID
 
 from telha_queue._internal.text import unprintable
 from telha_queue.errors import InvalidArgument, InvalidScope
-from telha_queue.job import Exact, Lease
+from telha_queue.job import ID_BYTES, Exact, Lease
 from telha_queue.reports import MAX_ACTOR_BYTES
 from telha_queue.scope import Scope
 from telha_queue.wire import messages
@@ -18,7 +18,6 @@ from telha_queue.wire import messages
 if TYPE_CHECKING:
     from telha_queue._internal._facade import LeaseToken
 
-ID_BYTES = 16
 US_PER_SEC = 1_000_000
 _ACTOR_PREFIX = "by "
 

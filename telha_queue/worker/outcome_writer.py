@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable, Sequence
 from queue import Empty, SimpleQueue
 
+from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import (
     CorruptionError,
     JobError,
@@ -26,7 +27,6 @@ from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.running_job import RunningJob
-from telha_queue.worker.slots import MAX_BATCH
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -100,7 +100,7 @@ class OutcomeWriter:
             try:
                 while entry is not None:
                     batch.append(entry)
-                    if len(batch) == MAX_BATCH:
+                    if len(batch) == MAX_BATCH_JOBS:
                         break
                     entry = self._inbox.get_nowait()
                 else:

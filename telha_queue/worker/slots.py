@@ -13,13 +13,13 @@ from collections import deque
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
+from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 from telha_queue.worker.lanes import Lane, Permits, Share
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.task import AnyTask
 
-MAX_BATCH = 1000
 MAX_PENDING_OUTCOMES = 2000
 """Backpressure: leasing pauses while this many outcomes are waiting to be written."""
 
@@ -39,8 +39,8 @@ class Slots:
     def __init__(
         self, tasks: Sequence[AnyTask], lanes: Iterable[Lane], concurrency: int, prefetch: int, processes: int
     ) -> None:
-        if type(prefetch) is not int or not 0 <= prefetch <= MAX_BATCH:
-            raise ConfigError(f"prefetch must be an integer from 0 to {MAX_BATCH}, not {prefetch!r}")
+        if type(prefetch) is not int or not 0 <= prefetch <= MAX_BATCH_JOBS:
+            raise ConfigError(f"prefetch must be an integer from 0 to {MAX_BATCH_JOBS}, not {prefetch!r}")
         self._lock = threading.Lock()
         self._permits = Permits(concurrency, lanes, [task.kind for task in tasks])
         self._prefetch = prefetch
@@ -69,7 +69,7 @@ class Slots:
             # Refill in batches, once the backlog is half empty.
             if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
                 count += self._prefetch - waiting
-            count = min(count, MAX_BATCH)
+            count = min(count, MAX_BATCH_JOBS)
             kinds = share.kinds
             if self._limits:
                 kinds = tuple(kind for kind in kinds if all(limit.free for limit in self._limits.get(kind, ())))

@@ -28,6 +28,7 @@ from typing import Any, Self
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -65,8 +66,8 @@ from telha_queue.worker.task import AnyTask, BytesTask, Task
 
 log = logging.getLogger("telha_queue.worker")
 
-MAX_TASKS = 64
-"""The maximum number of kinds in one lease request."""
+MAX_TASKS = MAX_KINDS
+"""A lease request names the kind of every task."""
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5

@@ -38,7 +38,7 @@ void require(bool condition, const char* message, int step) {
 }
 
 std::string key_of(int job) {
-  std::string key(JobKey::kBytes, '\0');
+  std::string key(kKeyBytes, '\0');
   key[JobKey::kOrderAt + 3] = static_cast<char>(job >> 8);
   key[JobKey::kOrderAt + 4] = static_cast<char>(job);
   key[Row::kJobIdAt] = static_cast<char>(job);
@@ -169,7 +169,7 @@ int check_ready_window(unsigned seed) {
           }
           // The window may hold stale entries. The caller removes one after checking the stored row.
           const auto found = std::find_if(model.begin(), model.end(), [&](const auto& item) {
-            return std::memcmp(key_of(item.first).data(), ready->key.bytes, JobKey::kBytes) == 0;
+            return std::memcmp(key_of(item.first).data(), ready->key.bytes, kKeyBytes) == 0;
           });
           if (found != model.end() && found->second.not_before <= now) break;
           require(ready->row.is_null(), "a row is cached for a job that is not ready", step);
@@ -182,7 +182,7 @@ int check_ready_window(unsigned seed) {
             std::find_if(model.begin(), model.end(), [&](const auto& item) { return item.second.not_before <= now; });
         require((ready == nullptr) == (first == model.end()), "only one of window and model has a ready job", step);
         if (ready == nullptr) break;
-        require(key_of(first->first) == std::string(ready->key.bytes, JobKey::kBytes), "wrong next job", step);
+        require(key_of(first->first) == std::string(ready->key.bytes, kKeyBytes), "wrong next job", step);
         require(ready->row.is_null() || text(ready->row) == text(row_of(first->first, first->second.version)),
                 "the cached row is stale", step);
         const telha::ReadyJob copy = *ready;

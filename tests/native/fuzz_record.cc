@@ -76,7 +76,7 @@ void require_round_trip(const RecordView& view, const NewEvent* appended) {
 // The record must match the key built from its fields, and stop matching when a bit outside the scope is flipped.
 void require_one_key(const RecordView& view, const uint8_t* input_key) {
   constexpr size_t kPriorityAt = 33, kCreatedAtAt = 34;
-  char key[Row::kKeyBytes];
+  char key[kKeyBytes];
   std::memcpy(key, input_key, sizeof key);
   key[Row::kStateAt] = static_cast<char>(view.state);
   key[kPriorityAt] = static_cast<char>(view.priority);
@@ -95,10 +95,10 @@ extern "C" int LLVMFuzzerInitialize(int*, char***) {
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
-  if (size < Row::kKeyBytes) return 0;
+  if (size < kKeyBytes) return 0;
   largest_allocation = 0;
   const Row row = Row::of(reinterpret_cast<const char*>(data),
-                          {reinterpret_cast<const char*>(data) + Row::kKeyBytes, size - Row::kKeyBytes});
+                          {reinterpret_cast<const char*>(data) + kKeyBytes, size - kKeyBytes});
   RecordView view;
   const char* reason = nullptr;
   const auto status = telha::record::decode(row.value().data, row.value().size, &view, &reason);

@@ -96,7 +96,7 @@ class FakeStore {
   bool renew(Renewal* renewals, size_t count, int64_t now_us) {
     ++calls;
     if (latency_us > 0) sleep_us(latency_us);
-    require(count > 0 && count <= Keeper::kMaxBatch, "a batch is empty or too large");
+    require(count > 0 && count <= kMaxBatchJobs, "a batch is empty or too large");
     require(now_us >= seen_us_.exchange(now_us), "time went back");
     if (!is_open || is_failing) return is_open;
     std::lock_guard lock(mutex_);
@@ -236,7 +236,7 @@ int check_timeouts(unsigned seed) {
   FakeStore store;
   Keeper keeper(store.renewer(), wall_now_us());
   std::vector<HoldPtr> holds, stopped;
-  for (int job = 0; job < 3000; ++job) {  // more than kMaxBatch
+  for (int job = 0; job < 3000; ++job) {  // more than kMaxBatchJobs
     holds.push_back(telha::make_hold(store.lease(job), random() % 3 == 0 ? 0 : kForeverUs, random() % 3 == 0 ? 0 : -1));
   }
   require(keeper.hold(holds.data(), holds.size()) == 0, "hold() failed");

@@ -62,10 +62,10 @@ int number_of(const char* key) {
   return static_cast<uint8_t>(key[Row::kJobIdAt]) | (static_cast<uint8_t>(key[Row::kJobIdAt + 15]) << 8);
 }
 
-std::string scope_of(int scope) { return std::string(JobKey::kScopeBytes, static_cast<char>('A' + scope)); }
+std::string scope_of(int scope) { return std::string(kScopeBytes, static_cast<char>('A' + scope)); }
 
 std::string key_of(int job, int scope) {
-  std::string key = scope_of(scope) + std::string(JobKey::kBytes - JobKey::kScopeBytes, '\0');
+  std::string key = scope_of(scope) + std::string(kKeyBytes - kScopeBytes, '\0');
   key[JobKey::kOrderAt + 7] = static_cast<char>(job >> 8);
   key[JobKey::kOrderAt + 8] = key[Row::kJobIdAt] = static_cast<char>(job);
   key[Row::kJobIdAt + 15] = static_cast<char>(job >> 8);
@@ -90,8 +90,8 @@ class Rows {
  public:
   void write(const char* before, const Row& after) {
     std::unique_lock lock(mutex_);
-    if (before != nullptr) rows_.erase(std::string(before, JobKey::kBytes));
-    rows_[std::string(after.key(), JobKey::kBytes)] = after;
+    if (before != nullptr) rows_.erase(std::string(before, kKeyBytes));
+    rows_[std::string(after.key(), kKeyBytes)] = after;
   }
   Row get(const std::string& key) const {
     std::shared_lock lock(mutex_);
@@ -153,7 +153,7 @@ void offer(Store* store, const Row& row, bool is_current) {
   store->waiters.notify(row.key());
   for (Waiter* waiter = store->waiters.first(); waiter != nullptr; waiter = waiter->next) {
     const bool is_in_scope =
-        waiter->scope == nullptr || std::memcmp(waiter->scope, row.key(), JobKey::kScopeBytes) == 0;
+        waiter->scope == nullptr || std::memcmp(waiter->scope, row.key(), kScopeBytes) == 0;
     if (!is_in_scope || !matches_kind(*static_cast<const KindFilter*>(waiter->kinds), value.kind)) continue;
     if (!skip_wakeups) store->waiters.wake(waiter);
   }
@@ -181,7 +181,7 @@ void fill(Store* store, ReadyWindow* window, int64_t now) {
   store->cache_version.fetch_add(1);
   StringList scopes;
   if (window->scope() != nullptr) {
-    *scopes.add() = std::string(window->scope(), JobKey::kScopeBytes);
+    *scopes.add() = std::string(window->scope(), kScopeBytes);
   } else {
     for (int scope = 0; scope < kScopes && !store->scopes.is_complete(); ++scope) {
       if (store->rows.has(scope_of(scope))) store->scopes.add(scope_of(scope).data());
@@ -243,7 +243,7 @@ Row lease(Store* store, const char* scope, const KindFilter& kinds) {
   for (ReadyJob picked; leased.is_null() && pick(store, lock, scope, kinds, now, &picked);) {
     lock.unlock();
     if (ignore_locks) std::this_thread::yield();
-    const Row row = picked.row.is_null() ? store->rows.get(std::string(picked.key.bytes, JobKey::kBytes)) : picked.row;
+    const Row row = picked.row.is_null() ? store->rows.get(std::string(picked.key.bytes, kKeyBytes)) : picked.row;
     if (!row.is_null() && value_of(row).not_before <= now) {
       Value value = value_of(row);
       ++value.generation;

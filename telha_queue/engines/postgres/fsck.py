@@ -16,11 +16,10 @@ from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, columns_of, read
 from telha_queue.errors import CorruptRecord, InvalidScope, UnsupportedVersion
 from telha_queue.job import HOLD, UNTIL_DONE, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
-from telha_queue.reports import Finding, FindingKind, FsckReport
+from telha_queue.reports import MAX_FINDINGS, Finding, FindingKind, FsckReport
 from telha_queue.scope import Scope
 
 _PAGE_ROWS = 256
-_MAX_FINDINGS = 1000
 _MAX_REPAIRS = 100_000
 """Bounds memory. Further findings are reported as not repaired, and the next run continues."""
 
@@ -242,7 +241,7 @@ class _Audit:
     def _report(self, finding: Finding, sql: str = "", *params: object, job: tuple[bytes, int] | None = None) -> None:
         """Record a finding, and the statement that repairs it if there is one."""
         self.found[finding.kind] += 1
-        if self.found[finding.kind] <= _MAX_FINDINGS:
+        if self.found[finding.kind] <= MAX_FINDINGS:
             self.findings.append(finding)
         if sql and len(self.repairs) < _MAX_REPAIRS:
             self.repairs.append(_Repair(finding.kind, sql, params, job))

@@ -13,12 +13,12 @@ from secrets import randbits
 from typing import cast
 
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import FailureInfo, Kinds, LeaseToken, NewJob, Outcomes
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.write import Write
-from telha_queue.engines.rules.store import MAX_INLINE_BYTES
 from telha_queue.engines.rules.updates import fenced, with_result
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord

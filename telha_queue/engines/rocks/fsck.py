@@ -7,11 +7,10 @@ from collections.abc import Callable, Iterator
 
 from telha_queue._internal._rocks import Store
 from telha_queue.engines.rocks import limit_rows, scope_names
-from telha_queue.reports import Finding, FindingKind, FsckReport
+from telha_queue.reports import MAX_FINDINGS, Finding, FindingKind, FsckReport
 from telha_queue.scope import SCOPE_BYTES
 
 _PAGE_ROWS = 1000
-_MAX_FINDINGS = 1000
 _CHECKS: tuple[tuple[bytes, Callable[[bytes, bytes], object], FindingKind], ...] = (
     (scope_names.PREFIX, scope_names.is_valid_name, FindingKind.NAME_WRONG),
     (limit_rows.LIMIT_PREFIX, limit_rows.decode_limit, FindingKind.LIMIT_WRONG),
@@ -31,7 +30,7 @@ def check_meta_rows(store: Store, repair: bool, report: FsckReport) -> FsckRepor
             found[kind] += 1
             if repair:
                 store.delete_meta_row(key, value)
-            if found[kind] <= _MAX_FINDINGS:
+            if found[kind] <= MAX_FINDINGS:
                 findings.append(Finding(kind, _scope_of(prefix, key), None, key))
     return report._replace(
         found={**report.found, **found},

@@ -6,7 +6,9 @@ import struct
 import sys
 
 from telha_queue._internal._rocks import Store
+from telha_queue.config import MAX_KINDS
 from telha_queue.engines.interface import Kinds, LimitSpec, Weights
+from telha_queue.limits import MAX_WEIGHT
 from telha_queue.scope import SCOPE_BYTES
 
 LIMIT_PREFIX = b"limit:"
@@ -16,8 +18,6 @@ NONCE_BYTES = 8
 
 _HEADER = struct.Struct(">qqqq?B?")
 _BY = ("group", "scope", "kind", "all")
-_MAX_KINDS = 64
-_MAX_WEIGHT = 1000
 
 
 def encode_limit(spec: LimitSpec) -> bytes:
@@ -48,7 +48,7 @@ def decode_limit(key: bytes, value: bytes) -> LimitSpec | None:
 def decode_weight(key: bytes, value: bytes) -> tuple[bytes, int] | None:
     """Return the scope and weight in a row, or None if it is invalid."""
     scope, weight = key.removeprefix(WEIGHT_PREFIX), int.from_bytes(value)
-    return (scope, weight) if (len(scope), len(value)) == (SCOPE_BYTES, 2) and 1 < weight <= _MAX_WEIGHT else None
+    return (scope, weight) if (len(scope), len(value)) == (SCOPE_BYTES, 2) and 1 < weight <= MAX_WEIGHT else None
 
 
 def decode_start(key: bytes, value: bytes) -> tuple[bytes, int, bytes] | None:
@@ -74,7 +74,7 @@ def _decode_kinds(data: bytes) -> Kinds:
     kinds: list[tuple[str, bool]] = []
     while data:
         end = 2 + data[0]
-        if len(data) < end or len(kinds) == _MAX_KINDS:
+        if len(data) < end or len(kinds) == MAX_KINDS:
             raise ValueError("invalid kind filter")
         kinds.append((data[2:end].decode(), data[1:2] == b"="))
         data = data[end:]

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from uuid import UUID
 
-from telha_queue.config import QueueConfig
+from telha_queue.config import MAX_INLINE_BYTES, QueueConfig
 from telha_queue.engines.interface import DataWrite, JobGroup, JobUpdate, NewJob, Outcomes, TransactionResult
 from telha_queue.engines.rules import dependencies, keys, updates
 from telha_queue.engines.rules.limits import Backlog
-from telha_queue.engines.rules.store import MAX_INLINE_BYTES, Store, StoredJob, get
+from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import BacklogFull, CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
 from telha_queue.job import CANCEL, COALESCE, FINISHED_STATES, REPLACE, RETURN, JobEvent, JobRecord, JobState
 from telha_queue.model.record import RecordFields

@@ -13,9 +13,6 @@ from telha_queue.job import JobRecord
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Rejection
 
-MAX_INLINE_BYTES = 4096
-"""A larger payload or result is stored outside the record."""
-
 
 class StoredJob(NamedTuple):
     """A decoded job and its location."""

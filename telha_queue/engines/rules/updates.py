@@ -6,9 +6,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from uuid import UUID
 
+from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import JobRecords, JobUpdate, LeaseToken, Outcomes
 from telha_queue.engines.rules import dependencies, keys
-from telha_queue.engines.rules.store import MAX_INLINE_BYTES, Store, StoredJob, get
+from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
 from telha_queue.job import FINISHED_STATES, DeadJob, JobRecord, JobState
 from telha_queue.model.record import RecordFields
