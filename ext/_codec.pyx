@@ -327,12 +327,14 @@ cdef class JobRecord:
 
     @property
     def last_error(self):
-        """The message of the latest failure or lease expiry in `events`, or None."""
+        """The message of the latest failure or lease expiry in `events`, or None. `Queue.retry` clears it."""
         for event in reversed(self.events):
             if event.transition in ("failed", "dead"):
                 return event.detail
             if event.transition == "reaped":
                 return f"lease of {event.detail} expired"
+            if event.transition == "retried":
+                break
         return None
 
     def __eq__(self, other):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from telha_queue.job import JobRecord, last_error
+from telha_queue.job import JobRecord, shown_error
 
 __all__ = ["cause_of"]
 
@@ -47,7 +47,7 @@ def cause_of(job: JobRecord) -> str:
     It is the summary line of the last error with variable parts masked, cut to 200 characters afterwards. Without an
     error it is the `dead_reason`, or "" for a job that is not dead.
     """
-    message = headline(last_error(job) or "")
+    message = headline(shown_error(job) or "")
     if not message:
         return job.dead_reason or ""
     if re.fullmatch(_LEASE_EXPIRED, message):

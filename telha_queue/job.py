@@ -240,18 +240,12 @@ def id_range(prefix: str, before: bytes) -> tuple[bytes, bytes]:
     return low, min(high + b"\0", before)
 
 
-def last_error(job: JobRecord) -> str | None:
-    """Return why the job last failed or was cancelled, or None if it has since been retried or completed."""
-    if job.state == JobState.COMPLETED:
-        return None
-    for event in reversed(job.events):
-        if event.transition == "retried":
-            return None
-        if event.transition == "reaped":
-            return f"lease of {event.detail} expired"
-        if event.transition in ("failed", "dead", "cancelled") and event.detail:
-            return event.detail
-    return None
+def shown_error(job: JobRecord) -> str | None:
+    """Return the error that lists show: `last_error`, but the reason of a cancelled job and None once completed."""
+    if job.dead_reason == "cancelled":
+        reasons = (event.detail for event in reversed(job.events) if event.transition == "cancelled")
+        return next(reasons, None) or job.last_error
+    return None if job.state == JobState.COMPLETED else job.last_error
 
 
 def dead_reason_label(dead_reason: str | None) -> str:
@@ -261,5 +255,5 @@ def dead_reason_label(dead_reason: str | None) -> str:
 
 def has_error(job: JobRecord, substring: str) -> bool:
     """Whether `substring` occurs in the job's last error, its `dead_reason` or that reason's label."""
-    texts = last_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
+    texts = shown_error(job) or "", job.dead_reason or "", dead_reason_label(job.dead_reason)
     return any(substring in text for text in texts)

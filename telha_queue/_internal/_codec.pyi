@@ -209,7 +209,7 @@ class JobRecord:
 
     @property
     def last_error(self) -> str | None:
-        """The message of the latest failure or lease expiry in `events`, or None."""
+        """The message of the latest failure or lease expiry in `events`, or None. `Queue.retry` clears it."""
 
     def __eq__(self, other: object, /) -> bool: ...
     def __hash__(self) -> int: ...

@@ -14,7 +14,7 @@ from typing import Any
 
 from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.errors import InvalidArgument, short_repr
-from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, last_error
+from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, shown_error
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
@@ -116,7 +116,7 @@ def format_line(job: JobRecord, now_us: int) -> bytes:
         "ended_at": None if job.ended_at is None else iso_time(job.ended_at),
         "attempts": job.attempts,
         "dead_reason": job.dead_reason,
-        "last_error": last_error(job),
+        "last_error": shown_error(job),
         "depends_on": [str(job_id) for job_id in job.depends_on] or None,
     }
     fields = {

@@ -7,7 +7,7 @@ import codecs
 from typing import Any, NamedTuple
 
 from telha_queue.causes import headline
-from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, last_error
+from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
 from telha_queue.render import scopes
 from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
@@ -76,7 +76,7 @@ def dead_job_note(job: DeadJob, scope: Scope) -> str:
 
 def error_line(job: JobRecord) -> str:
     """Return a one-line summary of the last error."""
-    return clipped(headline(last_error(job) or ""), _PREVIEW_CHARS)
+    return clipped(headline(shown_error(job) or ""), _PREVIEW_CHARS)
 
 
 def fields(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0) -> list[tuple[str, str]]:
@@ -222,7 +222,7 @@ def as_json(job: JobRecord, scope: Scope, payload: bytes | None = None) -> dict[
         "dependency_policy": job.dependency_policy,
         "waits_for": [str(job_id) for job_id in job.waits_for],
         "dead_reason": job.dead_reason,
-        "last_error": last_error(job),
+        "last_error": shown_error(job),
         "payload_bytes": job.payload_bytes,
         "progress": job.progress,
         "progress_text": job.progress_text,

@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
-from telha_queue.job import JobRecord, JobState, last_error
+from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import scopes
 from telha_queue.render.text import duration
 from telha_queue.render.workers import WorkerStatusSource, leased_at
@@ -138,7 +138,7 @@ def _outcome(job: JobRecord) -> str:
         return {JobState.PENDING: "retrying", JobState.LEASED: "running"}.get(job.state, "completed")
     if job.dead_reason in ("cancelled", "expired"):
         return job.dead_reason
-    return "skipped" if (last_error(job) or "").startswith(SKIPPED_PREFIX) else "failed"
+    return "skipped" if (shown_error(job) or "").startswith(SKIPPED_PREFIX) else "failed"
 
 
 def next_label(status: ScheduleStatus, now_us: int) -> str:
@@ -167,5 +167,5 @@ def as_json(status: ScheduleStatus) -> dict[str, Any]:
         "next_at": status.next_at,
         "next_job_id": None if status.next_job is None else str(status.next_job.job_id),
         "last_run": last
-        and {"job_id": str(last.job.job_id), "at": last.at, "outcome": last.outcome, "error": last_error(last.job)},
+        and {"job_id": str(last.job.job_id), "at": last.at, "outcome": last.outcome, "error": shown_error(last.job)},
     }

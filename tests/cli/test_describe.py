@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from telha_queue.job import JobRecord, last_error
+from telha_queue.job import JobRecord, shown_error
 from telha_queue.queue import Queue
 from telha_queue.render import describe
 from telha_queue.scope import Scope
@@ -41,7 +41,7 @@ def test_leased_job_shows_worker_and_deadline(queue: Queue, clock: ManualClock) 
 def test_last_error_is_from_latest_attempt(queue: Queue) -> None:
     queue.fail(lease_job(queue), "first")
     job = queue.fail(lease_job(queue), "second\nmore", retryable=False)
-    assert last_error(job) == "second\nmore"
+    assert shown_error(job) == "second\nmore"
     assert describe.error_line(job) == "second"
 
 
@@ -52,7 +52,7 @@ def test_error_line_uses_last_line_of_traceback(queue: Queue) -> None:
 
 def test_retry_clears_last_error(queue: Queue) -> None:
     job = queue.fail(lease_job(queue), "boom", retryable=False)
-    assert last_error(queue.retry(job.scope, job.job_id)) is None
+    assert shown_error(queue.retry(job.scope, job.job_id)) is None
 
 
 def test_completed_job_has_no_error(queue: Queue, clock: ManualClock) -> None:
@@ -60,14 +60,14 @@ def test_completed_job_has_no_error(queue: Queue, clock: ManualClock) -> None:
     clock.advance(60)
     lease = queue.lease_next(Scope.SYSTEM, worker_id="w2")
     assert lease is not None
-    assert last_error(queue.complete(lease)) is None
+    assert shown_error(queue.complete(lease)) is None
 
 
 def test_reaped_job_error_names_worker(queue: Queue, clock: ManualClock) -> None:
     job = lease_job(queue)
     clock.advance(301)
     queue.reap_expired()
-    assert last_error(queue.find(job.job_id)) == "lease of w1 expired"
+    assert shown_error(queue.find(job.job_id)) == "lease of w1 expired"
 
 
 def test_trail_shows_intervals_and_merges_heartbeats(queue: Queue, clock: ManualClock) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from telha_queue import JobSpec, JobState, Queue, Scope, Unique
-from telha_queue.job import last_error
+from telha_queue.job import shown_error
 from telha_queue.server.pages import bulk
 from tests.pages.client import DashboardClient
 from tests.pages.conftest import ACME
@@ -37,7 +37,7 @@ def test_cancel_ignores_jobs_enqueued_after_the_preview(client: DashboardClient,
     assert client.confirm(target, reason="duplicates") == f"{page}&cancelled=2"
     assert "2 jobs cancelled" in client.text_of(f"{page}&cancelled=2")
     assert queue.list(state=JobState.PENDING) == [newer, jobs[2]]
-    assert last_error(queue.find(jobs[0].job_id)) == "by dashboard: duplicates"
+    assert shown_error(queue.find(jobs[0].job_id)) == "by dashboard: duplicates"
 
 
 def test_cancel_ignores_older_jobs_that_became_pending(

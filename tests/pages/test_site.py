@@ -11,7 +11,7 @@ from uuid import uuid4
 
 import pytest
 
-from telha_queue.job import JobRecord, JobState, last_error
+from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.queue import Queue
 from telha_queue.reports import WorkerSchedule
 from telha_queue.scope import Scope
@@ -95,7 +95,7 @@ def test_retry_and_cancel_forms(client: DashboardClient, queue: Queue, make_dead
     assert queue.find(job.job_id).state == JobState.PENDING
     assert client.submit_form(page, f"{page}/retry").status_code == 409  # Already retried.
     client.submit_form(page, f"{page}/cancel", reason="the customer has left")
-    assert last_error(queue.find(job.job_id)) == "by dashboard: the customer has left"
+    assert shown_error(queue.find(job.job_id)) == "by dashboard: the customer has left"
 
 
 def test_filters_are_applied_or_rejected(

@@ -21,7 +21,7 @@ from pydantic import BaseModel, Field, SecretStr
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidType
-from telha_queue.job import last_error
+from telha_queue.job import shown_error
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import TYPED, BadPayload, Job, Worker, task
 
@@ -176,7 +176,7 @@ def test_unusable_annotation_leaves_the_job_for_a_corrected_worker():
     queue = memory_queue()
     queue.enqueue(ACME, "broken", b'{"value": {"field": 1}}')
     [job] = run_due(queue, [broken])
-    assert (job.state, "ConfigError" in last_error(job)) == (JobState.PENDING, True)
+    assert (job.state, "ConfigError" in shown_error(job)) == (JobState.PENDING, True)
 
 
 def test_worker_decodes_arguments_and_stores_typed_results(queue):
@@ -188,5 +188,5 @@ def test_worker_decodes_arguments_and_stores_typed_results(queue):
     assert invoice.result_of(queue.get(ACME, typed.job_id)) == expected
     rejected = queue.get(ACME, foreign.job_id)
     assert (rejected.state, rejected.attempts) == (JobState.DEAD, 1)
-    assert last_error(rejected).startswith(BadPayload.__name__)
-    assert "copies: Input should be a valid integer" in last_error(rejected).splitlines()[0]
+    assert shown_error(rejected).startswith(BadPayload.__name__)
+    assert "copies: Input should be a valid integer" in shown_error(rejected).splitlines()[0]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound
-from telha_queue.job import JobRecord, JobState, last_error
+from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import describe, parse, waiting
 from telha_queue.server.access import Permission
 from telha_queue.server.pages.contents import contents_of
@@ -31,7 +31,7 @@ def show(ctx: PageContext) -> Page:
         "job.html",
         {
             "job": job,
-            "error": last_error(job),
+            "error": shown_error(job),
             "reasons": waiting.reasons_of(ctx.session, job),
             "unblocked": waiting.UNBLOCKED,
             "timeline": timeline_of(job, now_us),
