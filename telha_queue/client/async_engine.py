@@ -9,11 +9,10 @@ from typing import Any, TypeVar
 
 from telha_queue._internal._facade import token
 from telha_queue.client.engine import ServerEngine
-from telha_queue.client.greenlets import in_greenlet, run, wait
+from telha_queue.client.greenlets import blocking_load_error, in_greenlet, run, wait
 from telha_queue.client.transport import Transport
-from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import JobRecords, Outcomes
-from telha_queue.errors import JobError, StorageError
+from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
 
@@ -95,7 +94,4 @@ def _resolve_scopes(outcomes: list[T]) -> list[T]:
 
 def _require_greenlet(attribute: str) -> None:
     if not in_greenlet():
-        raise StorageError(
-            f"the {attribute} is larger than {MAX_INLINE_BYTES} bytes and was not sent with the job, and "
-            "fetching it here would block the event loop: use `await queue.get(scope, job_id)` to load it"
-        )
+        raise blocking_load_error(attribute)

@@ -13,6 +13,9 @@ from typing import Any, ParamSpec, Self, TypeVar
 
 from greenlet import getcurrent, greenlet
 
+from telha_queue.config import MAX_INLINE_BYTES
+from telha_queue.errors import StorageError
+
 P = ParamSpec("P")
 T = TypeVar("T")
 
@@ -129,3 +132,11 @@ class SimpleQueue:
     def get(self) -> Any:
         """Remove and return the oldest item, waiting for one if necessary."""
         return wait(self._items.get())
+
+
+def blocking_load_error(attribute: str) -> StorageError:
+    """Return the error for reading a record's large "payload" or "result" on the event loop, outside `run`."""
+    return StorageError(
+        f"the {attribute} is larger than {MAX_INLINE_BYTES} bytes and was not loaded with the job, and "
+        "fetching it here would block the event loop: use `await queue.get(scope, job_id)` to load it"
+    )

@@ -12,14 +12,14 @@ from typing import Any, TypeVar
 
 from telha_queue._internal._facade import token
 from telha_queue._internal.clock import Clock
-from telha_queue.client.greenlets import in_greenlet, wait
-from telha_queue.config import MAX_INLINE_BYTES, QueueConfig
+from telha_queue.client.greenlets import blocking_load_error, in_greenlet, wait
+from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.engines.postgres.database import MIN_POOL_WAIT_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
-from telha_queue.errors import JobError, ServerUnreachable, StorageError
+from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord
 from telha_queue.scope import SCOPE_BYTES, Scope
 
@@ -72,10 +72,7 @@ class AsyncEngine(PostgresEngine):
 
     def _load_off_loop(self, attribute: str, job_id: bytes) -> bytes:
         if self._would_block():
-            raise StorageError(
-                f"the {attribute} is larger than {MAX_INLINE_BYTES} bytes and was not read with the job, and "
-                "fetching it here would block the event loop: use `await queue.get(scope, job_id)` to load it"
-            )
+            raise blocking_load_error(attribute)
         value: bytes = self._call(f"load_{attribute}", job_id)
         return value
 
