@@ -1,5 +1,9 @@
 # cython: freethreading_compatible=True
-"""The part of telha_queue/shared/pool.py that runs for every call. Does not link RocksDB."""
+"""Pools connections to the shared-mode socket, and resends a call whose connection breaks. Does not link RocksDB.
+
+The subclasses decide how to connect: telha_queue/shared/pool.py starts an owner if there is none, whereas
+telha_queue/client/channel_pool.py uses only the server that it has greeted.
+"""
 
 cimport cython
 from libc.errno cimport EPIPE
@@ -7,28 +11,53 @@ from libc.stdint cimport int64_t
 from posix.time cimport CLOCK_REALTIME, clock_gettime, timespec
 from posix.unistd cimport getpid
 
+import os
+import socket
 import threading
+from contextlib import suppress
 
 from telha_queue._internal.green import yielding_library
-from telha_queue.errors import InvalidPath, StorageError, StoreClosed
+from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed
 
 cdef enum:
     MAX_IDLE = 32  # a burst of threads must not keep its descriptors
 
 
-cdef class ConnectionBase:
-    """The attributes of a pooled connection."""
+cdef class Connection:
+    """A channel, and the slot under which the store keeps the receipt of its latest write."""
 
     cdef public object channel
     cdef public bytes slot
     cdef public int pid
     cdef public object thread  # None while idle; other threads read it
     cdef public double probe_time  # 0 until the current call stalls
+    cdef public bint is_waiting
     cdef int64_t sequence
+    cdef object __weakref__
+
+    def __init__(self):
+        self.slot = os.urandom(16)
+        self.pid = getpid()
+
+    def interrupt(self):
+        """End the call in progress. Safe from any thread."""
+        channel = self.channel
+        if channel is not None and self.pid == getpid():  # in a child, this would also disconnect the parent
+            with suppress(OSError):
+                channel.sock.shutdown(socket.SHUT_RDWR)
+
+    def disconnect(self):
+        self.interrupt()  # closing is not enough if a child still has a copy of the socket
+        channel, self.channel = self.channel, None
+        if channel is not None:
+            channel.close()
 
 
 cdef class PoolBase:
-    """The compiled base class of `ConnectionPool`, which supplies the methods that are not defined here."""
+    """Gives each call a connection to itself. A subclass supplies `_connect` and `_prepare_resend`.
+
+    With `clock_sync_us`, the subclass's `clock` is advanced to the owner's time at that interval while calls are made.
+    """
 
     cdef readonly list _idle
     cdef readonly dict _green_limits  # by OS thread, which also excludes a forked child
@@ -37,7 +66,7 @@ cdef class PoolBase:
     cdef object _pop_idle, _push_idle  # unlike Cython's inlined versions, the methods are atomic without the GIL
     cdef int64_t _clock_sync_us, _clock_synced_at
 
-    def __init__(self, int64_t clock_sync_us):
+    def __init__(self, int64_t clock_sync_us=0):
         self._idle, self._green_limits = [], {}
         self._pop_idle, self._push_idle = self._idle.pop, self._idle.append
         self._clock_sync_us = clock_sync_us
@@ -52,8 +81,26 @@ cdef class PoolBase:
     def _acquire(self):
         return _acquire(self)
 
-    def _release(self, ConnectionBase connection not None):
+    def _release(self, Connection connection not None):
         _release(self, connection)
+
+    def _new_connection(self):
+        return Connection()
+
+    def _discard_idle(self):
+        with suppress(IndexError):
+            while True:
+                self._pop_idle().disconnect()
+
+
+def is_from_signal_handler(error):
+    """Return whether an error caught around a channel call came from the application, not from the channel."""
+    traceback = error.__traceback__
+    while traceback is not None:
+        if not traceback.tb_frame.f_globals.get("__name__", "").startswith("telha_queue."):
+            return True
+        traceback = traceback.tb_next
+    return False
 
 
 def forwarder(str method, bint writes):
@@ -72,7 +119,7 @@ cdef object _call_when_admitted(PoolBase pool, str method, tuple args, bint writ
 
 
 cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bint is_final):
-    cdef ConnectionBase connection = _acquire(pool)
+    cdef Connection connection = _acquire(pool)
     cdef int64_t wall_us = _wall_us()
     cdef int sends = 0
     cdef bint may_have_run = False
@@ -87,18 +134,20 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
             channel = connection.channel or pool._connect(connection, may_have_run and writes)
             is_sent = False
             try:
-                if not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
+                if pool._clock_sync_us and not 0 <= wall_us - pool._clock_synced_at < pool._clock_sync_us:
                     pool._clock_synced_at = wall_us
                     pool.clock.advance_to(channel.call("now_us", ()))
                 channel.source, is_sent = source, True
                 call_id = (connection.slot, connection.sequence, may_have_run) if writes else None
                 return channel.call(method, args, call_id)
             except (ConnectionError, StoreClosed) as error:  # StoreClosed: the owner is stopping
-                if not pool._has_lost_owner(error):
+                if is_from_signal_handler(error):
                     raise
                 if is_sent and getattr(error, "errno", None) != EPIPE:
                     may_have_run = True
-            except InvalidPath as error:  # a snapshot has no receipt, so its resend finds its own directory
+            except (InvalidPath, PayloadTooLarge) as error:
+                # These imply that nothing changed. But a snapshot has no receipt, so its resend finds its own
+                # directory, and a new owner may have a lower size limit.
                 if may_have_run:
                     raise StorageError(f"the owner exited during {method}: {error}", outcome="unknown") from None
                 raise
@@ -106,12 +155,16 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
                 channel.source = None  # lets an unreferenced queue be finalized
             sends += 1
             pool._prepare_resend(connection, method, sends, may_have_run and writes)
+    except StorageError as error:
+        if may_have_run and writes:
+            error.outcome = "unknown"
+        raise
     finally:
         _release(pool, connection)
 
 
-cdef ConnectionBase _acquire(PoolBase pool):
-    cdef ConnectionBase connection
+cdef Connection _acquire(PoolBase pool):
+    cdef Connection connection
     while True:
         try:
             connection = pool._pop_idle()
@@ -125,7 +178,7 @@ cdef ConnectionBase _acquire(PoolBase pool):
         connection.disconnect()
 
 
-cdef _release(PoolBase pool, ConnectionBase connection):
+cdef _release(PoolBase pool, Connection connection):
     with cython.critical_section(connection):
         connection.thread = None
     if connection.channel is not None and connection.channel.is_usable and len(pool._idle) < MAX_IDLE:

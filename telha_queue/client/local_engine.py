@@ -35,7 +35,7 @@ class LocalEngine(ServerEngine):
     def __init__(self, transport: LocalTransport) -> None:
         super().__init__(transport)
         self._channels = ChannelPool(transport, self)
-        self._call = partial(transport.in_flight.run, self._channels.call)
+        self._call = partial(transport.in_flight.run, self._channels.try_call)
 
     extend = _forwarded("extend")
     extend_many = _forwarded("extend_many")

@@ -26,7 +26,7 @@ from telha_queue.wire.messages import CALLS
 from telha_queue.wire.status_codes import error_of
 
 Headers = tuple[tuple[str, str], ...]
-IDLE_SECS = 60
+_IDLE_SECS = 60
 _SIGNAL_POLL_MS = 50
 
 
@@ -77,7 +77,7 @@ class LocalTransport(Transport):
         now = time.monotonic()
         self._idle.append((now, frames))
         with suppress(IndexError):  # other threads may empty the pool
-            while now - self._idle[0][0] > IDLE_SECS:
+            while now - self._idle[0][0] > _IDLE_SECS:
                 self._idle.popleft()[1].socket.close()
 
     def _start_wait(self, name: str, data: bytes) -> Any:

@@ -9,7 +9,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
-from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from contextlib import AbstractContextManager, contextmanager, suppress
 from functools import partial
 from itertools import count
 from queue import SimpleQueue
@@ -296,8 +296,12 @@ class Transport:
         `reconnect_count` is the value read before the failed call. Raises ServerUnreachable on timeout.
         """
         self._raise_unless_broken(rpc_error)
-        with outcome_unknown() if may_have_written else nullcontext():
+        try:
             self.await_server(reconnect_count, rpc_error.details())
+        except StorageError as error:
+            if may_have_written:
+                error.outcome = "unknown"
+            raise
 
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
         """Log a broken connection and repeat the handshake, as described for `reconnect`."""
@@ -377,16 +381,6 @@ class Transport:
 
         threading.Thread(target=start, name="telha-call", daemon=True).start()
         return future.result()
-
-
-@contextmanager
-def outcome_unknown() -> Iterator[None]:
-    """Mark a storage error in the block as having an unknown outcome, because an earlier attempt may have run."""
-    try:
-        yield
-    except StorageError as error:
-        error.outcome = "unknown"
-        raise
 
 
 class InFlightCalls:

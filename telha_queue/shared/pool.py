@@ -1,4 +1,4 @@
-"""A process's connections to the owner of a shared queue, and the resending of calls that lost their owner.
+"""A process's connections to the owner of a shared queue, which is started or replaced as needed.
 
 Each call has a connection to itself. No lock is held, so a signal handler may use the queue while its thread is in a
 call, and a fork can happen at any point. `call` and its resend loop are compiled, in ext/_pool.pyx.
@@ -16,16 +16,14 @@ from contextlib import suppress
 from functools import partial
 from typing import Any
 
-from telha_queue._internal._pool import ConnectionBase, PoolBase
+from telha_queue._internal._pool import Connection, PoolBase, is_from_signal_handler
 from telha_queue._internal.clock import GuardedClock
 from telha_queue._internal.green import green_library, wait_for_socket, yielding_library
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked, TooBusy
 from telha_queue.shared.launch import Launcher
-from telha_queue.shared.protocol import Channel
+from telha_queue.shared.protocol import MAX_SENDS, Channel
 
-MAX_SENDS = 20
-"""A call fails after losing this many owners, because it may be what crashes them."""
 PROBE_SECS = 10.0
 """How long a reply may be overdue before the owner must show that it is alive. Slow calls have no time limit."""
 CLOSE_SECS = 5.0
@@ -42,30 +40,6 @@ _TICKET_MASK = 2**63 - 1
 _sockets: set[weakref.ref[socket.socket]] = set()
 
 
-class _Connection(ConnectionBase):
-    """A channel, and the slot under which the store keeps the receipt of its latest write."""
-
-    __slots__ = ("__weakref__", "is_waiting")
-
-    def __init__(self) -> None:
-        self.slot = os.urandom(16)
-        self.pid = os.getpid()
-        self.is_waiting = False
-
-    def interrupt(self) -> None:
-        """End the call in progress. Safe from any thread."""
-        channel = self.channel
-        if channel is not None and self.pid == os.getpid():  # in a child, this would also disconnect the parent
-            with suppress(OSError):
-                channel.sock.shutdown(socket.SHUT_RDWR)
-
-    def disconnect(self) -> None:
-        self.interrupt()  # closing is not enough if a child still has a copy of the socket
-        channel, self.channel = self.channel, None
-        if channel is not None:
-            channel.close()
-
-
 class ConnectionPool(PoolBase):
     """Runs calls in the current owner. Thread-safe, and usable in a forked child."""
 
@@ -76,7 +50,7 @@ class ConnectionPool(PoolBase):
         self.on_connect: Callable[[], object] = lambda: None
         self._launcher = launcher
         # Weak, so that a connection is freed even if Ctrl-C prevents its release. A WeakSet has no atomic copy.
-        self._references: set[weakref.ref[_Connection]] = set()
+        self._references: set[weakref.ref[Connection]] = set()
         self._ticket_base = 0
 
     def ticket(self, method: str, key: bytes | None) -> int:
@@ -97,7 +71,7 @@ class ConnectionPool(PoolBase):
                 base = self._ticket_base = _ticket_base(channel)
                 channel.call(method, (*args, (ticket - base) & _TICKET_MASK, timeout_us))
         except (ConnectionError, StoreClosed) as error:
-            if _is_from_signal_handler(error):
+            if is_from_signal_handler(error):
                 raise
             connection.disconnect()
         finally:
@@ -129,10 +103,7 @@ class ConnectionPool(PoolBase):
                     connection.interrupt()
             self._discard_idle()
 
-    def _has_lost_owner(self, error: BaseException) -> bool:
-        return not _is_from_signal_handler(error)
-
-    def _prepare_resend(self, connection: _Connection, method: str, sends: int, may_have_written: bool) -> None:
+    def _prepare_resend(self, connection: Connection, method: str, sends: int, may_have_written: bool) -> None:
         connection.disconnect()
         if connection.pid != os.getpid():
             raise StoreForked("this call began before the fork, so only the parent process gets its result")
@@ -145,18 +116,13 @@ class ConnectionPool(PoolBase):
         if sends > 1:
             time.sleep(_PAUSE_SECS * sends)
 
-    def _new_connection(self) -> _Connection:
-        connection = _Connection()
+    def _new_connection(self) -> Connection:
+        connection = Connection()
         self._references.add(weakref.ref(connection, self._references.discard))
         return connection
 
-    def _connections(self) -> list[_Connection]:
+    def _connections(self) -> list[Connection]:
         return [connection for reference in self._references.copy() if (connection := reference())]
-
-    def _discard_idle(self) -> None:
-        with suppress(IndexError):
-            while True:
-                self._idle.pop().disconnect()
 
     def _has_other_calls(self) -> bool:
         if green_library() and not yielding_library():  # they cannot run until this thread returns to the event loop
@@ -170,7 +136,7 @@ class ConnectionPool(PoolBase):
         key = threading.get_native_id()
         return self._green_limits.get(key) or self._green_limits.setdefault(key, threading.Semaphore(MAX_GREEN_CALLS))
 
-    def _connect(self, connection: _Connection, may_have_written: bool = False) -> Channel:
+    def _connect(self, connection: Connection, may_have_written: bool = False) -> Channel:
         if library := green_library():
             self._green_limit()
         channel = connection.channel = self._dial(may_have_written)
@@ -192,7 +158,7 @@ class ConnectionPool(PoolBase):
             error.outcome = "unknown"
             raise
 
-    def _on_stall(self, connection: _Connection, descriptor: int, is_writing: bool) -> None:
+    def _on_stall(self, connection: Connection, descriptor: int, is_writing: bool) -> None:
         """Run while a reply is outstanding. Raises ServerUnreachable if the owner hangs."""
         if not connection.probe_time:
             connection.probe_time = time.monotonic() + PROBE_SECS
@@ -203,23 +169,13 @@ class ConnectionPool(PoolBase):
         if green_library() or threading.get_ident() != threading.main_thread().ident:
             wait_for_socket(descriptor, is_writing, _IDLE_POLL_MS)
 
-    def _probe(self, connection: _Connection) -> None:
+    def _probe(self, connection: Connection) -> None:
         """Wait until the owner accepts a connection. A lack of descriptors at either end does not fail the call."""
         try:
             self._dial(not connection.is_waiting).close()
         except JobError as error:
             if type(error.__cause__ or error) not in (TooBusy, StorageError):
                 raise
-
-
-def _is_from_signal_handler(error: BaseException) -> bool:
-    """Return whether an error caught around a channel call came from the application, not from the channel."""
-    traceback = error.__traceback__
-    while traceback is not None:
-        if not traceback.tb_frame.f_globals.get("__name__", "").startswith("telha_queue."):
-            return True
-        traceback = traceback.tb_next
-    return False
 
 
 def _ticket_base(channel: Channel) -> int:

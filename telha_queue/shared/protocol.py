@@ -19,6 +19,8 @@ from telha_queue.errors import ConfigError
 SOCKET_NAME = "shared.sock"
 PROTOCOL = 3
 """Increment when the encoding, or the arguments or result of an existing method, change."""
+MAX_SENDS = 20
+"""A call fails after losing this many owners, because it may be what crashes them."""
 
 
 class Greeting(NamedTuple):

@@ -6,12 +6,12 @@ import os
 import socket
 from collections.abc import Callable
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from telha_queue import Failure, JobSpec, JobState, Queue, Scope
-from telha_queue.client.channel_pool import ChannelPool
 from telha_queue.client.transport import Transport
 from telha_queue.errors import PayloadTooLarge, PermissionDenied, ServerUnreachable, StorageError, Unauthenticated
 from telha_queue.server.access import Permission
@@ -47,22 +47,23 @@ def client(connect: Connect, rpcs: list[str]) -> Any:
 
 
 @pytest.fixture
-def break_next_call(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+def break_next_call(client: Any, monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
     """break_next_call(has_run, then): lose the next request or its reply, and call `then`."""
 
     def install(has_run: bool, then: Callable[[], object]) -> None:
-        attempt = ChannelPool._attempt
+        (connection,) = client._engine._channels._idle
+        channel = connection.channel
 
-        def break_once(pool: ChannelPool, connection: Any, *call: Any) -> None:
-            monkeypatch.setattr(ChannelPool, "_attempt", attempt)
+        def break_once(*call: Any) -> None:
             if has_run:
-                connection.channel.call(*call)
-            connection.channel.close()
+                channel.call(*call)
+            channel.close()
             then()
             raise ConnectionError
 
-        monkeypatch.setattr(ChannelPool, "_attempt", break_once)
+        connection.channel = SimpleNamespace(call=break_once, sock=channel.sock, close=channel.close, is_usable=False)
 
+    monkeypatch.setattr("telha_queue._internal._pool.is_from_signal_handler", lambda _: False)
     return install
 
 

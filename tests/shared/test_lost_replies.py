@@ -48,7 +48,7 @@ def test_call_takes_effect_once(shared_path, monkeypatch, name):
         return len(attempts) == 1 and kill_owner(shared_path)
 
     monkeypatch.setattr(Launcher, "connect", lambda *args, **kwargs: LossyChannel(connect(*args, **kwargs), is_lost))
-    monkeypatch.setattr("telha_queue.shared.pool._is_from_signal_handler", lambda _: False)
+    monkeypatch.setattr("telha_queue._internal._pool.is_from_signal_handler", lambda _: False)
     with Queue.open(shared_path, QueueConfig(lease_ttl_secs=3600), shared=True) as queue:
         jobs = Jobs(queue, limited=name == "remove_limit")
         WRITES[name](queue, jobs)
