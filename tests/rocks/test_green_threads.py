@@ -83,3 +83,20 @@ with telha_queue.connect(sys.argv[2]) as remote:
     settings = ServerSettings(grpc="127.0.0.1:0", http=None)
     with Queue.open(tmp_path / "served") as queue, Server(queue, tmp_path / "served", settings) as server:
         assert run_child(PATCH + program, server.listeners[0].address, stderr_suffix=None) == ["x"]
+
+
+def test_stream_on_a_unix_socket_lets_other_green_threads_run(run_child, tmp_path):
+    program = """
+import telha_queue
+from telha_queue.client import LeaseStream
+with telha_queue.connect(sys.argv[2]) as remote, LeaseStream(remote, ACME, worker_id="w") as stream:
+    gevent.spawn_later(0.05, remote.enqueue, ACME, "x")
+    for jobs in stream:
+        emit(jobs[0].kind)
+        break
+"""
+    with (
+        Queue.open(tmp_path / "served") as queue,
+        Server(queue, tmp_path / "served", ServerSettings(http=None)) as server,
+    ):
+        assert run_child(PATCH + program, server.listeners[0].address, stderr_suffix=None) == ["x"]
