@@ -76,7 +76,7 @@ def connect(served: RestartableServer) -> Iterator[Callable[..., Queue]]:
 @pytest.fixture
 def rpcs_only(monkeypatch: pytest.MonkeyPatch) -> None:
     """Keep clients off the shared-mode socket, as a token does."""
-    monkeypatch.setattr("telha_queue.client.channel_pool.ChannelPool._connect", lambda _: None)
+    monkeypatch.setattr("telha_queue.client.channel_pool.ChannelPool._dial", lambda _: None)
 
 
 @pytest.fixture

@@ -19,6 +19,7 @@ namespace {
 using telha::Hold;
 using telha::HoldPtr;
 using telha::Keeper;
+using telha::kMaxBatchJobs;
 using telha::Renewal;
 using telha::Renewer;
 using telha::RenewResult;
