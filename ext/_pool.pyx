@@ -35,7 +35,7 @@ cdef class Connection:
     cdef int64_t sequence
     cdef object __weakref__
 
-    def __init__(self):
+    def __cinit__(self):
         self.slot = os.urandom(16)
         self.pid = getpid()
 
