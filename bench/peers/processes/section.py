@@ -38,8 +38,8 @@ CONFIGURATION = """\
 Servers listen on Unix sockets, with the [settings](#settings) above. Redis is measured through redis-py, and with \
 only hiredis's encoder and parser on a socket; beanstalkd's client also writes straight to a socket. localqueue is a \
 multi-process queue on SQLite, set to {settings.sync} for `sync` and {settings.os} for `os`, which still fsyncs at \
-checkpoints. It can batch only enqueues. The [protocol page](../../docs/internals/shared-protocol.md#costs) shows where \
-telha-queue spends its time."""
+checkpoints. It can batch only enqueues. The [protocol page](../../docs/internals/shared-protocol.md#costs) shows \
+where telha-queue spends its time."""
 
 Rates = dict[str, dict[Workload, list[float]]]  # queue name -> workload -> jobs/s in each round
 
