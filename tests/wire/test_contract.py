@@ -4,14 +4,15 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
 from google.protobuf import descriptor_pb2
 from grpc_tools import protoc
 
 from telha_queue.wire import messages
 
 WIRE = messages.FILE.parent
-RELEASED = Path(__file__).with_name("released.binpb")
-"""Descriptor of the last release. Replace it only when making a release."""
+RELEASED = Path(__file__).with_name("released")
+"""Each release's copy of telha_queue/wire/jobs.binpb. Add one when making a release, and never replace one."""
 
 
 def load_descriptor(path: Path) -> descriptor_pb2.FileDescriptorProto:
@@ -52,7 +53,9 @@ def test_descriptor_matches_proto_file(tmp_path):
     assert load_descriptor(output) == load_descriptor(messages.FILE), "the descriptor is out of date: run make proto"
 
 
-def test_released_contract_is_unchanged():
-    current, released = contract_of(load_descriptor(messages.FILE)), contract_of(load_descriptor(RELEASED))
+@pytest.mark.parametrize("release", ["77ce2e4", "99142fb"])
+def test_released_contract_is_unchanged(release):
+    current = contract_of(load_descriptor(messages.FILE))
+    released = contract_of(load_descriptor(RELEASED / f"{release}.binpb"))
     assert {name: current.get(name) for name in released} == released
     assert released
