@@ -1,41 +1,71 @@
-"""Describe the public Python API and the command line as a set of one-line facts.
+"""Describe the public Python API, the command line and the HTTP API as a set of one-line facts.
 
 `python -m tests.compat.public_api` adds the current facts to `public_api.txt`. Run it for each release. Never remove a
-line: the file is the API of commit 77ce2e4 plus whatever later releases added.
+line: the file is the API of releases 77ce2e4 and 99142fb.
 """
 
 import enum
 import inspect
 import pkgutil
+import re
+from argparse import ArgumentParser
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import click
 
+from telha_queue import worker
 from telha_queue.cli.app import telha
+from telha_queue.server import Server, ServerSettings
+from telha_queue.testing import memory_queue
+from tests.compat.http_api import http_facts
 
 RELEASED = Path(__file__).with_suffix(".txt")
-MODULES = ("", ".bulk", ".client", ".errors", ".server", ".testing", ".worker")
+MODULES = (
+    *("", ".bulk", ".causes", ".client", ".errors", ".limits"),
+    *(".postgres", ".search", ".server", ".testing", ".worker"),
+)
 OTHER_NAMES = {
     "arguments": "MAX_ATTEMPTS MAX_KINDS",
-    "config": """HARD_PAYLOAD_BYTES MAX_BATCH_BYTES MAX_BATCH_JOBS MAX_CONTINUATION_BYTES MAX_DETAIL_BYTES MAX_HEADERS
-        MAX_HEADERS_BYTES MAX_IDEMPOTENCY_KEY_BYTES MAX_KIND_BYTES MAX_SECS MAX_UNIQUE_KEY_BYTES MAX_WORKER_ID_BYTES""",
+    "client.async_queue": "AsyncData AsyncKeeper AsyncTransaction Connecting",
+    "config": """HARD_PAYLOAD_BYTES MAX_BATCH_BYTES MAX_BATCH_JOBS MAX_CONTINUATION_BYTES MAX_DETAIL_BYTES
+        MAX_GROUP_BYTES MAX_HEADERS MAX_HEADERS_BYTES MAX_IDEMPOTENCY_KEY_BYTES MAX_KIND_BYTES MAX_SECS
+        MAX_UNIQUE_KEY_BYTES MAX_WORKER_ID_BYTES""",
     "data": "Data MAX_FAMILY_BYTES MAX_KEY_BYTES MAX_SCAN",
     "engines.rocks": "MAX_PATH_BYTES",
-    "keeper": "LeaseKeeper",
+    "job": "DeadJob KindArgument Outcomes Recovered",
+    "keeper": "Held LeaseKeeper",
+    "limits": "MAX_LIMIT_JOBS MAX_LIMIT_NAME_BYTES MAX_LIMITS MAX_RATE_COUNT MAX_WEIGHT",
+    "model.transitions": "TRAIL_BYTES TRAIL_EVENTS",
     "pause": "Pause MAX_ACTOR_BYTES MAX_PAUSES",
+    "queue": "MAX_LIST",
     "reading": "MAX_LIST",
     "reaper": "Reaper",
+    "render.schedules": "LastRun ScheduleStatus schedules",
+    "render.workers": "UnservedKind unserved_kinds",
+    "reports": """Changes Finding FindingKind FsckReport JobChange Pause RestoreReport SnapshotReport WorkerInfo
+        WorkerSchedule MAX_ACTOR_BYTES MAX_PAUSES""",
     "server.settings": "MAX_CONNECTIONS",
     "transaction": "Transaction",
     "transitions": "TRAIL_BYTES TRAIL_EVENTS",
+    "worker.hooks": "Middleware ResourceFactory",
     "worker.logs": "JsonFormatter KeyValueFormatter",
     "worker.metrics": "WorkerCollector exposition",
+    "worker.slots": "Load",
 }
 # Programs receive instances of these classes but do not construct them.
 PRIVATE_CONSTRUCTORS = {
-    *("AsyncQueue", "Bulk", "BytesTask", "Data", "Job", "JobRecord"),
-    *("LeaseKeeper", "Queue", "Reaper", "Task", "Transaction"),
+    *("AsyncData", "AsyncKeeper", "AsyncQueue", "AsyncTransaction", "BatchTask", "Bulk", "BytesBatchTask", "BytesTask"),
+    *("Connecting", "Data", "Held", "Job", "JobRecord", "LeaseKeeper", "Queue", "Reaper", "Task", "TelhaBackend"),
+    "Transaction",
 }
+PROTOCOLS = {f"__{name}__" for name in ("aenter", "aiter", "await", "bool", "call", "enter", "iter", "len")}
+# Members that only the library calls.
+INTERNAL = re.compile(r"(BatchTask|AsyncData|AsyncKeeper|AsyncTransaction)\.(encoded|run)\b|TYPED\.for_handler")
+
+
+def is_public(member_path):
+    return "._" not in member_path and not INTERNAL.search(member_path)
 
 
 def signature_facts(path, function):
@@ -67,24 +97,21 @@ def class_facts(path, cls):
     if cls.__name__ not in PRIVATE_CONSTRUCTORS:
         yield from signature_facts(path, cls)
     for name in {name for base in cls.__mro__ if base.__module__.startswith("telha_queue") for name in vars(base)}:
-        if not name.startswith("_"):
+        if name in PROTOCOLS:
+            yield f"{path} has {name}"
+        elif is_public(f"{path}.{name}"):
             member = getattr(cls, name)
             yield from signature_facts(f"{path}.{name}", member) if callable(member) else [f"{path}.{name}"]
 
 
-def public_names():
-    for suffix in MODULES:
-        module = pkgutil.resolve_name(f"telha_queue{suffix}")
-        errors = [
-            name for name, value in vars(module).items() if inspect.isclass(value) and issubclass(value, Exception)
-        ]
-        yield from (f"{module.__name__}:{name}" for name in getattr(module, "__all__", errors) if name[0] != "_")
-    for module, names in OTHER_NAMES.items():
-        yield from (f"telha_queue.{module}:{name}" for name in names.split())
+def exported_names(suffix):
+    module = pkgutil.resolve_name(f"telha_queue{suffix}")
+    errors = [name for name, value in vars(module).items() if inspect.isclass(value) and issubclass(value, Exception)]
+    return [f"{module.__name__}:{name}" for name in getattr(module, "__all__", errors) if name[0] != "_"]
 
 
-def python_facts():
-    for path in public_names():
+def name_facts(paths):
+    for path in paths:
         value = pkgutil.resolve_name(path)
         if inspect.isclass(value):
             yield from class_facts(path, value)
@@ -94,12 +121,62 @@ def python_facts():
             yield f"{path} = {value}" if isinstance(value, int) else path
 
 
+def python_facts():
+    """The names that the API reference must list."""
+    for suffix in MODULES:
+        yield from name_facts(exported_names(suffix))
+    for module, names in OTHER_NAMES.items():
+        yield from name_facts(f"telha_queue.{module}:{name}" for name in names.split())
+
+
+def instance_facts():
+    """Attributes that a class does not list, because its constructor sets them."""
+    instances = {f"worker:{name}": getattr(worker, name) for name in ("JSON", "MSGPACK", "TYPED")}
+    for path in [*exported_names(".errors"), "telha_queue.worker:Released", "telha_queue.worker:Retry"]:
+        cls = pkgutil.resolve_name(path)
+        if inspect.isfunction(cls.__init__):
+            parameters = inspect.signature(cls).parameters.values()
+            required = {each.name: 1 for each in parameters if each.default is each.empty}
+            instances[path.removeprefix("telha_queue.")] = cls(**required)
+    instances["worker:BytesTask"] = worker.task("bytes")(lambda job: None)
+    instances["worker:Task"] = task = worker.task("json", codec=worker.JSON)(lambda job: None)
+    with TemporaryDirectory() as directory, memory_queue() as queue:
+        instances["worker:Worker"] = worker.Worker(queue, tasks=[task])
+        instances["server:Server"] = Server(queue, directory, ServerSettings(http=None))
+        for path, instance in instances.items():
+            is_class = inspect.isclass(pkgutil.resolve_name(f"telha_queue.{path}"))
+            names = vars(instance) if is_class else dir(instance)
+            yield from filter(is_public, (f"telha_queue.{path}.{name}" for name in names))
+
+
+def contrib_facts():
+    """The imports are local because the documentation is built without Celery and Django."""
+    from telha_queue.contrib.celery.options import Options
+    from telha_queue.contrib.django.management.commands.telha_worker import Command
+    from telha_queue.contrib.django.options import _TYPES
+
+    yield from name_facts(exported_names(".contrib.celery") + exported_names(".contrib.django"))
+    defaults = Options.parse({})
+    for name in ("lease_ttl_secs", "max_attempts", "patience_secs"):
+        yield f"celery option {name}={getattr(defaults, name):g}"
+    yield f"celery option scope={defaults.scope.name}"
+    yield from (f"django option {name}: {cls.__name__}" for name, classes in _TYPES.items() for cls in classes)
+    parser = ArgumentParser(add_help=False)
+    Command().add_arguments(parser)
+    yield from (f"django telha_worker {flag}" for flag in re.findall(r"--[\w-]+", parser.format_usage()))
+
+
 def command_facts(path, command):
     yield path
     for option in command.params:
         if isinstance(option, click.Option):
             for flag in option.opts + option.secondary_opts:
                 yield f"{path} {flag}{'' if option.is_flag else ' VALUE'}{' (required)' if option.required else ''}"
+        choices = getattr(option.type, "choices", ())
+        yield from (f"{path} {option.opts[0]} may be {choice}" for choice in choices)
+    arguments = [each for each in command.params if isinstance(each, click.Argument)]
+    for position, argument in enumerate(arguments):
+        yield f"{path} argument {position}{'...' * (argument.nargs < 0)}{' (required)' * argument.required}"
     if isinstance(command, click.Group):
         context = click.Context(command)
         for name in command.list_commands(context):
@@ -107,7 +184,7 @@ def command_facts(path, command):
 
 
 def current_facts():
-    return {*python_facts(), *command_facts("telha", telha)}
+    return {*python_facts(), *instance_facts(), *contrib_facts(), *command_facts("telha", telha), *http_facts()}
 
 
 def released_facts():
