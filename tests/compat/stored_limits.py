@@ -36,6 +36,13 @@ def add_limits(queue):
 
 def check_limits(queue, clock):
     """Check that what `add_limits` stored is in force. The clock must not have advanced since."""
+    assert sorted((str(job.state), job.kind, job.group) for job in queue.list(LIMITED)) == [
+        *(("completed", "send", group) for group in "aabéé"),
+        ("leased", "sync:crm", None),
+        *(("pending", "order", group) for group in ("first", "second")),
+        *(("pending", "send", group) for group in "ab"),
+        *[("pending", "sync:crm", None)] * 2,
+    ]
     assert queue.weights() == {LIMITED: 300}
     assert [(limit.name, limit.scope, limit.kinds, limit.by) for limit in queue.limits()] == [
         ("backlog", LIMITED, None, "scope"),

@@ -2,14 +2,17 @@
 
 This writes `stored/postgres_N` for the current schema version. Never regenerate the recording of a released version:
 it is the evidence of what that release wrote. Use the oldest supported PostgreSQL, whose dumps all later ones accept.
+
+`postgres_2/queue.sql` has no worker. `workers.sql` beside it holds the row that release 99142fb writes for `WORKER`.
 """
 
 import re
 import subprocess
 
-from telha_queue import connect
+from telha_queue import Exact, connect
 from telha_queue.engines.postgres.recovery import fence_lost_writes
 from telha_queue.postgres import latest_version
+from telha_queue.reports import WorkerSchedule
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock
@@ -20,6 +23,15 @@ from tests.postgres.programs import bin_directory
 from tests.postgres.servers import Server
 
 PLACEHOLDER = "stored_queue"
+WORKER = {
+    "scope": ACME,
+    "kinds": (Exact("relatório"), "sync:"),
+    "worker_id": "worker",
+    "started_at": START_US,
+    "concurrency": 4,
+    "running": 1,
+    "schedules": (WorkerSchedule("relatório", ACME, "0 3 * * * UTC", (START_US,)),),
+}
 
 
 def dump(server, schema, *options):
@@ -45,6 +57,7 @@ def record(server, target):
         queue.keep_changes()
         queue.fail(start(queue, "in backoff"), "connection reset")
         start(queue, "just leased")  # its lease is stored beside the record until the next write
+        queue.announce_worker(**WORKER)
         Tokens(queue).create("reader", [ACME], [Permission.READ])  # only a hash is stored
         server.execute(f"UPDATE {PLACEHOLDER}.access_tokens SET csrf_secret = %s", [bytes(32)])  # record no secret
         target.mkdir(exist_ok=True)

@@ -2,16 +2,19 @@
 
 import json
 import shutil
+from unittest.mock import patch
 
 import pytest
 
 from telha_queue import Exact, JobState, Queue, Unique, connect, restore
+from telha_queue.engines.postgres import leasing
 from telha_queue.postgres import latest_version, migrate
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from telha_queue.testing import START_US, ManualClock
-from tests.compat.stored_limits import RECORDING, check_limits
-from tests.compat.stored_postgres import dump, load
+from tests.compat import stored_receipts
+from tests.compat.stored_limits import check_limits
+from tests.compat.stored_postgres import WORKER, dump, load
 from tests.compat.stored_queue import ACME, CONFIG, LARGE, PAUSED, STORED, contents, lease
 
 DIRECTORIES = ["format_1"]
@@ -35,7 +38,8 @@ def clock(expected):
 
 @pytest.fixture
 def upgraded_url(recording, postgres, postgres_schema, postgres_url):
-    load(postgres, postgres_schema, (recording / "queue.sql").read_text())
+    for path in sorted(recording.glob("*.sql")):
+        load(postgres, postgres_schema, path.read_text())
     migrate(postgres_url)
     return postgres_url
 
@@ -103,11 +107,38 @@ def test_new_limits_count_stored_jobs(queue):
     assert lease(queue, "running").group == "customer"
 
 
-def test_limits_stored_in_a_directory_apply(tmp_path):
+@pytest.mark.parametrize("recording", ["format_1_limits", "format_1_receipts"], indirect=True)
+def test_limits_stored_in_a_directory_apply(recording):
     clock = ManualClock(START_US)
-    with Queue.open(shutil.copytree(RECORDING, tmp_path / "queue"), CONFIG, clock, create=False) as queue:
+    with Queue.open(recording / "queue", CONFIG, clock, create=False) as queue:
         check_limits(queue, clock)
         assert not queue.fsck().findings
+
+
+@pytest.mark.parametrize("recording", ["format_1_receipts"], indirect=True)
+def test_receipts_stored_in_a_directory_answer_resent_calls(recording, expected):
+    with Queue.open(recording / "queue", CONFIG, ManualClock(START_US), create=False) as queue:
+        assert stored_receipts.all_jobs(queue, expected["fields"]) == expected["jobs"]
+        results = {name: stored_receipts.send(queue, name, is_retry=True) for name in stored_receipts.CALLS}
+        assert results == expected["results"]
+        assert stored_receipts.all_jobs(queue, expected["fields"]) == expected["jobs"]
+
+
+@pytest.mark.parametrize("recording", SCHEMAS[1:], indirect=True)
+def test_receipts_and_workers_stored_in_a_schema_are_read(queue):
+    """The last recorded calls enqueued and leased the job "just leased"."""
+    engine, jobs = queue._engine, queue.list()
+    [(claim_call,), (enqueue_call,)] = engine.database.read("SELECT call FROM {schema}.receipt ORDER BY 1 DESC LIMIT 2")
+    [(version,)] = engine.database.read("SELECT claim FROM {schema}.job WHERE kind = 'just leased'")
+    with patch.object(engine, "_new_call", lambda: enqueue_call):
+        queue.enqueue(ACME, "just leased")
+    with patch.object(engine, "_new_call", lambda: claim_call), patch.object(leasing, "new_version", lambda: version):
+        assert lease(queue, "just leased") == job_of(queue, "just leased")
+    assert queue.list() == jobs
+
+    [worker] = queue.workers()
+    assert {name: getattr(worker, name) for name in WORKER} == WORKER
+    assert [worker.serves(kind) for kind in ("relatório 2", "sync:crm")] == [False, True]
 
 
 @pytest.mark.parametrize("recording", SCHEMAS, indirect=True)
