@@ -1,14 +1,17 @@
 """Print pip constraints that pin each build and runtime dependency to the minimum declared in pyproject.toml."""
 
 import re
+import sys
 import tomllib
 from pathlib import Path
 
-DEVELOPMENT_EXTRAS = {"test", "dev", "bench", "peers"}
+DEVELOPMENT_EXTRAS = {"bench", "dev", "docs", "peers", "test", "wheels"}
 
 project = tomllib.loads((Path(__file__).parents[1] / "pyproject.toml").read_text())
 extras = project["project"]["optional-dependencies"]
 runtime = [requirement for extra in extras.keys() - DEVELOPMENT_EXTRAS for requirement in extras[extra]]
-for requirement in sorted(runtime + project["build-system"]["requires"]):
-    if match := re.match(r"([\w-]+)>=([\d.]+)", requirement):
+for requirement in sorted({*runtime, *project["build-system"]["requires"]}):
+    if match := re.match(r"([\w.-]+)(?:\[.*\])?>=([\d.]+)", requirement):  # a constraint cannot name extras
         print(f"{match[1]}=={match[2]}")
+    elif not requirement.startswith("telha-queue["):
+        sys.exit(f"telha-queue: the requirement {requirement!r} has no minimum version; declare one with >=")
