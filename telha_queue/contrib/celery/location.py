@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import logging
 import re
 from dataclasses import dataclass, field, replace
 from urllib.parse import parse_qsl, quote, unquote
 
 from telha_queue import Queue, connect
+from telha_queue._internal.extras import install_command
 from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.errors import ConfigError
 
@@ -74,7 +76,9 @@ class Location:
             return Queue.open(unquote(self.path), shared=True)
         tls = dict(parse_qsl(self.query)).get("tls", "false")
         address = self.host or f"unix:{unquote(self.path)}"
-        return connect(address, token=self.secret, tls=_TLS_FLAGS.get(tls.lower(), tls), patience_secs=patience_secs)
+        queue = connect(address, token=self.secret, tls=_TLS_FLAGS.get(tls.lower(), tls), patience_secs=patience_secs)
+        _warn_of_old_grpcio()
+        return queue
 
     def _validate(self) -> None:
         parameters = parse_qsl(self.query, keep_blank_values=True)
@@ -93,6 +97,18 @@ class Location:
             raise ConfigError("a queue directory takes no token; remove it, or connect to a server")
         if any(name != "tls" or not value or not is_tcp for name, value in parameters):
             raise ConfigError("the only URL parameter is tls=true or tls=CA_FILE, for telha://HOST:PORT")
+
+
+def _warn_of_old_grpcio() -> None:
+    """The `celery` extra does not include `client`, so another package may have installed an older grpcio."""
+    import grpc
+
+    if [int(number) for number in grpc.__version__.split(".")[:2]] < [1, 81]:
+        logging.getLogger("telha_queue.contrib.celery").warning(
+            "with grpcio %s, a process that the prefork pool replaces can hang or crash; install 1.81 or newer: %s",
+            grpc.__version__,
+            install_command("client"),
+        )
 
 
 def close_queues() -> None:

@@ -86,3 +86,11 @@ def test_token_from_the_password_setting(broker):
         app.conf.broker_password = token
         with app.connection() as connection:
             assert connection.connect()
+
+
+@pytest.mark.parametrize(("version", "warns"), [("1.80.1", True), ("1.81.0", False), ("1.100.0rc1", False)])
+def test_grpcio_that_cannot_fork_is_reported(request, monkeypatch, caplog, version, warns):
+    with open_broker("server", request) as broker:
+        monkeypatch.setattr("grpc.__version__", version)
+        Location.parse(broker.url).open(patience_secs=10)
+    assert (f"with grpcio {version}" in caplog.text) == warns
