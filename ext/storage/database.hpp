@@ -244,6 +244,7 @@ class Database {
     std::vector<rocksdb::ColumnFamilyHandle*> handles;
     rocksdb::DBOptions options = database_options(settings, is_new);
     options.env = env_.get();
+    options.max_file_opening_threads = file_opening_threads(settings.path);
     background_errors_ = std::make_shared<BackgroundErrors>();
     options.listeners = {background_errors_};
     gap_filter_.begin();
@@ -280,6 +281,15 @@ class Database {
     });
     if (*is_new && has_data) return rocksdb::Status::Corruption("the file CURRENT is missing, but data files exist");
     return status;
+  }
+
+  // RocksDB starts this many threads for each column family, even an empty one. With its default of 16, starting them
+  // is most of the cost of opening a small store.
+  static int file_opening_threads(const std::string& path) noexcept {
+    constexpr size_t kFilesPerThread = 16, kMaxThreads = 16;
+    std::vector<std::string> names;
+    (void)rocksdb::Env::Default()->GetChildren(path, &names);  // opening reports an unreadable directory
+    return static_cast<int>(std::clamp<size_t>(names.size() / kFilesPerThread, 1, kMaxThreads));
   }
 
   static rocksdb::DBOptions database_options(const Settings& settings, bool is_new) noexcept {
