@@ -23,14 +23,13 @@ from telha_queue.queue import Queue
 from telha_queue.testing import ManualClock
 from tests import selection
 from tests.owners import shared_path as shared_path
+from tests.polling import TIMEOUT_SECS
 from tests.postgres.fixtures import make_postgres_url, pgbouncer, postgres, postgres_schema, postgres_url  # noqa: F401
 from tests.postgres.programs import NotInstalled
 from tests.seed import SEED, SEED_SETTING
 
 T = TypeVar("T")
 
-TIMEOUT_SECS = 20
-"""How long a test waits for something that should happen immediately."""
 FAST_CONFIG = QueueConfig(durability="os", memtable_bytes=1024 * 1024)
 """Settings for fast tests: no fsync and small memtables."""
 TMPFS = Path("/dev/shm")

@@ -6,7 +6,6 @@ import json
 import os
 import select
 import signal
-import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -18,6 +17,7 @@ from telha_queue._internal.process import pidfd_open
 from telha_queue.server import Server, ServerSettings
 from telha_queue.worker.status_client import fetch_status
 from tests.conftest import FAST_CONFIG
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 MODULE = """
@@ -91,9 +91,7 @@ def start(queue: Queue, telha_process: Callable[..., Any]) -> Callable[..., Grou
 
 
 def status_when(condition: Callable[[dict[str, Any]], bool]) -> dict[str, Any]:
-    while not condition(status := fetch_status("unix:health.sock", 60)):
-        threading.Event().wait(0.02)
-    return status
+    return wait_until(lambda: condition(status := fetch_status("unix:health.sock", 60)) and status, 60, 0.02)
 
 
 @pytest.mark.matrix(keep=["ctrl-c"])

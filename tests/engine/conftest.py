@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sys
-import threading
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -13,11 +12,12 @@ from telha_queue.job import JobSpec
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
+from tests import polling
+from tests.polling import TIMEOUT_SECS
 
 sys.path.append(str(Path(__file__).parent))  # makes the helper modules in this directory importable
 
 ACME = Scope.named("acme")
-TIMEOUT_SECS = 20
 
 
 class ManualTime:
@@ -78,16 +78,7 @@ def lease_jobs(keeper_queue, time_source):
 @pytest.fixture
 def wait_until(time_source):
     """wait_until(condition): advance time until the condition is truthy, and return its value."""
-
-    def wait(condition):
-        for _ in range(TIMEOUT_SECS * 500):
-            if value := condition():
-                return value
-            time_source.tick()
-            threading.Event().wait(0.002)
-        return pytest.fail("timed out waiting for the condition")
-
-    return wait
+    return lambda condition: polling.wait_until(lambda: condition() or time_source.tick(), poll_secs=0.002)
 
 
 @pytest.fixture

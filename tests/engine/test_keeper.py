@@ -10,6 +10,7 @@ import pytest
 from telha_queue.errors import InvalidArgument, StorageError, StoreClosed
 from telha_queue.job import JobRecord, JobState, Lease
 from telha_queue.scope import Scope
+from tests import polling
 
 ACME = Scope.named("acme")
 NEVER_SECS = 86_400
@@ -38,8 +39,7 @@ def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, rene
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=NEVER_SECS)
     keeper.hold([Lease(ACME, lease.job_id, "w", lease.lease_generation)])
-    while not renewals(lease):
-        threading.Event().wait(0.002)
+    polling.wait_until(lambda: renewals(lease))
     assert renewals(lease) == 1
 
 
@@ -165,10 +165,7 @@ def test_clock_advance_during_renewal_triggers_next_renewal(make_queue, clock, m
     queue.keeper().hold([lease])
     clock.advance(secs=30)
     assert advanced.wait(30)
-    for _ in range(10_000):
-        if queue.get(ACME, lease.job_id).lease_deadline == clock() + 60_000_000:
-            break
-        threading.Event().wait(0.002)
+    polling.wait_until(lambda: queue.get(ACME, lease.job_id).lease_deadline == clock() + 60_000_000)
     assert queue.get(ACME, lease.job_id).lease_deadline == clock() + 60_000_000
 
 

@@ -18,6 +18,7 @@ from urllib.parse import quote, urlencode
 import psycopg
 from psycopg import sql
 
+from tests.polling import wait_until
 from tests.postgres.programs import bin_directory, find_program
 
 SUPERUSER = "telha"
@@ -100,13 +101,19 @@ class Daemon:
 
     def wait_until(self, condition: Callable[[], object]) -> None:
         """Poll a condition, ignoring connection failures. Fail with the server's log if it exits or time runs out."""
-        for _ in range(int(TIMEOUT_SECS / POLL_SECS)):
+
+        def check() -> bool:
             with suppress(psycopg.OperationalError, ConnectionError):
                 if condition():
-                    return
-            with suppress(subprocess.TimeoutExpired):
-                raise self._failure(f"exited with status {self.process.wait(POLL_SECS)}")
-        raise self._failure("timed out")
+                    return True
+            if self.process.poll() is not None:
+                raise self._failure(f"exited with status {self.process.returncode}")
+            return False
+
+        try:
+            wait_until(check, TIMEOUT_SECS, POLL_SECS)
+        except AssertionError as error:
+            raise self._failure("timed out") from error
 
     def _spawn(self, *command: object) -> subprocess.Popen[bytes]:
         with self.log.open("ab") as log:

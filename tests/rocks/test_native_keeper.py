@@ -18,6 +18,7 @@ from telha_queue.errors import StoreClosed
 from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
@@ -60,8 +61,7 @@ def lease_jobs(queue):
 def wait_for_renewal(queue, lease, before=None):
     """Wait until the deadline differs from `before`, which defaults to the current one."""
     before = before or queue.find(lease.job_id).lease_deadline
-    while queue.find(lease.job_id).lease_deadline == before:
-        threading.Event().wait(0.002)
+    wait_until(lambda: queue.find(lease.job_id).lease_deadline != before)
 
 
 def keeper_threads():
@@ -115,8 +115,7 @@ def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
     [hold] = keeper.hold(lease_jobs(1))
     assert type(hold) is _keeper.Held
     keeper.hold(lease_jobs(5))
-    while keeper_threads() <= others:  # the thread sets its name after it starts
-        threading.Event().wait(0.002)
+    wait_until(lambda: keeper_threads() - others)  # the thread sets its name after it starts
     assert len(keeper_threads() - others) == 1
     keeper.close()
     assert keeper_threads() <= others

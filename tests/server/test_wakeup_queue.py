@@ -13,6 +13,7 @@ import pytest
 from telha_queue import Exact, JobSpec, Queue, QueueConfig, Scope
 from telha_queue._internal.wakeup_queue import WakeupQueue
 from telha_queue.testing import ManualClock
+from tests.polling import wait_until
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 TIMEOUT_SECS = 30
@@ -57,13 +58,6 @@ class Fleet:
 def pause(secs: float) -> None:
     """Sleep. The absence of a wakeup can only be observed by waiting."""
     threading.Event().wait(secs)
-
-
-def wait_until(condition: object) -> None:
-    deadline = time.monotonic() + TIMEOUT_SECS
-    while not condition():  # type: ignore[operator]
-        assert time.monotonic() < deadline
-        pause(0.005)
 
 
 @pytest.fixture

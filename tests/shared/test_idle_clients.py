@@ -13,7 +13,7 @@ from telha_queue._internal import wakeup_queue
 from telha_queue.shared import service as service_module
 from telha_queue.shared.protocol import encode
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
-from tests.server.test_wakeup_queue import wait_until
+from tests.polling import wait_until
 from tests.torture.server.shared_frames import SCOPE, dial, frame, serving
 
 

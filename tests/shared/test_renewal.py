@@ -7,7 +7,6 @@ import signal
 import struct
 import subprocess
 import sys
-import threading
 from contextlib import contextmanager
 
 import pytest
@@ -15,6 +14,7 @@ import pytest
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument
 from tests.owners import kill_owner, owner_pids
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 TTL_US = 100_000
@@ -44,11 +44,6 @@ def gil_holder(path):
             yield process
         finally:
             process.kill()
-
-
-def wait_until(condition):
-    while not condition():
-        threading.Event().wait(0.01)
 
 
 def wait_for_renewals(queue, job, ttls):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import sys
-import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -13,9 +12,10 @@ import pytest
 from telha_queue import Queue
 from telha_queue.testing import run_due
 from telha_queue.worker import Worker
+from tests import polling
+from tests.polling import TIMEOUT_SECS
 
 sys.path.append(str(Path(__file__).parent))  # lets child processes import worker_tasks
-TIMEOUT_SECS = 20
 
 
 @pytest.fixture
@@ -35,18 +35,9 @@ def start_worker(queue: Queue) -> Iterator[Callable[..., Worker]]:
 
 
 @pytest.fixture
-def wait_until() -> Callable[[Callable[[], object]], None]:
+def wait_until() -> Callable[..., Any]:
     """wait_until(condition) polls until the condition is true, and fails the test on timeout."""
-
-    def wait(condition: Callable[[], object]) -> None:
-        pause = threading.Event()
-        for _ in range(TIMEOUT_SECS * 200):
-            if condition():
-                return
-            pause.wait(0.005)
-        pytest.fail(f"condition not met within {TIMEOUT_SECS} s")
-
-    return wait
+    return polling.wait_until
 
 
 @pytest.fixture(params=["worker", "inline"])

@@ -7,10 +7,9 @@ import os
 import signal
 import subprocess
 import sys
-import threading
-import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import NamedTuple
@@ -24,6 +23,7 @@ from telha_queue.contrib.celery import close_queues
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
+from tests import polling
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS, TMPFS, tmpfs_has_room
 from tests.owners import end_owners
 
@@ -99,10 +99,4 @@ def kill(worker: subprocess.Popen) -> None:
         worker.wait()
 
 
-def wait_until(condition):
-    """Return the first true value of `condition()`."""
-    deadline = time.monotonic() + 2 * TIMEOUT_SECS
-    while not (value := condition()):
-        assert time.monotonic() < deadline
-        threading.Event().wait(0.02)
-    return value
+wait_until = partial(polling.wait_until, timeout_secs=2 * TIMEOUT_SECS, poll_secs=0.02)
