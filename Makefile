@@ -64,11 +64,19 @@ demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folde
 	@$(SYSTEM) $(TELHA_ROCKSDB) chromium-headless-shell || true
 	@touch $@
 
+# An overrun is only a warning, because the time depends on the machine and its load.
+TEST_BUDGET_SECS := 300
+
 # Three processes keep two cores busy, because tests spend about a quarter of their time waiting.
 # With ARGS, every matching test runs, in one process, which starts faster and gives more detailed output.
 test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/unit -k keys"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql || true # without it, the PostgreSQL tests are skipped
-	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal)
+	@$(PY) -m pytest $(or $(ARGS),--quick --numprocesses=3 --dist=worksteal); status=$$?; \
+	echo "telha-queue: the tests took $$((SECONDS / 60)) min $$((SECONDS % 60)) s" >&2; \
+	if $(if $(ARGS),false,[ $$SECONDS -gt $(TEST_BUDGET_SECS) ]); then \
+		echo "telha-queue: warning: the quick suite should take at most $(TEST_BUDGET_SECS) s; see CONTRIBUTING.md" >&2; \
+	fi; \
+	exit $$status
 
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
