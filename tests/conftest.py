@@ -15,6 +15,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, TypeVar
 
 import pytest
+from hypothesis import settings
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
@@ -157,9 +158,10 @@ def tmpfs_has_room() -> bool:
 
 
 @pytest.fixture
-def tmpfs_path(tmp_path: Path) -> Iterator[Path]:
+def tmpfs_path(request: pytest.FixtureRequest) -> Iterator[Path]:
     """A temporary directory, on tmpfs if it has room, because opening a store costs about a dozen fsyncs."""
-    with TemporaryDirectory(prefix="telha-", dir=TMPFS if tmpfs_has_room() else tmp_path) as path:
+    parent = TMPFS if tmpfs_has_room() else request.getfixturevalue("tmp_path")  # slows down as directories accumulate
+    with TemporaryDirectory(prefix="telha-", dir=parent) as path:
         yield Path(path)
 
 
@@ -170,10 +172,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Register the `matrix` marker. With `--quick`, put `tmp_path` on tmpfs too; the full suite uses the disk."""
+    """Register the `matrix` marker. With `--quick`, shorten random tests and put `tmp_path` on tmpfs too."""
     config.addinivalue_line("markers", selection.MARKER)
+    selection.is_quick = config.getoption("quick")
+    if selection.is_quick:
+        settings.register_profile("quick", settings(), max_examples=selection.scaled(settings().max_examples))
+        settings.load_profile("quick")
     can_use_tmpfs = tmpfs_has_room() and not os.statvfs(TMPFS).f_flag & os.ST_NOEXEC  # tests compile programs
-    if config.getoption("quick") and config.option.basetemp is None and can_use_tmpfs:
+    if selection.is_quick and config.option.basetemp is None and can_use_tmpfs:
         directory = TemporaryDirectory(prefix="telha-", dir=TMPFS, ignore_cleanup_errors=True)
         config.add_cleanup(directory.cleanup)
         config.option.basetemp = directory.name
@@ -181,14 +187,25 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Deselect the tests that `--quick` omits."""
-    if config.getoption("quick"):
+    if selection.is_quick:
         selected = dict.fromkeys(selection.quick_tests(items))
         config.hook.pytest_deselected(items=[item for item in items if item not in selected])
         items[:] = selected
 
 
-def pytest_collection_finish() -> None:
-    """Exempt the imported modules and collected tests from garbage collection, which would rescan them every time."""
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Suspend garbage collection, which would take a third of the time that importing the tests takes."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.enable()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def freeze_heap() -> None:
+    """Exempt imported modules, collected tests and reports from garbage collection, which would rescan them."""
     gc.collect()
     gc.freeze()
 
@@ -237,7 +254,7 @@ def engines(request: pytest.FixtureRequest, tmpfs_path: Path) -> Iterator[Engine
     with ExitStack() as schemas:
 
         def new_url() -> str:
-            return endpoint.url(schema=schemas.enter_context(endpoint.schema()))
+            return endpoint.url(schema=schemas.enter_context(endpoint.reused_schema()))
 
         endpoint = request.getfixturevalue(request.param) if ENGINES[request.param] is _open_postgres else None
         engines = Engines(request.param, tmpfs_path, new_url if endpoint else None)

@@ -1,6 +1,7 @@
 """Import rules beyond the import-linter contracts in pyproject.toml, which cannot see extension modules."""
 
 import ast
+from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
@@ -19,6 +20,7 @@ def modules() -> dict[str, Path]:
     }
 
 
+@cache
 def imports(path: Path, name: str = "") -> set[str]:
     """Return the absolute names that a file imports, including inside functions and under TYPE_CHECKING.
 
@@ -109,7 +111,8 @@ def test_no_test_sleeps():
     sleepers = {
         f"{path.relative_to(ROOT)}:{node.lineno}"
         for path in (ROOT / "tests").rglob("*.py")
-        for node in ast.walk(ast.parse(path.read_text()))
+        if "sleep" in (text := path.read_text())
+        for node in ast.walk(ast.parse(text))
         if (isinstance(node, ast.Attribute) and node.attr == "sleep")
         or (isinstance(node, ast.ImportFrom) and any(alias.name == "sleep" for alias in node.names))
     }

@@ -33,6 +33,13 @@ FAST_SETTINGS = {
     "dynamic_shared_memory_type": "mmap",  # kept in the data directory, so a killed server leaks none
 }
 """Commits still survive a killed server, but not a power cut."""
+EMPTYING_STATEMENTS = """
+SELECT format('DELETE FROM %%s;', c.oid::regclass)
+    || CASE WHEN a.attname IS NULL THEN '' ELSE format('INSERT INTO %%s DEFAULT VALUES;', c.oid::regclass) END
+FROM pg_class c LEFT JOIN pg_attribute a ON a.attrelid = c.oid AND a.attname = 'is_only_row'
+WHERE c.relnamespace = to_regnamespace(%s) AND c.relkind = 'r' AND c.relname <> 'migration'
+"""
+"""Lists the statements that return each table of a queue to its state after the migrations."""
 
 
 def url_of(*hosts: Path, user: str = SUPERUSER, password: str = "", database: str = "postgres", **options: Any) -> str:
@@ -142,6 +149,10 @@ class Endpoint(Daemon):
 
     _schema_numbers = count()
 
+    def __init__(self, parent: Path | None = None) -> None:
+        super().__init__(parent)
+        self._empty_schemas: list[str] = []
+
     @property
     def dsn(self) -> str:
         """The superuser's URL for psycopg and the PostgreSQL tools."""
@@ -169,6 +180,18 @@ class Endpoint(Daemon):
             yield name
         finally:
             self.execute(sql.SQL("DROP SCHEMA IF EXISTS {} CASCADE").format(sql.Identifier(name)))
+
+    @contextmanager
+    def reused_schema(self) -> Iterator[str]:
+        """Provide a schema that is missing or holds an empty queue, for a test that changes only rows.
+
+        Emptying it afterwards costs a fraction of dropping it and running the migrations again.
+        """
+        name = self._empty_schemas.pop() if self._empty_schemas else f"queue_{next(self._schema_numbers)}"
+        yield name
+        with self.connect() as connection:
+            connection.execute("".join(statement for (statement,) in connection.execute(EMPTYING_STATEMENTS, [name])))
+        self._empty_schemas.append(name)
 
 
 class Server(Endpoint):

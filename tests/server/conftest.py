@@ -69,7 +69,12 @@ def http_client(serve: Serve) -> Iterator[HttpClientFactory]:
             headers = {} if token is None else {"Authorization": f"Bearer {token}"}
             url = server.listeners[-1].address
             if url.startswith("unix:"):
-                options |= {"transport": httpx2.HTTPTransport(uds=url[5:]), "base_url": "http://localhost"}
+                options |= {
+                    "transport": httpx2.HTTPTransport(uds=url[5:], verify=False),
+                    "base_url": "http://localhost",
+                }
+            if not url.startswith("https:"):
+                options["verify"] = False  # loading the CA certificates takes longer than most tests
             new_client = httpx2.Client(
                 **{"base_url": url, "headers": headers, "trust_env": False, "timeout": TIMEOUT_SECS, **options}
             )
