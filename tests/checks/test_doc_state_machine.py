@@ -86,6 +86,7 @@ def steps() -> Steps:
     return list(explore(Policy()))
 
 
+@pytest.mark.matrix
 def test_transition_table(steps: Steps) -> None:
     documented = set(TRANSITIONS)
     assert len(documented) == len(TRANSITIONS)
@@ -107,6 +108,7 @@ def test_diagram_matches_table() -> None:
     assert arrows == {(start, end, operation) for start, operation, end, _ in TRANSITIONS}
 
 
+@pytest.mark.matrix
 def test_rejection_table(steps: Steps) -> None:
     error_names = {Rejection.LEASE_CONFLICT: "LeaseConflict", Rejection.INVALID_TRANSITION: "InvalidTransition"}
     rows = table(PAGE, "operation")
@@ -121,6 +123,7 @@ def test_rejection_table(steps: Steps) -> None:
     assert documented == actual
 
 
+@pytest.mark.matrix
 def test_field_table(steps: Steps) -> None:
     rows = table(PAGE, "field")
     unset = {"priority": None, "payload": None} | RecordFields._field_defaults

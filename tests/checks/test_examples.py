@@ -51,6 +51,7 @@ def test_all_examples_are_collected() -> None:
 
 
 @pytest.mark.parametrize(("program", "output"), EXAMPLES)
+@pytest.mark.matrix(keep=["*-1"])
 def test_example_output(shared_directory: Path, program: str, output: str, request, monkeypatch) -> None:
     if "DATABASE_URL" in program:
         monkeypatch.setenv("DATABASE_URL", request.getfixturevalue("database_url"))

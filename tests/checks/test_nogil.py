@@ -53,10 +53,12 @@ def check(tmp_path):
     return run
 
 
+@pytest.mark.matrix
 def test_clean_code_passes(check):
     assert check(CLEAN_PYX) == ""
 
 
+@pytest.mark.matrix
 def test_detects_throwing_call_in_inline_function(check):
     pxd = CLEAN_PXD.replace("value // 2 + value % 7", "may_throw(1)").replace("cdef inline", THROWING + "\ncdef inline")
     assert "maths.pxd:11 halve: the nogil function uses" in check(CLEAN_PYX, pxd)
@@ -96,11 +98,13 @@ def test_detects_checked_division(check):
     assert "twice: the nogil function uses" in check("from cython cimport cdivision\n" + checked)
 
 
+@pytest.mark.matrix
 def test_reports_missing_exception_clause(check):
     pyx = CLEAN_PYX.replace("cdef class Box:", "cdef void touch() nogil:\n    pass\n\ncdef class Box:")
     assert "performance hint" in check(pyx.replace("            result =", "            touch()\n            result ="))
 
 
+@pytest.mark.matrix
 def test_detects_unused_file(check):
     pyx = CLEAN_PYX.replace(" + <int> halve(7)", "").replace("from maths cimport halve", "")
     assert "halve: is in no generated C++" in check(pyx)

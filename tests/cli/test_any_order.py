@@ -66,6 +66,7 @@ def run_job(queue: Queue) -> None:
     assert (job.state, job.attempts) == (JobState.COMPLETED, 0)
 
 
+@pytest.mark.matrix
 def test_no_call_fails_while_server_starts_and_stops(telha: Telha, telha_process: Start, path: Path) -> None:
     worker = once_logged(telha_process("worker", "--create", "mail_tasks"), "works on")
     done = threading.Event()
@@ -136,6 +137,7 @@ def test_watcher_neither_reaps_nor_imposes_settings(
     assert watcher.wait(TIMEOUT_SECS) == 0
 
 
+@pytest.mark.matrix
 def test_short_commands_run_concurrently_without_an_owner(telha: Telha, telha_process: Start, path: Path) -> None:
     processes = [telha_process("jobs", "enqueue", "mail", "--scope", "acme", "--create") for _ in range(3)]
     assert [process.communicate(timeout=TIMEOUT_SECS)[1] for process in processes] == [""] * 3

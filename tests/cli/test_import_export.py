@@ -286,6 +286,7 @@ def test_lines_from_an_open_pipe_are_enqueued_at_once(telha_process, queue):
     assert process.communicate('"b"}', TIMEOUT_SECS)[0] == "2 created, 0 already existed, 1 rejected\n"
 
 
+@pytest.mark.matrix
 def test_export_piped_into_its_own_queue_ends(telha_process, open_queue):
     with open_queue() as queue:
         for _ in range(2):
@@ -363,6 +364,7 @@ def test_export_to_a_full_disk_says_it_is_incomplete(telha, queue):
     assert result.stderr == "telha: the export is incomplete\ntelha: [Errno 28] No space left on device\n"
 
 
+@pytest.mark.matrix
 def test_progress_bar_is_shown_on_a_terminal(telha_process, queue, tmp_path):
     source = tmp_path / "jobs.jsonl"
     source.write_bytes(jsonl([*numbered(3), "bad"]))

@@ -131,7 +131,7 @@ def test_tokens_are_stored_in_the_database(telha, run, jobs):
     assert [telha("token", "revoke", "alice").exit_code for _ in range(2)] == [0, 1]
 
 
-@pytest.mark.matrix(keep=["one"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("options", [(), ("--processes", 2)], ids=["one", "several"])
 def test_worker_runs_jobs_and_schedules_one_tick(telha, telha_process, jobs, tmp_path, options):
     (tmp_path / "app.py").write_text(MODULE)

@@ -78,6 +78,7 @@ def test_pipe_ignores_force_color(telha_process: Start, job_id: UUID) -> None:
 
 
 @pytest.mark.parametrize("args", [("--version",), ("jobs", "list", "--json"), ("jobs", "list"), ("stats", "--json")])
+@pytest.mark.matrix(keep=["args0"])
 def test_rich_is_imported_for_a_terminal_only(path: Path, job_id: UUID, args: tuple[str, ...]) -> None:
     program = "import atexit, sys; atexit.register(lambda: print('rich' in sys.modules, file=sys.stderr))"
     program += "; from telha_queue.cli import main; main()"
@@ -90,6 +91,7 @@ def test_rich_is_imported_for_a_terminal_only(path: Path, job_id: UUID, args: tu
 
 @pytest.mark.usefixtures("job_id")
 @pytest.mark.parametrize("missing", ["click", "rich"])
+@pytest.mark.matrix(keep=["click"])
 def test_missing_cli_extra_is_reported(missing: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; sys.stdout.isatty = lambda: True"
     program += "; from telha_queue.cli import main; main()"
@@ -107,6 +109,7 @@ def test_missing_cli_extra_is_reported(missing: str) -> None:
         ("telha_queue._internal._wire", "a compiled module of telha-queue is missing"),
     ],
 )
+@pytest.mark.matrix(keep=["grpc-*"])
 def test_serve_reports_missing_dependency(path: Path, missing: str, message: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; from telha_queue.cli import main; main()"
     command = [sys.executable, "-c", program, "serve", "--create", "--path", path]

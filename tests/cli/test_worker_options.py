@@ -139,7 +139,7 @@ def read_until(process, text, count=1):
 
 
 @pytest.mark.parametrize("processes", [[], ["--processes", "1"]], ids=["single", "supervised"])
-@pytest.mark.matrix(keep=["supervised"])
+@pytest.mark.matrix
 def test_features_work_together_with_a_shared_owner(telha_process, path, processes):
     with Queue.open(path, FAST_CONFIG, shared=True) as queue:
         jobs = [queue.enqueue(ACME, "embed", b'{"text":"%s"}' % text) for text in (b"a", b"")]
@@ -157,7 +157,7 @@ def test_features_work_together_with_a_shared_owner(telha_process, path, process
 
 
 @pytest.mark.parametrize("processes", [[], ["--processes", "3"]], ids=["single", "supervised"])
-@pytest.mark.matrix(keep=["supervised"])
+@pytest.mark.matrix
 def test_failure_to_open_a_resource_is_reported_once(telha_process, path, processes):
     Path("down").touch()
     with Queue.open(path, FAST_CONFIG, shared=True):

@@ -113,6 +113,7 @@ def test_signal_drains_every_process(queue, start, path, send, number, via_serve
     assert len(queue.list(kinds="tick")) == 1
 
 
+@pytest.mark.matrix
 def test_factory_workers_are_named_monitored_restarted_and_hurried(queue, start):
     for _ in range(3):
         queue.enqueue(ACME, "hold")
@@ -133,6 +134,7 @@ def test_factory_workers_are_named_monitored_restarted_and_hurried(queue, start)
     assert not Path("health.sock").exists()
 
 
+@pytest.mark.matrix
 def test_killed_supervisor_leaves_no_process(queue, start):
     job = queue.enqueue(ACME, "child")
     group = start("app")
@@ -171,7 +173,7 @@ def test_process_that_cannot_stop_is_killed(queue, start):
     assert group.process.wait(60) == 6
 
 
-@pytest.mark.matrix(keep=["import"])
+@pytest.mark.matrix
 @pytest.mark.parametrize(
     ("source", "args", "code", "message"),
     [

@@ -183,6 +183,7 @@ def test_unawaited_connect_async_raises_usage_hint(served: RestartableServer) ->
 
 @pytest.mark.parametrize("missing", ["grpc", "greenlet"])
 @pytest.mark.parametrize("statement", ["from telha_queue.client import LeaseStream", "telha_queue.connect('unix:s')"])
+@pytest.mark.matrix(keep=["*connect*-grpc"])
 def test_missing_client_extra_is_named(missing: str, statement: str) -> None:
     program = f"import sys; sys.modules[{missing!r}] = None; import telha_queue; {statement}"
     result = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, check=False, timeout=20)

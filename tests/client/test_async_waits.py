@@ -18,6 +18,7 @@ ACME = Scope.named("acme")
 WAITER_COUNT = 1000
 
 
+@pytest.mark.matrix
 def test_async_waiters_need_no_threads(run_async: Callable[..., None], on_wait: Callable[..., None]) -> None:
     def client_threads() -> set[threading.Thread]:
         # The telha-grpc threads belong to the in-process server.

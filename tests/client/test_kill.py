@@ -15,9 +15,10 @@ import pytest
 
 from telha_queue import JobState, Queue, Scope, connect
 from telha_queue.errors import LeaseConflict, StorageError
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
-KILLS = 4
+KILLS = scaled(4)
 JOBS_BETWEEN_KILLS = 60
 SETTINGS = {
     "TELHA_JOBS_DURABILITY": "os",
@@ -77,6 +78,7 @@ def retry_unknown_outcome(call: Callable[[], object]) -> object:
                 raise
 
 
+@pytest.mark.matrix
 def test_kills_lose_no_jobs_and_duplicate_no_leases(
     launcher: Launcher, run_concurrently: Callable[..., list[object]]
 ) -> None:

@@ -123,6 +123,7 @@ def test_preserves_unrelated_directory(folder: Path, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["missing", "empty", "documents/a/plain.txt"])
+@pytest.mark.matrix(keep=["missing"])
 def test_invalid_input_path_prints_one_line_error(folder: Path, tmp_path: Path, name: str) -> None:
     (tmp_path / "empty").mkdir()
     code, out, err = run(tmp_path / name, "--queue", tmp_path / "queue")

@@ -110,6 +110,7 @@ def test_bulk_dry_run_reports_without_changing_jobs(queue, rows):
     assert rows(queue) == before
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_bulk_spans_multiple_writes(queue):
     for _ in range(3):
         dead_jobs(queue, ACME, "embed", 801)

@@ -13,6 +13,7 @@ from telha_queue import Unique
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import InvalidArgument, InvalidTransition, InvalidType, JobAwaited, JobNotFound
 from telha_queue.job import Exact, JobSpec, JobState
+from tests.selection import scaled
 from tests.stats_checks import assert_stats_match
 
 POLICIES = ("hold", "cancel", "proceed")
@@ -461,7 +462,7 @@ def _race(queue, run_concurrently):
 # Races with retry and purge
 
 
-RACE_ROUNDS = 30
+RACE_ROUNDS = scaled(30)
 
 
 def test_retry_racing_purge_never_blocks_on_missing_dependency(queue, run_concurrently):

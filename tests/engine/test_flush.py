@@ -8,9 +8,10 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import StoreClosed
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
-REOPEN_COUNT = 20
+REOPEN_COUNT = scaled(20)
 
 
 def test_flush_and_reopen_change_nothing(queue, rows):

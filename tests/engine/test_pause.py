@@ -53,7 +53,7 @@ def test_pause_applies_to_jobs_already_in_ready_window(queue, target):
         assert not lease()
 
 
-@pytest.mark.matrix(keep=["rocks"])
+@pytest.mark.matrix
 def test_lease_many_has_no_duplicates_during_concurrent_pauses(make_queue, run_concurrently):
     queue = make_queue(window_jobs=16, durability="os")  # a small window forces frequent refills
     stop = threading.Event()

@@ -40,6 +40,7 @@ def test_sigint_is_deferred_until_operation_finishes():
     ]
 
 
+@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_interrupted_chain_neither_breaks_nor_forks(queue):
     queue.enqueue(ACME, "link")
     interrupts, signals = 0, SimpleQueue()

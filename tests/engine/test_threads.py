@@ -12,6 +12,7 @@ import pytest
 from telha_queue.errors import LeaseConflict
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
@@ -51,6 +52,7 @@ def test_concurrent_workers_lease_each_job_exactly_once(queue, run_concurrently)
     assert sum(queue.counts().values()) == 4000
 
 
+@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_each_thread_leases_in_order(queue, run_concurrently):
     fill(queue, 2000)
 
@@ -87,6 +89,7 @@ def test_concurrent_producers_and_consumers_lose_no_job(queue, run_concurrently)
         assert sorted(done) == enqueued
 
 
+@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_concurrent_enqueues_get_unique_timestamps(queue, run_concurrently):
     def produce():
         return [queue.enqueue(ACME, "embed").created_at for _ in range(250)]
@@ -100,7 +103,7 @@ def test_concurrent_enqueues_get_unique_timestamps(queue, run_concurrently):
 
 
 def test_concurrent_completions_have_one_winner(queue, run_concurrently):
-    for _ in range(30):
+    for _ in range(scaled(30)):
         queue.enqueue(ACME, "embed")
         lease = queue.lease_next(ACME, worker_id="w")
 
@@ -113,6 +116,7 @@ def test_concurrent_completions_have_one_winner(queue, run_concurrently):
         assert sum(done is not None for done in run_concurrently(*[complete] * 4)) == 1
 
 
+@pytest.mark.matrix(keep=["memory", "rocks"])
 def test_reaped_worker_is_fenced_while_others_proceed(queue, clock, run_concurrently, assert_rejected):
     fill(queue, 400)
     abandoned = queue.lease_many(ACME, 400, worker_id="dead", lease_ttl_secs=1)

@@ -10,6 +10,7 @@ import pytest
 from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound, LeaseConflict, PayloadTooLarge
 from telha_queue.job import JobSpec, JobState
 from telha_queue.scope import Scope
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 OTHER = Scope.named("other")
@@ -206,7 +207,7 @@ def test_transactions_with_opposite_lock_order_do_not_deadlock(queue, run_concur
     leases = {lease.job_id: lease for lease in queue.lease_many(ACME, 2, worker_id="w")}
 
     def work(job, other_key):
-        for _ in range(200):
+        for _ in range(scaled(200)):
             with queue.transaction() as tx:
                 tx.checkpoint(leases[job.job_id], b"here")
                 tx.enqueue(ACME, "x", idempotency_key=other_key)

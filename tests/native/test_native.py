@@ -52,6 +52,7 @@ def test_write_turns_shutdown_releases_waiters(program):
     run(program(CHECKS, "thread"), "end", 100)
 
 
+@pytest.mark.matrix
 def test_no_double_lease_or_lost_wakeup(program):
     run(program(RACES, "thread"), 1, 20)
 
@@ -60,6 +61,7 @@ def test_no_double_lease_or_lost_wakeup(program):
     ("bug", "message"),
     [("skip-wakeups", "a wakeup was lost"), ("ignore-locks", "a job was leased twice")],
 )
+@pytest.mark.matrix
 def test_races_detects_injected_bug(program, bug, message):
     result = execute(program(RACES, "thread"), 1, 200, bug)
     assert result.returncode == 1
@@ -76,19 +78,22 @@ def test_recount_includes_each_concurrent_write_once(program):
 
 @pytest.mark.parametrize("scenario", [("holds", 1), ("holds", 6), ("closes", 200), ("bounds", 1), ("bounds", 2)])
 @pytest.mark.parametrize("sanitizer", ["thread", "address,undefined"])
-@pytest.mark.matrix(keep=["thread-*"])
+@pytest.mark.matrix
 def test_keeper_reports_each_hold_once_and_closes_cleanly(program, sanitizer, scenario):
     run(program(KEEPER, sanitizer), *scenario)
 
 
+@pytest.mark.matrix
 def test_blocked_checkpoint_is_woken(program):
     run(program(NATIVE / "wakeup.cc", "thread"))
 
 
+@pytest.mark.matrix
 def test_row_pools_are_bounded_and_thread_safe(program):
     run(program(NATIVE / "rows.cc", "thread"))
 
 
+@pytest.mark.matrix
 def test_enqueue_beyond_retention_grant_is_delayed(program):
     run(program(NATIVE / "throttle.cc", "thread"))
 

@@ -92,7 +92,7 @@ def complete_next(queue: Queue) -> JobRecord:
 
 
 @pytest.mark.parametrize("has_scripts", [True, False], ids=["scripts", "no scripts"])
-@pytest.mark.matrix(keep=["scripts"])
+@pytest.mark.matrix
 def test_find_inspect_and_retry_dead_job(
     has_scripts: bool, open_page: Callable[..., Page], queue: Queue, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -141,7 +141,7 @@ def test_live_refresh_keeps_details_expanded_or_collapsed(
 
 
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
-@pytest.mark.matrix(keep=["phone"])
+@pytest.mark.matrix
 def test_operator_retries_a_new_incident_among_old_dead_jobs(
     viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_jobs
 ) -> None:
@@ -164,6 +164,7 @@ def test_operator_retries_a_new_incident_among_old_dead_jobs(
     expect(page.get_by_role("link", name="Dead 1,100")).to_be_visible()
 
 
+@pytest.mark.matrix
 def test_focused_button_stays_with_its_job(
     open_page: Callable[..., Page], queue: Queue, clock: ManualClock, make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -190,6 +191,7 @@ def test_focused_button_stays_with_its_job(
     assert [job.job_id for job in queue.list(state=JobState.PENDING)] == [kept.job_id]
 
 
+@pytest.mark.matrix
 def test_lost_connection_is_announced_until_the_server_returns(browser: Browser, queue: Queue, directory: Path) -> None:
     with browser.new_context() as context:
         context.add_init_script(SHORT_TIMERS)
@@ -220,6 +222,7 @@ def test_unedited_copy_has_the_same_payload(open_page: Callable[..., Page], queu
         assert (copy.kind, copy.payload, copy.headers) == ("sms", payload, job.headers)
 
 
+@pytest.mark.matrix
 def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queue: Queue) -> None:
     queue.enqueue_many(Scope.named("acme "), [JobSpec("mail"), JobSpec("mail"), JobSpec("mailer")])
     page = open_page("/jobs?scope=acme+&state=pending", java_script_enabled=False)
@@ -237,6 +240,7 @@ def test_filter_form_leads_to_a_bulk_action(open_page: Callable[..., Page], queu
     assert [job.kind for job in queue.list(state=JobState.PENDING)] == ["mailer"]
 
 
+@pytest.mark.matrix
 def test_long_error_scrolls_with_the_keyboard(
     open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]
 ) -> None:
@@ -250,6 +254,7 @@ def test_long_error_scrolls_with_the_keyboard(
     expect(error).not_to_have_js_property("scrollTop", 0)
 
 
+@pytest.mark.matrix
 def test_right_to_left_name_does_not_reorder_its_count(open_page: Callable[..., Page], make_dead_job) -> None:
     make_dead_job(HEBREW)
     chip = open_page("/dead").locator(".chip").first
@@ -291,7 +296,7 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
 @pytest.mark.parametrize("group", ["incident", "fix", "other"])
-@pytest.mark.matrix(keep=["incident-phone-light", "fix-desktop-dark"])
+@pytest.mark.matrix
 def test_pages_are_accessible_and_fit_the_screen(
     group: str, scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], all_pages: dict[str, list[str]]
 ) -> None:
@@ -305,6 +310,7 @@ def test_pages_are_accessible_and_fit_the_screen(
         assert page.locator("html, .card").evaluate_all(too_wide) == [], path
 
 
+@pytest.mark.matrix
 def test_skip_link_focuses_content(open_page: Callable[..., Page], make_dead_job: Callable[..., JobRecord]) -> None:
     make_dead_job()
     page = open_page("/")

@@ -30,7 +30,7 @@ def connection(postgres, queue):
         yield opened
 
 
-@pytest.mark.matrix(keep=["psycopg", "django"])
+@pytest.mark.matrix(keep=["psycopg"])
 @pytest.mark.parametrize("library", ["psycopg", "sqlalchemy", "django"])
 def test_example(postgres, library):
     command = [sys.executable, EXAMPLES / f"enqueue_with_{library}.py"]

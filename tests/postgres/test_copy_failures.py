@@ -80,7 +80,7 @@ def run(*arguments):
     return CliRunner().invoke(telha, ["copy", *map(str, arguments)], catch_exceptions=False)
 
 
-@pytest.mark.matrix(keep=["to_directory"])
+@pytest.mark.matrix
 def test_a_killed_copy_is_unusable_until_it_is_resumed(ends):
     source, target = ends
     jobs = fill(source)

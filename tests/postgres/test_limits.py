@@ -153,6 +153,7 @@ def test_a_lease_continues_through_any_number_of_empty_lanes(queue):
 
 
 @pytest.mark.parametrize("statistics", ["none", "empty", "current"])
+@pytest.mark.matrix
 def test_saturated_keys_are_not_read(queue, statistics):
     database = queue._engine.database
     tables = ", ".join(f"{{schema}}.{name}" for name in ("job", "lane", "lane_update", "scope_head", "limit_start"))

@@ -119,7 +119,7 @@ def fail_write():
 
 
 @pytest.mark.parametrize("loser", [name for name in CALLS if name != "lease"])
-@pytest.mark.matrix(keep=["take_key", "depend_on_leased", "purge"])
+@pytest.mark.matrix(keep=["take_key"])
 def test_overtaken_call_behaves_as_if_it_ran_second(queue, engine, rival, loser):
     reference = Queue(MemoryEngine())
 
@@ -222,6 +222,7 @@ def test_awaited_jobs_do_not_hold_up_retention(queue, clock, monkeypatch):
     assert [job.job_id for job in queue.list(ACME, archived=True)] == [job.job_id for job in jobs[:3]]
 
 
+@pytest.mark.matrix
 def test_threads_contend_for_keys_and_a_join(queue, rival):
     parents = queue.enqueue_many(ACME, [JobSpec("parent")] * 40)
     join = queue.enqueue(ACME, "join", depends_on=parents)

@@ -10,6 +10,7 @@ from tests.postgres.servers import Server
 SCOPE = Scope.named("shop")
 
 
+@pytest.mark.matrix
 def test_commits_stay_durable_after_a_configuration_reload():
     with Server() as server, connect(server.url(pool_size=1)) as queue:
         server.execute("ALTER SYSTEM SET synchronous_commit = off")

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from telha_queue import Scope, connect
 from tests.postgres.servers import FAST_SETTINGS, Server
 
@@ -12,6 +14,7 @@ CANCEL_WAITS = """
 """
 
 
+@pytest.mark.matrix
 def test_duplicate_enqueue_waits_for_standby():
     with Server(FAST_SETTINGS | {"synchronous_standby_names": "absent"}) as server:
         with connect(server.url(options="-c synchronous_commit=local")) as queue:

@@ -22,6 +22,7 @@ def make_dead_job(queue, scope=ACME, **kwargs):
     return queue.fail(queue.lease_next(scope, worker_id="w"), "boom", retryable=False)
 
 
+@pytest.mark.matrix
 def test_created_at_is_monotonic_after_purge_kill_and_clock_step_back(start_child, path):
     program = """
 from telha_queue.testing import ManualClock

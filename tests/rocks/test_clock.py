@@ -26,7 +26,7 @@ MALFORMED_IDS = {
 
 
 @pytest.mark.parametrize("back_secs", [0, 0.000001, 1, HOUR_SECS, DAY_SECS, 10 * 365 * DAY_SECS])
-@pytest.mark.matrix(keep=["0", "3600"])
+@pytest.mark.matrix(keep=["3600"])
 def test_created_at_increases_across_restarts_when_clock_steps_back(path, back_secs):
     clock = ManualClock()
     created, ids = [], []
@@ -42,6 +42,7 @@ def test_created_at_increases_across_restarts_when_clock_steps_back(path, back_s
         assert [queue.lease_next_any(worker_id="w").job_id for _ in ids] == ids
 
 
+@pytest.mark.matrix
 def test_created_at_increases_across_kills_when_clock_steps_back(start_child, path):
     program = """
 from telha_queue.testing import ManualClock
@@ -111,6 +112,7 @@ def test_not_before_survives_restart(path):
             assert (queue.lease_next(ACME, worker_id="w") is not None) == is_ready
 
 
+@pytest.mark.matrix
 def test_lease_generation_continues_across_restarts(path):
     clock = ManualClock()
     with Queue.open(path, NO_BACKOFF_CONFIG, clock) as queue:

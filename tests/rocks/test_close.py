@@ -14,6 +14,7 @@ from telha_queue.errors import StoreClosed, StoreLocked
 from telha_queue.job import JobSpec, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.selection import scaled
 
 OS_CONFIG = QueueConfig(durability="os")
 LARGE_VALUE = b"x" * 5000
@@ -68,6 +69,7 @@ def test_reaper_started_after_close_exits(queue):
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
+@pytest.mark.matrix
 def test_close_raises_only_store_closed_in_active_threads(path, run_concurrently, durability):
     for n in range(5):
         queue = Queue.open(path.with_name(f"queue{n}"), QueueConfig(durability=durability, memtable_bytes=65536))
@@ -137,7 +139,7 @@ def test_close_wakes_waiters(queue, run_concurrently):
 
 
 def test_directory_is_unlocked_when_any_concurrent_close_returns(path, run_concurrently):
-    for _ in range(10):
+    for _ in range(scaled(10)):
         queue = Queue.open(path, QueueConfig(durability="os", memtable_bytes=65536))
         queue.enqueue_many(ACME, [JobSpec("x", LARGE_VALUE)] * 20)
         reopen_lock = threading.Lock()
@@ -151,7 +153,7 @@ def test_directory_is_unlocked_when_any_concurrent_close_returns(path, run_concu
 
 
 def test_concurrent_close_with_running_reaper(path, run_concurrently):
-    for _ in range(10):
+    for _ in range(scaled(10)):
         queue = Queue.open(path, QueueConfig(durability="os", reaper_interval_secs=0.001))
         queue.start_reaper()
         run_concurrently(*[queue.close] * 8)
@@ -159,6 +161,7 @@ def test_concurrent_close_with_running_reaper(path, run_concurrently):
             queue.counts()
 
 
+@pytest.mark.matrix
 def test_close_does_not_wait_for_group_sync_interval(run_child):
     program = """
 def thread_ids():
@@ -240,7 +243,7 @@ def test_state_is_unchanged_by_repeated_reopen(path, clock, rows):
     queue.reap_expired()
     leased = queue.lease_many(ACME, 5, worker_id="holder")
     before = rows(queue), queue.counts(), queue.scopes()
-    for _ in range(20):
+    for _ in range(scaled(20)):
         queue.close()
         queue = Queue.open(path, OS_CONFIG, clock)
         assert (rows(queue), queue.counts(), queue.scopes()) == before

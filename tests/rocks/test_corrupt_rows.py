@@ -64,7 +64,7 @@ def assert_row_unchanged(ldb, jobs, corrupt):
 
 
 @pytest.mark.parametrize("corrupt", CORRUPTIONS.values(), ids=CORRUPTIONS)
-@pytest.mark.matrix(keep=["unknown version", "wrong state", "huge array length", "duplicated"])
+@pytest.mark.matrix(keep=["wrong state"])
 def test_lease_skips_corrupt_row(open_corrupted, ldb, corrupt):
     jobs, queue = open_corrupted(corrupt)
     assert queue.lease_next(ACME, worker_id="w").job_id == jobs[1].job_id
@@ -155,7 +155,7 @@ def test_batch_and_blocking_operations_handle_corrupt_row(open_corrupted, ldb, c
 
 @pytest.mark.parametrize("state", [JobState.PENDING, JobState.LEASED, JobState.COMPLETED, 3, JobState.DEAD, 9, 255])
 @pytest.mark.parametrize("size", [1, 32, 33, 57, 59, 200])
-@pytest.mark.matrix(keep=["1-leased", "57-pending", "200-255"])
+@pytest.mark.matrix(keep=["57-pending"])
 def test_job_key_of_wrong_length_is_ignored(path, clock, ldb, state, size):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         jobs = [queue.enqueue(ACME, "x") for _ in range(3)]
@@ -206,7 +206,7 @@ def test_corrupt_scope_name_is_hidden_and_repaired_by_enqueue(path, clock, ldb, 
 
 
 @pytest.mark.parametrize("has_ids", [True, False])
-@pytest.mark.matrix(keep=["True"])
+@pytest.mark.matrix
 def test_open_rejects_store_without_format_row(path, clock, ldb, has_ids):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         job = queue.enqueue(ACME, "x")

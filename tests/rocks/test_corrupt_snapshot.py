@@ -47,7 +47,7 @@ def snapshot(tmpfs_path) -> Path:
     ("corrupt", "new_size"), [*((truncate, new_size) for new_size in TRUNCATED_SIZES), (remove, 0), (overwrite, 0)]
 )
 @pytest.mark.parametrize("name", ["CURRENT", "MANIFEST-*", "*.sst"])
-@pytest.mark.matrix(keep=["CURRENT-truncate-0", "MANIFEST-*-0.7", "*.sst-remove-0", "*.sst-overwrite-0"])
+@pytest.mark.matrix(keep=["*.sst-remove-0"])
 def test_restore_rejects_missing_truncated_or_overwritten_file(snapshot, name, corrupt, new_size):
     for file in sorted(snapshot.glob(name)):
         original = file.read_bytes()

@@ -196,6 +196,7 @@ def test_oldest_ready_uses_clock_when_created_at_runs_ahead(path):
 
 
 @pytest.mark.timeout(60 + 10 * CYCLES)
+@pytest.mark.matrix
 def test_counts_match_scan_after_random_operations_and_kills(path, run_and_kill):
     rng = random.Random(SEED)
     for cycle in range(CYCLES):

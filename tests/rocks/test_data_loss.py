@@ -17,10 +17,11 @@ from sync_mark import read_sync_mark
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import CorruptionError, InvalidArgument
 from tests.seed import SEED
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
-CASES = int(os.environ.get("TELHA_LOSS_CASES", "6"))
+CASES = int(os.environ.get("TELHA_LOSS_CASES") or scaled(6))
 WORKER = Path(__file__).with_name("kill_worker.py")
 JOBS = 700
 

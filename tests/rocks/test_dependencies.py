@@ -100,6 +100,7 @@ def verify_jobs(path):
     return jobs
 
 
+@pytest.mark.matrix
 def test_dependency_graph_is_enqueued_atomically(kill_at_each_call):
     sizes = {len(verify_jobs(path)) for path in kill_at_each_call(OPEN, ENQUEUE)}
     assert sizes == {0, 6}
@@ -120,6 +121,7 @@ def test_dependency_failure_reaches_all_dependents_after_kill(kill_at_each_call,
     assert interrupted_releases
 
 
+@pytest.mark.matrix
 def test_dependency_completion_reaches_dependents_after_kill(kill_at_each_call, ldb):
     interrupted_releases = 0
     for path in kill_at_each_call(OPEN + ENQUEUE + LEASE + FAIL_PERMANENTLY + RETRY + LEASE, COMPLETE):
@@ -130,6 +132,7 @@ def test_dependency_completion_reaches_dependents_after_kill(kill_at_each_call, 
     assert interrupted_releases
 
 
+@pytest.mark.matrix
 def test_completion_reaches_wide_join_exactly_once_after_kill(kill_at_each_call):
     setup = """
 parents = queue.enqueue_many(ACME, [JobSpec("root"), *(JobSpec(f"page{i}") for i in range(19))])

@@ -18,7 +18,7 @@ FAULTS = [
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize(("fault", "error_code"), FAULTS, ids=[f"{fault} {errno.errorcode[n]}" for fault, n in FAULTS])
-@pytest.mark.matrix(keep=["write ENOSPC-group", "sync EIO-sync", "open EMFILE-os"])
+@pytest.mark.matrix(keep=["sync EIO-sync"])
 def test_disk_fault_fails_writes_allows_reads_and_recovers(run_with_disk_faults, fault, error_code, durability):
     run_with_disk_faults(
         """
@@ -153,7 +153,7 @@ for fault in ({"write": errno.ENOSPC}, {"write": errno.EIO}, {"sync": errno.EIO}
 
 
 @pytest.mark.parametrize("durability", ["group", "os"])
-@pytest.mark.matrix(keep=["group"])
+@pytest.mark.matrix
 def test_fsync_concurrent_with_failed_write_does_not_crash(run_with_disk_faults, durability):
     run_with_disk_faults(
         """
@@ -211,7 +211,7 @@ queue.close()
 
 @pytest.mark.parametrize("error_code", [errno.EDQUOT, errno.ENOSPC], ids=errno.errorcode.get)
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
-@pytest.mark.matrix(keep=["sync-EDQUOT"])
+@pytest.mark.matrix
 def test_later_errors_report_first_cause_until_recovery(run_with_disk_faults, error_code, durability):
     run_with_disk_faults(
         """

@@ -150,6 +150,7 @@ def test_empty_queue_stores_only_format_and_zero_clock(path, ldb):
     }  # fmt: skip
 
 
+@pytest.mark.matrix
 def test_transitions_change_only_state_and_priority_bytes_of_key(path, ldb, clock):
     keys = []
     for step in ("enqueue", "lease", "fail", "lease", "reap", "reschedule", "lease", "complete"):

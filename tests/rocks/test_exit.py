@@ -84,7 +84,7 @@ def count_stored_jobs(path):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", EXIT_MODES)
-@pytest.mark.matrix(keep=["*-group"])
+@pytest.mark.matrix(keep=["return-group", "exit inside with-group"])
 def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, stderr_suffix = EXIT_MODES[exit_mode]
     run_child(f"{OPEN}\n{line}", durability, code=code, stderr_suffix=stderr_suffix)
@@ -93,7 +93,7 @@ def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM", "os._exit"])
-@pytest.mark.matrix(keep=["return-*", "exit inside with-group"])
+@pytest.mark.matrix(keep=["return-group"])
 def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, _ = EXIT_MODES[exit_mode]
     print_count = "\nemit(sum(acknowledged) + 1)\n"
@@ -116,6 +116,7 @@ for _ in range(4):
     assert count_stored_jobs(path) == 1
 
 
+@pytest.mark.matrix
 def test_exit_while_daemon_threads_open_and_close_queues(run_child):
     program = """
 opened = threading.Semaphore(0)
@@ -224,6 +225,7 @@ emit(leased.kind)
     assert (out, err, child.returncode) == ("late\n", "", 0)
 
 
+@pytest.mark.matrix
 def test_call_is_rejected_after_daemon_thread_dies_holding_write_turn(run_child, path):
     # At shutdown, Python terminates a daemon thread when it requests the GIL, so it never releases its write turn.
     program = """

@@ -12,6 +12,7 @@ from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.engines.rocks import RocksEngine
 from telha_queue.testing import ManualClock
 from tests.seed import SEED
+from tests.selection import scaled
 
 SCOPES = [Scope.named(name) for name in ("acme", "other", "third")]
 CONFIG = QueueConfig(durability="os")
@@ -77,7 +78,7 @@ def test_saved_windows_are_ignored_after_a_crash(open_queue, path, tmp_path):
 def test_small_windows_match_a_scan_under_random_changes(open_queue, window_jobs):
     rng = Random(SEED)
     engine, queue = open_queue()
-    for _ in range(60):
+    for _ in range(scaled(60)):
         engine.limit_finished_windows(window_jobs)
         open_queue.clock.advance(secs=rng.choice([0, 1]))
         scope = rng.choice(SCOPES)
@@ -91,6 +92,7 @@ def test_small_windows_match_a_scan_under_random_changes(open_queue, window_jobs
             engine, queue = open_queue()
 
 
+@pytest.mark.matrix
 def test_windows_filled_during_writes_miss_no_job(open_queue):
     engine, queue = open_queue()
     kill_jobs(queue, 1000)

@@ -63,6 +63,7 @@ def test_forked_child_rejects_open_and_all_operations(run_child, path):
     assert not path.with_name("queue-of-the-child").exists()
 
 
+@pytest.mark.matrix
 def test_child_forked_during_operations_rejects_all_operations(run_child, path):
     program = """
 sys.setswitchinterval(1e-5)
@@ -91,6 +92,7 @@ assert all(queue.get(ACME, job_id) for job_id in acknowledged)
         assert sum(queue.counts().values()) == int(total)
 
 
+@pytest.mark.matrix
 def test_child_forked_while_counts_are_locked_rejects_all_operations(run_child):
     program = """
 queue.enqueue_many(ACME, [JobSpec(f"kind{n}") for n in range(1000)])
@@ -201,6 +203,7 @@ emit("ready")
     child.stdin.close()
 
 
+@pytest.mark.matrix
 def test_fork_during_atexit_registration_does_not_hang_child(run_child):
     run_child("""
 import ctypes
@@ -239,6 +242,7 @@ else:
     run_child(program)
 
 
+@pytest.mark.matrix
 def test_fork_during_first_open_does_not_hang_child(run_child):
     # Import the engine first: a fork during an import can deadlock the child's import, which is a Python limitation.
     program = """
@@ -261,6 +265,7 @@ opener.join()
         run_child("sys.setswitchinterval(1e-5)\n" + program)
 
 
+@pytest.mark.matrix
 def test_fork_during_open_and_close_does_not_leak_lock(run_child):
     program = """
 sys.setswitchinterval(1e-5)
@@ -303,6 +308,7 @@ sleeper.communicate()
     run_child(program)
 
 
+@pytest.mark.matrix
 def test_concurrent_creation_succeeds_or_raises_store_locked(run_child, tmpfs_path):
     program = """
 import telha_queue.engines.rocks

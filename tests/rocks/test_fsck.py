@@ -18,6 +18,7 @@ def finding_kinds(counts):
 
 
 @pytest.mark.parametrize(("corrupt", "found", "repaired"), CASES.values(), ids=CASES)
+@pytest.mark.matrix(keep=["id row missing", "link missing", "unique row missing", "record truncated", "*two states"])
 def test_corruption_is_reported_and_repaired(path, clock, ldb, corrupt, found, repaired):
     jobs = populate(path, clock)
     original_rows = ldb.rows("jobs")
@@ -77,7 +78,7 @@ def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
 
 
 @pytest.mark.parametrize("column_family", ["ids", "payloads", "results", "idempotency"])
-@pytest.mark.matrix(keep=["payloads"])
+@pytest.mark.matrix
 def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, column_family):
     jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)
@@ -103,6 +104,7 @@ def test_repair_removes_index_rows_of_missing_job(path, clock, ldb):
         assert queue.enqueue(GLOBEX, "d", idempotency_key="k3").job_id not in {job.job_id for job in jobs}
 
 
+@pytest.mark.matrix
 def test_repair_keeps_index_rows_of_corrupt_record(path, clock, ldb):
     jobs = populate(path, clock)
     ldb.put("jobs", jobs[3].key, jobs[3].value[:9])
@@ -112,6 +114,7 @@ def test_repair_keeps_index_rows_of_corrupt_record(path, clock, ldb):
     assert ldb.all_rows() == before
 
 
+@pytest.mark.matrix
 def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb):
     jobs = 66_000
     with Queue.open(path, OS_CONFIG, clock) as queue:
@@ -128,6 +131,7 @@ def test_findings_beyond_memory_limit_are_counted_and_repaired(path, clock, ldb)
         assert queue.fsck() == FsckReport(jobs, {}, {})
 
 
+@pytest.mark.matrix
 def test_close_interrupts_fsck(path, run_concurrently):
     queue = Queue.open(path, OS_CONFIG)
     for number in range(30):
@@ -149,6 +153,7 @@ def test_close_interrupts_fsck(path, run_concurrently):
     assert checks
 
 
+@pytest.mark.matrix
 def test_fsck_restarts_after_reopen(path, run_concurrently):
     with Queue.open(path, OS_CONFIG) as queue:
         for number in range(10):
@@ -162,6 +167,7 @@ def test_fsck_restarts_after_reopen(path, run_concurrently):
         assert all(report.is_clean for reports in checks for report in reports)
 
 
+@pytest.mark.matrix
 def test_fsck_fails_after_too_many_restarts(path, run_concurrently):
     fsck_failed = threading.Event()
 

@@ -59,6 +59,7 @@ with Worker(queue, tasks=[plain, coroutine]) as worker:
         ("", "from telha_queue.server.serve import Server; Server(queue, PATH)", "telha serve"),
     ],
 )
+@pytest.mark.matrix
 def test_unsupported_features_name_the_remedy(run_child, before, call, remedy):
     program = f"""
 from telha_queue.worker import Worker, task
@@ -73,6 +74,7 @@ except ConfigError as error:
     assert remedy in message
 
 
+@pytest.mark.matrix
 def test_wait_over_tcp_lets_other_green_threads_run(run_child, tmp_path):
     program = """
 import telha_queue

@@ -22,9 +22,10 @@ from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from tests.rocks.kill_worker import OPERATIONS
 from tests.seed import SEED
+from tests.selection import scaled
 from tests.stats_checks import assert_stats_match
 
-CYCLES = int(os.environ.get("TELHA_KILL_CYCLES", "5"))
+CYCLES = int(os.environ.get("TELHA_KILL_CYCLES") or scaled(5))
 MAX_LINES = 2500
 
 
@@ -73,6 +74,7 @@ def test_acknowledged_calls_survive_sigkill(path, kill, ldb, durability):
     assert ledger.acknowledged["enqueue"] > 0
 
 
+@pytest.mark.matrix
 def test_kill_workload_covers_every_operation(path, kill):
     operations = set(OPERATIONS)
     ledger = Ledger()

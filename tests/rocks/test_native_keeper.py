@@ -19,6 +19,7 @@ from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from tests.polling import wait_until
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SMALL_MEMTABLE_CONFIG = QueueConfig(durability="os", memtable_bytes=65536)
@@ -123,7 +124,7 @@ def test_thread_starts_on_first_hold_and_stops_on_close(queue, lease_jobs):
 
 @pytest.mark.parametrize("target", ["queue", "engine"])
 def test_close_during_renewal_stops_keeper(path, run_concurrently, target):
-    for _ in range(10):
+    for _ in range(scaled(10)):
         queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)
         queue.enqueue_many(ACME, [JobSpec("x")] * 200)
         leases = queue.lease_many(ACME, 200, worker_id="w", lease_ttl_secs=0.003)

@@ -13,6 +13,7 @@ from telha_queue.errors import StoreLocked
 from telha_queue.job import JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 OS_CONFIG = QueueConfig(durability="os")
@@ -155,7 +156,7 @@ def test_invalid_lock_file_contents_are_ignored(path):
 
 
 def test_rejected_open_succeeds_after_owner_closes(path):
-    for _ in range(10):
+    for _ in range(scaled(10)):
         with Queue.open(path, OS_CONFIG), pytest.raises(StoreLocked):
             Queue.open(path, OS_CONFIG)
     Queue.open(path, OS_CONFIG).close()

@@ -277,7 +277,7 @@ def test_failed_directory_fsync_creates_no_queue(parent, monkeypatch, error_code
 @pytest.mark.parametrize("error_code", ERRORS, ids=errno.errorcode.get)
 @pytest.mark.parametrize("call", ["mkdir", "rename", "fsync"])
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
-@pytest.mark.matrix(keep=["*-ENOSPC", "*-mkdir-*"])
+@pytest.mark.matrix(keep=["*-ENOSPC"])
 def test_snapshot_and_restore_translate_os_errors(parent, tmpfs_path, monkeypatch, call, operation, error_code):
     with Queue.open(tmpfs_path / "queue", OS_CONFIG) as queue:
         queue.enqueue(ACME, "x")

@@ -21,9 +21,10 @@ from telha_queue import Exact, JobRecord, JobSpec, JobState, Queue, QueueConfig,
 from telha_queue._internal.arguments import kind_filter
 from telha_queue.errors import LeaseConflict
 from telha_queue.testing import ManualClock
+from tests.selection import scaled
 from tests.stats_checks import expected_oldest_ready
 
-EXAMPLES = int(os.environ.get("TELHA_WINDOW_EXAMPLES", "40"))
+EXAMPLES = int(os.environ.get("TELHA_WINDOW_EXAMPLES") or scaled(40))
 MACHINE_CONFIG = QueueConfig(durability="os", window_jobs=16, backoff_base_secs=2, backoff_factor=2, max_attempts=4)
 SCOPES = [
     Scope.SYSTEM,
@@ -262,6 +263,7 @@ def test_scope_key_does_not_collide_with_kind_filter_key(path, exact):
 
 
 def test_idempotent_enqueue_does_not_revive_stale_lease(path):
+    rounds = scaled(1500)
     with Queue.open(path, OS_CONFIG) as queue:
         job = queue.enqueue(ACME, "k", idempotency_key="a")
         stop = threading.Event()
@@ -274,7 +276,7 @@ def test_idempotent_enqueue_does_not_revive_stale_lease(path):
         for thread in threads:
             thread.start()
         try:
-            for _ in range(1500):
+            for _ in range(rounds):
                 lease = queue.lease_next(ACME, worker_id="w")
                 queue.release(lease)
                 with pytest.raises(LeaseConflict):
@@ -285,7 +287,7 @@ def test_idempotent_enqueue_does_not_revive_stale_lease(path):
                 thread.join()
         assert queue.counts()[JobState.PENDING] == 1
         assert sum(queue.counts().values()) == 1
-        assert queue.get(ACME, job.job_id).lease_generation == 1500
+        assert queue.get(ACME, job.job_id).lease_generation == rounds
 
 
 def test_concurrent_reaper_passes_reap_each_lease_once(path, clock):

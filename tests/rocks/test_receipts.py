@@ -44,7 +44,7 @@ def queue(path: Path, clock: ManualClock) -> Iterator[Queue]:
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("name", WRITES)
-@pytest.mark.matrix(keep=["*-sync", "enqueue-*"])
+@pytest.mark.matrix(keep=["enqueue-*", "complete-sync", "lease*-sync"])
 def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock, name, durability):
     config, crashed = QueueConfig(durability=durability), path.with_name("crashed")
     with Queue.open(path, config, clock) as queue:

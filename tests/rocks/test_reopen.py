@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from telha_queue import JobState, Queue, QueueConfig, Scope
 from telha_queue.errors import LeaseConflict
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 SYNC_CONFIG = QueueConfig(memtable_bytes=65536)
-ROUNDS = 60
+ROUNDS = scaled(60)
 
 
 def test_reopen_during_late_completion_and_lease_does_not_deadlock(path, clock, run_concurrently):

@@ -254,6 +254,7 @@ def test_restored_queue_rejects_late_completion_of_original_lease(queue, open_re
     assert other.complete(new_lease, late="accept_if_unclaimed").state == JobState.COMPLETED
 
 
+@pytest.mark.matrix
 def test_restored_copies_reject_each_others_leases(queue, open_restored, tmp_path, clock):
     queue.enqueue(ACME, "x", max_attempts=100)
     queue.snapshot(tmp_path / "snapshot")
@@ -269,6 +270,7 @@ def test_restored_copies_reject_each_others_leases(queue, open_restored, tmp_pat
         second.release(new_lease)
 
 
+@pytest.mark.matrix
 def test_chained_restores_raise_generation_floor(queue, tmp_path, clock):
     queue.enqueue(ACME, "x", max_attempts=100)
     queue.snapshot(tmp_path / "0")
@@ -286,6 +288,7 @@ def test_chained_restores_raise_generation_floor(queue, tmp_path, clock):
     assert floors == sorted(set(floors))
 
 
+@pytest.mark.matrix
 def test_generation_floors_differ_with_stopped_or_slow_clock(queue, tmp_path, clock):
     queue.enqueue(ACME, "x")
     queue.snapshot(tmp_path / "snapshot")

@@ -14,6 +14,7 @@ from telha_queue import Exact, JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue._internal import _rocks
 from telha_queue.render import counts
 from telha_queue.testing import ManualClock
+from tests.selection import scaled
 from tests.stats_checks import all_jobs, expected_oldest_ready
 
 ACME = Scope.named("acme")
@@ -85,7 +86,7 @@ def test_wait_times_of_a_few_kinds_do_not_scan_the_backlog(queue, clock, measure
 @pytest.mark.parametrize("scope", [ACME, None])
 def test_wait_times_by_kind_follow_every_change(queue, clock, scope):
     rng, kinds = random.Random(1), [f"k{n}" for n in range(40)]
-    for step in range(60):
+    for step in range(scaled(60)):
         for _ in range(25):
             delay_secs, expires_secs = rng.choice([None, None, 1e-5, 3]), rng.choice([None, 9])
             queue.enqueue(
@@ -124,6 +125,7 @@ def test_newest_jobs_and_scopes_are_listed_without_stepping_over_the_others(queu
     assert rows < 1000
 
 
+@pytest.mark.matrix
 def test_a_page_has_every_job_that_moves_among_tombstones(queue):
     movers = []
     for _ in range(4):
@@ -173,6 +175,7 @@ def test_jobs_written_during_a_scan_of_all_scopes_are_leased_once_and_in_order(q
         assert times == sorted(times)
 
 
+@pytest.mark.matrix
 def test_concurrent_scans_do_not_evict_each_other(tmp_path, clock):
     scopes, callers = 5000, 48  # each caller's window caches 4 MiB of rows, and all windows share 64 MiB
     start = Barrier(callers)

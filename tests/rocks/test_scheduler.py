@@ -24,6 +24,7 @@ def drain(queue):
 
 
 @pytest.mark.parametrize("reopens", [False, True])
+@pytest.mark.matrix
 def test_large_backlog_keeps_lease_order(path, clock, reopens):
     random = Random(1)
     with Queue.open(path, CONFIG, clock) as queue:

@@ -21,6 +21,7 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.testing import memory_queue
+from tests.selection import scaled
 
 ACME = Scope.named("acme")
 OS_CONFIG = QueueConfig(durability="os")
@@ -66,6 +67,7 @@ def test_snapshot_contains_all_jobs_and_index_rows(queue, tmp_path):
     assert report.size_bytes > 0
 
 
+@pytest.mark.matrix
 def test_snapshot_under_load_is_prefix_with_all_acknowledged_writes(path, tmp_path, run_concurrently):
     done = threading.Event()
     acknowledged = [0, 0, 0]
@@ -215,14 +217,14 @@ def test_closed_and_memory_queues_reject_snapshot(path, tmp_path):
 @pytest.mark.parametrize("durability", DURABILITIES)
 def test_snapshot_contains_acknowledged_writes_in_every_durability_mode(path, tmp_path, durability):
     with Queue.open(path, QueueConfig(durability=durability)) as queue:
-        for number in range(5):
+        for number in range(scaled(5)):
             queue.enqueue(ACME, "x")
             queue.snapshot(tmp_path / f"{number}")
             assert restore(tmp_path / f"{number}", tmp_path / f"restored{number}").jobs == number + 1
 
 
 @pytest.mark.parametrize("operation", ["snapshot", "restore"])
-@pytest.mark.matrix(keep=["snapshot"])
+@pytest.mark.matrix
 def test_killed_snapshot_or_restore_is_atomic(start_child, path, tmp_path, operation):
     with Queue.open(path, OS_CONFIG) as queue:
         queue.enqueue_many(ACME, [JobSpec("x", b"p" * 4000)] * 500)

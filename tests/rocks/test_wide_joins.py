@@ -41,6 +41,7 @@ def marked_ids(ldb):
 
 @pytest.mark.parametrize("parents", [100, 1000])
 @pytest.mark.parametrize("order", ["forward", "backward", "shuffled"])
+@pytest.mark.matrix(keep=["shuffled-*"])
 def test_bytes_written_per_parent_are_bounded(path, clock, parents, order):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, (join_id,) = start_joins(queue, parents)
@@ -101,7 +102,7 @@ def observe_random_run(queue, clock, seed, policy):
 
 
 @pytest.mark.parametrize(("seed", "policy"), list(enumerate(["hold", "cancel", "proceed"])))
-@pytest.mark.matrix(keep=["0-hold"])
+@pytest.mark.matrix
 def test_callers_see_the_same_as_with_the_memory_engine(path, clock, seed, policy):
     with Queue.open(path, CONFIG, clock) as queue, memory_queue(CONFIG, clock) as reference:
         actual, expected = (observe_random_run(each, clock, seed, policy) for each in (queue, reference))

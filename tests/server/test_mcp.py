@@ -193,7 +193,9 @@ def test_timestamps_are_repeated_as_iso_8601(jobs, dead, clock, call):
     assert (delayed["ended_at"], delayed["ended_at_iso"]) == (None, None)
 
 
-def test_mcp_command_serves_stdio(jobs: Queue, dead: JobRecord, directory: Any) -> None:
+@pytest.mark.parametrize("can_write", [False, True], ids=["read", "write"])
+@pytest.mark.matrix(keep=["read"])
+def test_mcp_command_serves_stdio(jobs: Queue, dead: JobRecord, directory: Any, can_write: bool) -> None:
     jobs.close()
 
     async def run_client(*options: str) -> list[str]:
@@ -205,5 +207,7 @@ def test_mcp_command_serves_stdio(jobs: Queue, dead: JobRecord, directory: Any) 
             assert len(listed.structured_content["work_items"]) == 1
             return sorted(tool.name for tool in (await client.list_tools()).tools)
 
-    assert asyncio.run(run_client()) == READ_TOOLS
-    assert "retry_work_item" in asyncio.run(run_client("--write"))
+    if can_write:
+        assert "retry_work_item" in asyncio.run(run_client("--write"))
+    else:
+        assert asyncio.run(run_client()) == READ_TOOLS

@@ -57,6 +57,7 @@ def test_sigterm_exits_cleanly_and_keeps_jobs(start: Start, tmpfs_path: Path) ->
         assert [str(job.job_id) for job in queue.list(Scope.SYSTEM)] == [response.json()["job_id"]]
 
 
+@pytest.mark.matrix
 def test_startup_prints_listener_addresses(start: Start, tmpfs_path: Path) -> None:
     server = start("--http", "127.0.0.1:0")
     assert server.stderr is not None
@@ -81,6 +82,7 @@ def test_malformed_call_is_not_logged(start: Start) -> None:
     assert server.communicate(timeout=20)[1] == ""
 
 
+@pytest.mark.matrix
 def test_second_server_reports_owner(start: Start) -> None:
     first = start("--http", "127.0.0.1:0")
     address_of(first)
@@ -91,6 +93,7 @@ def test_second_server_reports_owner(start: Start) -> None:
     assert "/jobs at unix:/" in stderr
 
 
+@pytest.mark.matrix
 def test_extra_grpc_address_keeps_default_socket(start: Start, tmpfs_path: Path) -> None:
     """CLI commands find the server through the socket in the queue directory."""
     server = start("--grpc", "127.0.0.1:0", "--http", "none")
@@ -103,6 +106,7 @@ def test_extra_grpc_address_keeps_default_socket(start: Start, tmpfs_path: Path)
     assert not (tmpfs_path / "other" / "telha.sock").exists()
 
 
+@pytest.mark.matrix
 def test_restart_after_kill_reuses_socket(start: Start, tmpfs_path: Path) -> None:
     address = tmpfs_path / "jobs" / "http.sock"
     for _ in range(2):
@@ -115,6 +119,7 @@ def test_restart_after_kill_reuses_socket(start: Start, tmpfs_path: Path) -> Non
         server.wait(20)
 
 
+@pytest.mark.matrix
 def test_insecure_network_address_gives_one_line_error(start: Start) -> None:
     server = start("--http", "0.0.0.0:0")
     _, stderr = server.communicate(timeout=20)

@@ -130,6 +130,7 @@ queue.wait(ACME, queue.enqueue(ACME, "x").job_id, 600)
         assert queue.counts()[JobState.COMPLETED] == 1
 
 
+@pytest.mark.matrix
 def test_green_threads_share_few_connections_and_survive_a_killed_owner(run):
     pytest.importorskip("gevent")
     program = """

@@ -51,6 +51,7 @@ def wait_for_renewals(queue, job, ttls):
     wait_until(lambda: queue.find(job.job_id).lease_deadline > target_us)
 
 
+@pytest.mark.matrix
 def test_process_that_holds_the_gil_renews_and_replaces_a_dead_owner(shared_path):
     with Queue.open(shared_path, NEVER_REAPED, shared=True) as queue:
         job = queue.enqueue(ACME, "x")

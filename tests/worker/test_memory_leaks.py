@@ -18,7 +18,7 @@ MAX_RETAINED = 20
 
 @pytest.mark.parametrize("prefetch", [0, 100])
 @pytest.mark.parametrize("limits", [{}, {"timeout_secs": 60}], ids=["unbounded", "bounded"])
-@pytest.mark.matrix(keep=["rocks-bounded-100", "rocks-unbounded-0"])
+@pytest.mark.matrix(keep=["rocks-bounded-100"])
 def test_finished_jobs_are_not_retained(queue, start_worker, prefetch, limits):
     @task("x", **limits)
     def x(job: Job) -> None: ...

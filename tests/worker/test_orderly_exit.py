@@ -52,6 +52,7 @@ if __name__ == "__main__":
 
 
 @pytest.mark.parametrize(("mode", "code"), [("exit", 0), ("late_import", 0), ("close", 0), ("hangup", 6)])
+@pytest.mark.matrix(keep=["exit-0"])
 def test_orderly_exit_releases_running_jobs(tmp_path, mode, code):
     (tmp_path / "program.py").write_text(PROGRAM)
     with Queue.open(tmp_path / "queue") as queue:

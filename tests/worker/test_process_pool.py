@@ -56,6 +56,7 @@ def run_one(pool, job):
     return outcome
 
 
+@pytest.mark.matrix(keep=["rocks", "served"])
 def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wait_until, caplog):
     job = worker_tasks.report_pid.enqueue(queue, ACME, word="hello")
     worker = start_worker(worker_tasks.report_pid, processes=1)
@@ -81,6 +82,7 @@ def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode,
     assert (dead.attempts, dead.crashes) == ((2, 2) if mode == "sigkill" else (1, 0))
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker, wait_until):
     job = worker_tasks.hang_forever.enqueue(queue, ACME)
     worker = start_worker(worker_tasks.hang_forever)
@@ -96,6 +98,7 @@ def test_killed_child_counts_as_crash_and_is_replaced(queue, clock, start_worker
     worker.stop(grace_secs=0)
 
 
+@pytest.mark.matrix(keep=["rocks"])
 def test_child_is_killed_on_timeout(queue, clock, start_worker, wait_until):
     job = worker_tasks.hang_forever.enqueue(queue, ACME)
     worker = start_worker(worker_tasks.hang_forever)
@@ -168,6 +171,7 @@ def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
         ("invalid_release_delay", "ValueError: delay_secs must be a number from 0 to", "error"),
     ],
 )
+@pytest.mark.matrix(keep=["corrupt_pipe-*", "exit-*"])
 def test_abnormal_exit_fails_job_and_pool_recovers(pool, lease_job, mode, error, cause):
     outcome = run_one(pool, lease_job(worker_tasks.fail_with, mode=mode))
     assert isinstance(outcome, Failed)

@@ -94,7 +94,7 @@ def has_exited(pid: int) -> bool:
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT], ids=str)
 @pytest.mark.parametrize("when", ["running", "starting"])
-@pytest.mark.matrix(keep=["running-15", "starting-2"])
+@pytest.mark.matrix(keep=["running-15"])
 def test_group_signal_lets_process_handler_finish(start_script, tmp_path, number, when):
     slow = {"SLOW": str(tmp_path / "slow")} if when == "starting" else {}
     process, job = start_script(GUARDED_PROGRAM, "run", **slow)
@@ -110,6 +110,7 @@ def test_group_signal_lets_process_handler_finish(start_script, tmp_path, number
 
 
 @pytest.mark.parametrize("mode", ["killed", "exited"])
+@pytest.mark.matrix
 def test_child_does_not_outlive_worker(start_script, wait_until, mode):
     process, _ = start_script(GUARDED_PROGRAM, "exit")
     pid = int(process.stdout.readline())

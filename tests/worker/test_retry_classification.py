@@ -107,6 +107,7 @@ def test_error_text_is_bounded_and_names_the_class(raises):
     assert len(outcome.error) <= MAX_ERROR_CHARACTERS
 
 
+@pytest.mark.matrix
 def test_jitter_spreads_simultaneous_retries(wait_until):
     """With jitter=0.5, the retries of 1,000 jobs cover the whole range from 1 to 1.5 times the backoff."""
     queue = memory_queue(QueueConfig(backoff_base_secs=100))

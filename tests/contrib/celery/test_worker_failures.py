@@ -28,7 +28,7 @@ def transitions(job):
     return [event.transition for event in job.events if event.transition != "extended"]
 
 
-@pytest.mark.matrix(keep=["directory"])
+@pytest.mark.matrix
 def test_task_runs_again_after_kill(broker, gate):
     result = gated.delay(gate.getsockname())
     with run_worker(broker, *FLAGS, **SHORT_LEASE) as first, gate.accept()[0]:

@@ -72,7 +72,7 @@ def wait(result):
     return result
 
 
-@pytest.mark.matrix(keep=["directory"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("location", ["directory", "server", "postgres"], indirect=True)
 def test_task_runs_again_after_kill(start):
     result = tasks.order_after_input.enqueue("book")
@@ -102,7 +102,7 @@ def test_sigterm_lets_running_tasks_finish(start):
         assert result.status == status
 
 
-@pytest.mark.matrix(keep=["async"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("style", ["sync", "async"])
 def test_task_that_outlasts_the_grace_period_is_released(start, style):
     result = tasks.wait_forever.enqueue() if style == "async" else tasks.order_after_input.enqueue("book")

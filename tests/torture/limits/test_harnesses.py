@@ -16,7 +16,7 @@ def check(harness: Harness) -> Result:
     return runner.check(harness)
 
 
-@pytest.mark.matrix(keep=["rocks"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("harness", [properties.ROCKS, properties.POSTGRES], ids=["rocks", "postgres"])
 def test_leases_match_oracle_across_restarts_and_clock_steps(harness):
     assert check(harness).counters["leases"] > 0

@@ -25,7 +25,7 @@ PLANTED_BUGS = {
 
 
 @pytest.mark.parametrize("operation", PLANTED_BUGS)
-@pytest.mark.matrix(keep=["extend"])
+@pytest.mark.matrix
 def test_detects_ignored_argument(monkeypatch, tmp_path, operation):
     monkeypatch.setattr(driver, "MAX_SHRINK_RUNS", 45)
     attach_queues = Machine.attach_queues

@@ -19,6 +19,7 @@ def require_postgres():
     bin_directory()
 
 
+@pytest.mark.matrix
 def test_calls_apply_once_across_cut_connections():
     assert runner.check(cuts.DIRECT).counters == {cut.value: 12 for cut in Cut}
 
@@ -34,6 +35,7 @@ def test_acknowledged_calls_survive_failover():
     assert runner.check(promotion.HARNESS).counters["unreplicated commits"] > 0
 
 
+@pytest.mark.matrix
 def test_workers_ignore_their_wall_clocks():
     runner.check(clock_skew.HARNESS)
 
