@@ -164,6 +164,7 @@ def test_commands_work_beside_shared_program(telha: Telha, path: Path, monkeypat
 
 
 @pytest.mark.parametrize(("is_completed", "code"), [(True, 0), (False, exits.UNFINISHED)])
+@pytest.mark.matrix
 def test_unlimited_wait_lasts_while_queue_is_in_use(
     telha: Telha, path: Path, monkeypatch: pytest.MonkeyPatch, is_completed: bool, code: int
 ) -> None:

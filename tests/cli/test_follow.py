@@ -82,6 +82,7 @@ def test_wait_rejects_invalid_timeout(telha: Telha, leased: JobRecord, secs: str
     assert telha("jobs", "wait", leased.job_id, "--timeout-secs", secs).exit_code == 2
 
 
+@pytest.mark.matrix
 def test_wait_blocks_on_directory_lock_until_timeout(
     open_queue: OpenQueue, telha_process: Callable[..., Popen[str]], leased: JobRecord
 ) -> None:

@@ -208,6 +208,7 @@ def test_invalid_options_create_nothing(telha, path, args, message):
 
 
 @pytest.mark.parametrize("config", [FAST_CONFIG._replace(max_payload_bytes=MAX_BATCH_BYTES + 1)])
+@pytest.mark.matrix
 def test_payloads_may_exceed_the_size_of_a_batch(load, queue):
     large = {"kind": "large", "payload": "x" * (MAX_BATCH_BYTES + 1)}
     assert load([*numbered(1), large, *numbered(2)]).stdout == "4 created, 0 already existed, 0 rejected\n"
@@ -277,6 +278,7 @@ def test_import_names_the_lines_with_an_unknown_outcome(load, queue, monkeypatch
     assert "some of lines 4 to 5 may have been enqueued" in result.stderr
 
 
+@pytest.mark.matrix
 def test_lines_from_an_open_pipe_are_enqueued_at_once(telha_process, queue):
     process = telha_process("jobs", "enqueue", "--jsonl", "-", stdin=subprocess.PIPE)
     process.stdin.write('{"kind": "a"}\nbad\n{"kind": ')

@@ -89,6 +89,7 @@ def test_last_page_has_no_hint(telha: Telha, ids: list[str]) -> None:
     assert result.stderr == ""
 
 
+@pytest.mark.matrix
 def test_limit_can_exceed_api_page_size(telha: Telha, open_queue: Callable[..., Queue]) -> None:
     with open_queue() as queue:
         for _ in range(2):

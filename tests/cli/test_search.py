@@ -109,6 +109,7 @@ def test_search_table_shows_when_jobs_ended(telha, jobs, monkeypatch):
     assert max(map(len, telha("jobs", "list", "--newest").stdout.splitlines())) <= 80
 
 
+@pytest.mark.matrix
 def test_search_that_reaches_its_bound_says_so_and_can_be_continued(telha, path):
     with Queue.open(path, FAST_CONFIG) as queue:
         queue.enqueue(ACME, "needle", headers={"trace": "7"})

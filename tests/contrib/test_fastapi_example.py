@@ -92,6 +92,7 @@ def test_rejections_and_failure(example, client):
 
 
 @pytest.mark.parametrize("method", ["enqueue", "get"])
+@pytest.mark.matrix
 def test_slow_queue_does_not_block_the_event_loop(client, monkeypatch, method):
     url = client.post("/counts", json=DOCUMENT).headers["Location"]
     queue, entered, resume = client.app_state["queue"], threading.Event(), threading.Event()

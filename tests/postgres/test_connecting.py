@@ -260,6 +260,7 @@ def test_clock_follows_a_database_that_steps_back(postgres_url):
         assert queue.enqueue(SCOPE, "k").created_at < future_us
 
 
+@pytest.mark.matrix
 def test_fork_and_asyncio_work_without_grpc(postgres_url):
     program = """if True:
         import asyncio, os, sys

@@ -69,6 +69,7 @@ def test_leases_stay_fenced_and_logged_dependencies_stay_settled(ends):
         assert queue.fsck().found == {}
 
 
+@pytest.mark.matrix
 def test_limits_starts_and_weights_stay_in_force(ends):
     source, target = ends
     clock = ManualClock(START_US)
@@ -81,6 +82,7 @@ def test_limits_starts_and_weights_stay_in_force(ends):
         assert queue.fsck().found == {}
 
 
+@pytest.mark.matrix
 def test_a_queue_without_jobs_keeps_its_clock_and_feed_position(ends):
     source, target = ends
     with open_queue(source, ManualClock(START_US + 10**9)) as queue:
@@ -94,6 +96,7 @@ def test_a_queue_without_jobs_keeps_its_clock_and_feed_position(ends):
         assert (queue.counts_by_kind(), queue.fsck().found) == ({}, {})
 
 
+@pytest.mark.matrix
 def test_unreleased_dependents_and_unnumbered_changes_are_copied(postgres_url, tmp_path, monkeypatch):
     with monkeypatch.context() as patch, connect(postgres_url) as queue:
         patch.setattr(PostgresEngine, "release_dependents", lambda *_: None)

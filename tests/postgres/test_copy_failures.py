@@ -130,6 +130,7 @@ def test_a_copy_resumes_while_its_files_are_being_moved(postgres_url, tmp_path, 
     assert jobs_in(target) == jobs
 
 
+@pytest.mark.matrix
 def test_a_connected_client_cannot_use_an_unfinished_copy(postgres_url, tmp_path):
     jobs = fill(tmp_path / "source")
     with open_queue(postgres_url) as queue:
@@ -142,7 +143,7 @@ def test_a_connected_client_cannot_use_an_unfinished_copy(postgres_url, tmp_path
         assert lease(queue, "work").job_id == jobs[0].job_id
 
 
-@pytest.mark.matrix(keep=["to_postgres"])
+@pytest.mark.matrix
 def test_a_changed_source_needs_a_restart(ends):
     source, target = ends
     fill(source)
@@ -178,7 +179,7 @@ def test_verification_finds_a_wrong_row(stored, postgres_url, monkeypatch, damag
     assert_unusable(postgres_url)
 
 
-@pytest.mark.matrix(keep=["verifying"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("phase", ["copying", "verifying"])
 def test_a_running_postgres_source_is_detected(postgres_url, tmp_path, phase):
     fill(postgres_url)
@@ -206,6 +207,7 @@ def test_an_existing_queue_is_never_overwritten(postgres_url, tmp_path):
         assert jobs_in(target) == jobs[target]
 
 
+@pytest.mark.matrix
 def test_a_damaged_source_creates_no_target(postgres, postgres_url, postgres_schema, tmp_path):
     job = fill(postgres_url)[0]
     postgres.execute(f"UPDATE {postgres_schema}.job SET record = '\\x01' WHERE id = %s", [job.job_id.bytes])

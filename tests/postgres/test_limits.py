@@ -122,6 +122,7 @@ def test_processes_share_the_turn(postgres_url):
         assert "".join(lease(each, 1, None)[0].group for each in [one, two] * 3) == "llhllh"
 
 
+@pytest.mark.matrix
 def test_starts_may_arrive_out_of_time_order(postgres_url, queue):
     queue.set_limit("rate", rate=(3, 10))
     jobs = add(queue, "abcde")
@@ -132,6 +133,7 @@ def test_starts_may_arrive_out_of_time_order(postgres_url, queue):
         assert [reason.until for reason in later.why_waiting(jobs[-1])] == [NOW + 12_000_000]
 
 
+@pytest.mark.matrix
 def test_a_large_batch_continues_within_its_byte_limit(queue):
     queue.set_limit("many", running=300)
     jobs = add(queue, "a" * 310)

@@ -54,6 +54,7 @@ def test_a_backlog_is_not_read(postgres_url, statistics):
 
 
 @pytest.mark.parametrize("analyzes", [False, True])
+@pytest.mark.matrix
 def test_newest_first_reads_only_its_page(postgres_url, analyzes):
     with open_engine(postgres_url) as engine:
         for at, scope in enumerate((SCOPE, OTHER_SCOPE), NOW):
@@ -69,6 +70,7 @@ def test_newest_first_reads_only_its_page(postgres_url, analyzes):
         assert rows_read(engine, list_pages) < 100
 
 
+@pytest.mark.matrix
 def test_a_paused_backlog_is_not_read(postgres_url):
     with open_engine(postgres_url) as engine:
         enqueue(engine, 2000, scope=OTHER_SCOPE)
@@ -80,6 +82,7 @@ def test_a_paused_backlog_is_not_read(postgres_url):
         assert ids_of(leased) == ids_of(jobs)
 
 
+@pytest.mark.matrix
 def test_leases_skip_dead_entries_under_an_old_snapshot(postgres, postgres_url):
     with open_engine(postgres_url) as engine, open_engine(postgres_url) as other, postgres.connect() as reader:
         enqueue(engine, 2 * SAMPLE_JOBS + 10)

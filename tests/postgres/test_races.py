@@ -144,6 +144,7 @@ def test_cached_lease_sees_a_dependent_added_elsewhere(queue, rival):
     assert rival.lease_next(ACME, worker_id="w").job_id == child.job_id
 
 
+@pytest.mark.matrix
 def test_constant_heartbeats_cannot_starve_a_call(queue, engine, rival):
     rival.enqueue(ACME, "old", unique=Unique("key"))
     lease = rival.lease_next(ACME, worker_id="w")
@@ -164,6 +165,7 @@ def test_locked_attempt_is_applied_once_if_its_commit_reply_is_lost(queue, engin
 
 
 @pytest.mark.parametrize("action", ["reap", "retry", "purge"])
+@pytest.mark.matrix
 def test_interrupted_release_is_finished_by_another_engine(queue, engine, rival, monkeypatch, action):
     monkeypatch.setattr(attempts, "PAGE_JOBS", 2)
     parent = queue.enqueue(ACME, "parent")
@@ -200,6 +202,7 @@ def test_two_reapers_count_each_job_once(queue, engine, rival, clock, monkeypatc
     assert [job.attempts for job in queue.list(ACME)] == [1] * 9
 
 
+@pytest.mark.matrix
 def test_reaper_passes_over_rows_locked_by_an_application(queue, rival, clock, postgres):
     locked, _ = rival.enqueue_many(ACME, [JobSpec("job", expires_secs=1)] * 2)
     with postgres.connect(autocommit=False) as connection:

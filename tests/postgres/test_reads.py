@@ -48,6 +48,7 @@ def test_reaper_trims_a_feed_without_readers(jobs, monkeypatch):
     assert jobs.database.read("SELECT count(*), min(seq) FROM {schema}.change") == [(1000, 301)]
 
 
+@pytest.mark.matrix
 def test_reads_do_not_scan_the_backlog(jobs):
     database = jobs.database
     jobs.enqueue_many(OTHER, [JobSpec("a")] * 1000)

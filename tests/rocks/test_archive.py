@@ -114,6 +114,7 @@ def test_retention_pass_is_bounded_and_resumes(path, clock):
         assert queue.fsck() == FsckReport(0, {}, {})
 
 
+@pytest.mark.matrix
 def test_reaper_continues_after_pass_that_finds_nothing_due(path, clock):
     with Queue.open(path, RETENTION_CONFIG.replace(reaper_interval_secs=3600), clock) as queue:
         first_scope, last_scope = sorted((ACME, GLOBEX), key=lambda scope: scope.key)
@@ -140,6 +141,7 @@ def test_retention_skips_recent_jobs_between_due_ones(path, clock):
         assert (queue.list(archived=True), queue.list()) == (due_jobs, recent_jobs)
 
 
+@pytest.mark.matrix
 def test_purge_leaves_corrupt_row(path, clock, ldb):
     with Queue.open(path, RETENTION_CONFIG, clock) as queue:
         first, second = make_dead_job(queue), make_dead_job(queue)

@@ -51,6 +51,7 @@ def test_restored_queue_rejects_cursors_of_original(path):
 @pytest.mark.parametrize(
     ("offset", "byte"), [(1, None), (57, None), (60, None), (8, b"\5"), (58, b"\xff"), (61, b"\xff")]
 )
+@pytest.mark.matrix
 def test_corrupt_change_is_reported_and_can_be_skipped(path, ldb, offset, byte):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         after = queue.keep_changes()

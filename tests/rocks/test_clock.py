@@ -59,6 +59,7 @@ os.kill(os.getpid(), signal.SIGKILL)
     assert created == sorted(set(created))
 
 
+@pytest.mark.matrix
 def test_restart_with_extreme_clock_values(path):
     for at_us in (0, 2**63 - 1, START_US, 0):
         clock = ManualClock(at_us)
@@ -136,6 +137,7 @@ def populate(path, clock):
 
 
 @pytest.mark.parametrize("row", [b"", b"short", bytes(41), b"\xff" * 41, bytes(42)], ids=len)
+@pytest.mark.matrix
 def test_clock_is_recovered_from_key_of_corrupt_last_id_row(path, clock, ldb, row):
     jobs = populate(path, clock)
     ldb.put("ids", jobs[-1].job_id.bytes, row)
@@ -159,6 +161,7 @@ def test_malformed_id_key_does_not_advance_clock(path, clock, ldb, key):
     assert key in ldb.rows("ids")
 
 
+@pytest.mark.matrix
 def test_future_id_advances_clock_only_if_its_row_matches(path, clock, ldb):
     jobs = populate(path, clock)
     later_us = 4_000_000_000_000_000
@@ -180,6 +183,7 @@ def test_corrupt_clock_row_is_ignored_and_rewritten(path, clock, ldb, row):
     assert int.from_bytes(ldb.rows("default")[b"clock"], "big") == jobs[-1].created_at + 1
 
 
+@pytest.mark.matrix
 def test_store_with_only_corrupt_id_rows_is_not_treated_as_new(path, clock, ldb):
     jobs = populate(path, clock)
     for job in jobs:

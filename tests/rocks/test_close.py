@@ -178,6 +178,7 @@ for n in range(50):
     run_child(program)
 
 
+@pytest.mark.matrix
 def test_garbage_collected_queue_unlocks_directory(path):
     for n in range(5):
         queue = Queue.open(path, OS_CONFIG)

@@ -193,6 +193,7 @@ def test_open_rejects_unknown_format_without_writing(path, clock, ldb, version):
 @pytest.mark.parametrize(
     "name", [b"", b"\xff\xfe", b"ac\xedme", b"acme\0", b"\x1b[2J", b"globex", b"x" * 256, b"x" * 50_000]
 )
+@pytest.mark.matrix
 def test_corrupt_scope_name_is_hidden_and_repaired_by_enqueue(path, clock, ldb, name):
     row = b"scope:" + ACME.key
     with Queue.open(path, OS_CONFIG, clock) as queue:

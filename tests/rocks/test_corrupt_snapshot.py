@@ -72,6 +72,7 @@ def test_restore_rejects_missing_or_corrupt_sync_mark(snapshot, corrupt, new_siz
 
 
 @pytest.mark.parametrize("slot", [0, 1])
+@pytest.mark.matrix
 def test_either_sync_mark_slot_is_sufficient(snapshot, slot):
     mark = bytearray((snapshot / "telha.mark").read_bytes())
     mark[slot * 4096 : slot * 4096 + 4096] = b"?" * 4096
@@ -204,6 +205,7 @@ def test_generation_floor_survives_wal_loss(snapshot):
         assert queue.lease_next(ACME, worker_id="w").lease_generation >= report.generation_floor
 
 
+@pytest.mark.matrix
 def test_sync_mark_covers_restored_queue(snapshot):
     restored = snapshot.with_name("restored")
     restore(snapshot, restored)

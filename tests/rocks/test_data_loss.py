@@ -182,6 +182,7 @@ def test_loss_of_unsynced_data_is_not_corruption(path, rng, run_and_kill, durabi
             assert all(queue.find(job.job_id) == job for job in jobs)
 
 
+@pytest.mark.matrix
 def test_bit_flip_after_sync_mark_is_detected_in_sync_mode(path, run_child, rng):
     mark, old_mark = path / "telha.mark", path.with_name("older.mark")
     run_child(

@@ -175,6 +175,7 @@ def test_dependencies_survive_snapshot_and_restore(path, clock, tmp_path, open_r
     assert copy.lease_next(ACME, "blocked", worker_id="w").waits_for == ()
 
 
+@pytest.mark.matrix
 def test_complete_many_batches_release_of_dependents(tmp_path, start_child):
     root, trace_file = tmp_path / "root", tmp_path / "trace"
     root.mkdir()
@@ -198,6 +199,7 @@ def test_blocked_job_does_not_wake_waiters(path):
         assert ready_ticket() > ticket
 
 
+@pytest.mark.matrix
 def test_corrupt_dependency_does_not_block_other_pending_releases(path, ldb):
     with Queue.open(path, QueueConfig(durability="os")) as queue:
         pages = queue.enqueue_many(ACME, [JobSpec("page")] * 2)

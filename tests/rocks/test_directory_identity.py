@@ -105,7 +105,7 @@ def test_queue_at_redirected_path_is_untouched(run_child, root, durability, redi
     assert stored_kinds(root / "two" / "jobs") == OTHER_KINDS
 
 
-@pytest.mark.matrix(keep=["os"])
+@pytest.mark.matrix
 def test_queues_with_same_relative_path_are_independent(run_child, root, durability):
     run_child(
         WORKLOAD_PREAMBLE

@@ -187,6 +187,7 @@ with Queue.open(PATH) as queue:
     )
 
 
+@pytest.mark.matrix
 def test_lease_keeper_triggers_recovery_and_keeps_leases(run_with_disk_faults):
     run_with_disk_faults(
         """

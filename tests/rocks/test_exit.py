@@ -93,7 +93,7 @@ def test_exit_without_close_keeps_jobs(run_child, path, exit_mode, durability):
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM", "os._exit"])
-@pytest.mark.matrix(keep=["return-group"])
+@pytest.mark.matrix
 def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, durability):
     line, code, _ = EXIT_MODES[exit_mode]
     print_count = "\nemit(sum(acknowledged) + 1)\n"
@@ -103,6 +103,7 @@ def test_exit_with_active_daemon_threads_keeps_jobs(run_child, path, exit_mode, 
 
 
 @pytest.mark.parametrize("exit_mode", ["return", "sys.exit", "exception", "exit inside with", "SIGTERM"])
+@pytest.mark.matrix
 def test_waiting_daemon_threads_do_not_block_exit(run_child, path, exit_mode):
     program = """
 for n in range(4):
@@ -133,6 +134,7 @@ for _ in range(12):
     run_child(OPEN + program, stderr_suffix=None)
 
 
+@pytest.mark.matrix
 def test_exit_while_daemon_thread_is_in_close(run_child, path):
     program = """
 for _ in range(50):
@@ -148,6 +150,7 @@ closing.wait()
     assert count_stored_jobs(path) == 51
 
 
+@pytest.mark.matrix
 def test_exit_handler_closes_other_queues_after_close_error(run_child, path):
     program = """
 others = [Queue.open(f"{PATH}-{n}", OS_CONFIG) for n in range(8)]
@@ -192,6 +195,7 @@ except KeyboardInterrupt:
         assert queue.counts()[JobState.COMPLETED] == 1
 
 
+@pytest.mark.matrix
 def test_uncaught_sigint_exits_and_keeps_jobs(start_child, path):
     child = start_child(
         OPEN + WAITERS + "threading.Thread(target=lambda: (waiters.acquire(), emit('waiting'))).start()\n"
@@ -205,6 +209,7 @@ def test_uncaught_sigint_exits_and_keeps_jobs(start_child, path):
     assert count_stored_jobs(path) == 1
 
 
+@pytest.mark.matrix
 def test_wait_continues_after_signal_handler_returns(start_child):
     program = """
 signal.signal(signal.SIGUSR1, lambda *_: emit("handled"))

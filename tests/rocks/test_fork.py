@@ -109,6 +109,7 @@ stop.set()
     assert run_child(FORK_PREAMBLE + program) == ["done"]
 
 
+@pytest.mark.matrix
 def test_inherited_reaper_does_not_wait_for_its_lock(run_child):
     program = """
 reaper = queue.start_reaper()
@@ -127,6 +128,7 @@ barrier.wait()
 
 
 @pytest.mark.parametrize("with_reaper", [False, True])
+@pytest.mark.matrix
 def test_close_and_garbage_collection_in_child_are_no_ops(run_child, path, with_reaper):
     program = """
 with_reaper = sys.argv[2] == "True"
@@ -181,6 +183,7 @@ else:
     run_child(FORK_PREAMBLE + program, exit_mode, flushed)
 
 
+@pytest.mark.matrix
 def test_orphaned_child_does_not_keep_directory_locked(start_child, path):
     program = """
 read, write = os.pipe()
@@ -227,6 +230,7 @@ stop.set()
 """)
 
 
+@pytest.mark.matrix
 def test_child_forked_before_first_open_can_open_queue(run_child, path):
     program = """
 pid = os.fork()
@@ -336,6 +340,7 @@ for n in range(10):
     run_child(program, directory=tmpfs_path / "queue")
 
 
+@pytest.mark.matrix
 def test_multiprocessing_spawn_works_with_open_queue(run_child, path):
     program = """
 import multiprocessing, operator

@@ -67,6 +67,7 @@ def test_intact_store_is_clean(path, clock, ldb):
     assert ldb.all_rows() == before
 
 
+@pytest.mark.matrix
 def test_id_timestamp_mismatch_is_reported(path, clock, ldb):
     [first, *_] = jobs = populate(path, clock)
     key = first.key[:42] + UNKNOWN_ID
@@ -92,6 +93,7 @@ def test_repair_keeps_orphans_while_a_job_key_is_corrupt(path, clock, ldb, colum
     assert ldb.rows(column_family) == before[column_family]
 
 
+@pytest.mark.matrix
 def test_repair_removes_index_rows_of_missing_job(path, clock, ldb):
     jobs = populate(path, clock)
     ldb.delete("jobs", jobs[3].key)

@@ -87,6 +87,7 @@ with telha_queue.connect(sys.argv[2]) as remote:
         assert run_child(PATCH + program, server.listeners[0].address, stderr_suffix=None) == ["x"]
 
 
+@pytest.mark.matrix
 def test_stream_on_a_unix_socket_lets_other_green_threads_run(run_child, tmp_path):
     program = """
 import telha_queue

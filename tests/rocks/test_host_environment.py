@@ -47,6 +47,7 @@ os.kill(os.getpid(), signal.SIGKILL)
         assert sum(queue.counts(kinds="kept").values()) == 2
 
 
+@pytest.mark.matrix
 def test_close_callbacks_can_use_the_queue_at_exit(run_child):
     program = "queue = Queue.open(PATH)\nqueue._before_close.add(lambda: emit(queue.enqueue(ACME, 'last').kind))"
     assert run_child(program) == ["last"]
@@ -142,6 +143,7 @@ def test_deleted_working_directory(tmp_path, path, monkeypatch):
                 call("relative")
 
 
+@pytest.mark.matrix
 def test_child_process_failure_names_the_shadowing_file(run_child, tmp_path):
     (tmp_path / "signal.py").write_text("raise ImportError")
     (tmp_path / "mytasks.py").write_text(
@@ -165,6 +167,7 @@ with Queue.open(PATH, QueueConfig(max_attempts=1)) as queue, Worker(queue, tasks
         ("os.rmdir(PATH)", "jobs enqueue --create --scope acme x", 4, "so use an absolute path"),
     ],
 )
+@pytest.mark.matrix
 def test_command_explains_an_unusable_working_directory(run_child, setup, arguments, code, message):
     program = f"""
 from telha_queue.cli import main

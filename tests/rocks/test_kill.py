@@ -88,6 +88,7 @@ def test_kill_workload_covers_every_operation(path, kill):
     raise AssertionError(f"never acknowledged: {operations - ledger.acknowledged.keys()}")
 
 
+@pytest.mark.matrix
 def test_queue_opens_after_kill_during_creation(path, kill):
     for cycle in range(CYCLES):
         directory = path.with_name(f"queue{cycle}")

@@ -141,6 +141,7 @@ def test_close_during_renewal_stops_keeper(path, run_concurrently, target):
         queue.close()
 
 
+@pytest.mark.matrix
 def test_renewals_continue_across_reopen(queue, lease_jobs):
     leases = lease_jobs(300)
     holds = queue.keeper().hold(leases)
@@ -178,6 +179,7 @@ wait_for_renewal(leases[0])
     assert run_child(KEEPER_PREAMBLE + program) == [f"cannot start the lease keeper thread: {os.strerror(24)}"]
 
 
+@pytest.mark.matrix
 def test_forked_child_cannot_use_or_affect_keeper(run_child):
     program = """
 leases = lease_jobs(50, ttl_secs=0.02)
@@ -217,6 +219,7 @@ EXIT_MODES = {
 
 
 @pytest.mark.parametrize("exit_mode", EXIT_MODES)
+@pytest.mark.matrix
 def test_exit_with_active_holds(run_child, path, exit_mode):
     line, code = EXIT_MODES[exit_mode]
     program = """
@@ -230,6 +233,7 @@ wait_for_renewal(leases[0])
         assert queue.counts()[JobState.LEASED] == 200
 
 
+@pytest.mark.matrix
 def test_sigint_interrupts_keeper_wait(start_child):
     child = start_child(KEEPER_PREAMBLE + "keeper.hold(lease_jobs(1))\nemit('waiting')\nkeeper.wait(3600)")
     assert child.stdout.readline() == "waiting\n"
@@ -239,6 +243,7 @@ def test_sigint_interrupts_keeper_wait(start_child):
     assert err.endswith("KeyboardInterrupt\n")
 
 
+@pytest.mark.matrix
 def test_garbage_collected_queue_with_keeper_unlocks_directory(path):
     for _ in range(5):
         queue = Queue.open(path, SMALL_MEMTABLE_CONFIG)

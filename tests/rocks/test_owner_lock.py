@@ -86,6 +86,7 @@ def test_rejected_open_changes_no_files(owner, path):
 
 @pytest.mark.parametrize("name", ["LOCK", "telha.lock"])
 @pytest.mark.parametrize("mode", ["rb", "r+b", "ab"])
+@pytest.mark.matrix
 def test_lock_survives_opening_and_closing_lock_file(run_child, path, name, mode):
     with Queue.open(path, OS_CONFIG) as queue:
         for _ in range(3):
@@ -96,6 +97,7 @@ def test_lock_survives_opening_and_closing_lock_file(run_child, path, name, mode
         assert queue.counts()[JobState.PENDING] == 1
 
 
+@pytest.mark.matrix
 def test_copy_of_open_directory_is_independent(run_child, path):
     copy = path.with_name("copy")
     with Queue.open(path, OS_CONFIG) as queue:
@@ -163,6 +165,7 @@ def test_rejected_open_succeeds_after_owner_closes(path):
 
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
+@pytest.mark.matrix
 def test_close_releases_all_descriptors(run_child, durability):
     program = """
 def descriptors():

@@ -188,6 +188,7 @@ except InvalidPath as error:
     assert not list((root / name).iterdir())
 
 
+@pytest.mark.matrix
 def test_open_rejects_queue_of_another_user(run_child, tmp_path):
     root = _make_world_accessible(tmp_path)
     Queue.open(root / "queue", OS_CONFIG).close()

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from telha_queue.config import QueueConfig
 from telha_queue.queue import Queue
 from telha_queue.reports import Pause
@@ -41,6 +43,7 @@ def test_pause_survives_snapshot_and_restore(path, tmp_path, clock, open_restore
     assert copy.lease_next(ACME, worker_id="w")
 
 
+@pytest.mark.matrix
 def test_corrupt_pause_row_applies_before_and_after_repair(path, clock, ldb):
     with Queue.open(path, OS_CONFIG, clock) as queue:
         queue.enqueue(ACME, "embed")

@@ -262,6 +262,7 @@ def test_scope_key_does_not_collide_with_kind_filter_key(path, exact):
         assert queue.lease_next(colliding_scope, worker_id="other") is None
 
 
+@pytest.mark.matrix
 def test_idempotent_enqueue_does_not_revive_stale_lease(path):
     rounds = scaled(1500)
     with Queue.open(path, OS_CONFIG) as queue:

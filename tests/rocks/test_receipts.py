@@ -177,6 +177,7 @@ def test_reaper_expires_old_receipts_and_their_calls_never_run_again(queue):
         assert queue.enqueue(ACME, "x").is_new
 
 
+@pytest.mark.matrix
 def test_receipts_are_bounded_without_a_reaper(queue):
     slots = [number.to_bytes(16) for number in range(MAX_KEPT + 1)]
     for number, slot in enumerate(slots):
@@ -206,6 +207,7 @@ def test_concurrent_attempts_take_effect_once(queue):
         assert len(set(pool.map(attempt, range(200)))) == len(queue.list()) == 50
 
 
+@pytest.mark.matrix
 def test_restored_queue_replays_enqueues_but_not_revoked_leases(queue, tmp_path, open_restored):
     with call(queue):
         job = queue.enqueue(ACME, "x")
@@ -221,6 +223,7 @@ def test_restored_queue_replays_enqueues_but_not_revoked_leases(queue, tmp_path,
     assert restored.complete(lease).state == JobState.COMPLETED
 
 
+@pytest.mark.matrix
 def test_write_that_reached_the_wal_but_not_its_fsync_takes_effect_once(run_with_disk_faults):
     program = """
 def attempt(is_retry):

@@ -154,6 +154,7 @@ def test_a_lease_scans_many_scopes_in_bounded_steps(queue):
     assert queue._engine.cache_version() - before >= 2 * (3000 // 512)  # steps to list the scopes and to scan them
 
 
+@pytest.mark.matrix
 def test_jobs_written_during_a_scan_of_all_scopes_are_leased_once_and_in_order(queue):
     jobs = fill_scopes(queue, 1200)
 

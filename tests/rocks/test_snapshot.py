@@ -117,6 +117,7 @@ def test_snapshot_is_owner_only_and_cannot_be_opened(queue, tmp_path):
         Queue.open(tmp_path / "snapshot", OS_CONFIG)
 
 
+@pytest.mark.matrix
 def test_snapshot_keeps_owner_lock(queue, path, tmp_path, start_child):
     queue.snapshot(tmp_path / "snapshot")
     child = start_child(
@@ -185,6 +186,7 @@ def test_failed_snapshot_leaves_no_files(queue, tmp_path, monkeypatch, step, err
     queue.snapshot(tmp_path / "snapshot")
 
 
+@pytest.mark.matrix
 def test_one_of_concurrent_snapshots_to_same_path_succeeds(queue, tmp_path, run_concurrently):
     queue.enqueue_many(ACME, [JobSpec("x")] * 10)
 
@@ -270,6 +272,7 @@ for number in range(10_000):
         assert queue.fsck().is_clean
 
 
+@pytest.mark.matrix
 def test_snapshot_is_rejected_after_write_failure(run_child, path):
     run_child("""
 import resource
@@ -301,6 +304,7 @@ with Queue.open(PATH) as queue:
 """)
 
 
+@pytest.mark.matrix
 def test_snapshot_can_be_retried_after_descriptors_run_out(run_child, path):
     run_child("""
 import resource

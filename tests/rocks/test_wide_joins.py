@@ -110,6 +110,7 @@ def test_callers_see_the_same_as_with_the_memory_engine(path, clock, seed, polic
         assert step == expected_step
 
 
+@pytest.mark.matrix
 def test_concurrent_completions_are_visible_on_return(path, clock):
     with Queue.open(path, QueueConfig(durability="sync"), clock) as queue:
         leases, (join_id,) = start_joins(queue, 300)
@@ -125,6 +126,7 @@ def test_concurrent_completions_are_visible_on_return(path, clock):
         assert (join.is_held, len(join.events) + join.events_dropped) == (False, 301)
 
 
+@pytest.mark.matrix
 def test_markers_are_retained_until_every_dependent_is_rewritten(path, clock, ldb):
     with Queue.open(path, CONFIG, clock) as queue:
         leases, join_ids = start_joins(queue, 20, joins=300)  # more than one write releases

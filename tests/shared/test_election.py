@@ -80,6 +80,7 @@ def test_conflict_names_only_the_stated_settings_that_differ(shared_path, monkey
             Queue.open(shared_path, shared=True)
 
 
+@pytest.mark.matrix
 def test_idle_owner_passes_on_no_settings(shared_path):
     Queue.open(shared_path, FAST_CONFIG, shared=True).close()
     with Queue.open(shared_path, shared=True) as queue:
@@ -97,7 +98,7 @@ def test_owner_of_another_installation_is_replaced_once_idle(shared_path, monkey
         assert owner_of(new) != pid
 
 
-@pytest.mark.matrix(keep=["stated"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("options", [{"stated": ()}, {"passive": True}], ids=["stated", "passive"])
 def test_command_lets_a_later_client_choose_the_settings(shared_path, options):
     with closing(Launcher(shared_path, None, **options)) as command:
@@ -119,6 +120,7 @@ def test_exclusive_open_succeeds_as_soon_as_the_last_client_has_closed(shared_pa
             Queue.open(shared_path, shared=True)
 
 
+@pytest.mark.matrix
 def test_corruption_reaches_the_opener_and_can_be_recovered(shared_path):
     with Queue.open(shared_path) as queue:
         queue.enqueue(SCOPE, "mail", b"")
@@ -149,6 +151,7 @@ def test_root_creates_no_file_in_the_directory_of_another_user(shared_path):
     assert os.listdir(shared_path) == []
 
 
+@pytest.mark.matrix
 def test_client_follows_a_renamed_directory_with_a_long_path(shared_path):
     path = shared_path.with_name("ç, " + "x" * 200)
     with Queue.open(path, FAST_CONFIG, shared=True) as queue:
@@ -159,6 +162,7 @@ def test_client_follows_a_renamed_directory_with_a_long_path(shared_path):
     assert not path.exists()
 
 
+@pytest.mark.matrix
 def test_client_of_a_deleted_queue_does_not_use_its_replacement(shared_path):
     with closing(Launcher(shared_path, FAST_CONFIG)) as launcher:
         pid = owner_of(launcher)
@@ -218,6 +222,7 @@ def test_stopped_owner_is_reported_and_close_ends_the_wait(shared_path, monkeypa
             assert isinstance(waiting.exception(TIMEOUT_SECS), StoreClosed)
 
 
+@pytest.mark.matrix
 def test_signal_handler_can_connect_while_its_thread_restarts_the_owner(shared_path, monkeypatch):
     pids, start_detached = [], launch.spawn.start_detached
 
@@ -236,6 +241,7 @@ def test_signal_handler_can_connect_while_its_thread_restarts_the_owner(shared_p
             signal.signal(signal.SIGUSR1, previous)
 
 
+@pytest.mark.matrix
 def test_owner_reaps_for_active_clients_only(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, ManualClock(1_000_000)) as queue:
         job = queue.enqueue(SCOPE, "mail", b"", max_attempts=1)

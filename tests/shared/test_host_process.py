@@ -84,7 +84,7 @@ if not is_child:
     assert run(program) == ["0", "800"]
 
 
-@pytest.mark.matrix(keep=["threads"])
+@pytest.mark.matrix
 @pytest.mark.parametrize("threads", ["threads", "gevent"])
 def test_signal_handler_can_raise_call_and_close(run, threads):
     if threads == "gevent":
@@ -109,6 +109,7 @@ for handler in handlers:
         assert run(program) == ["BrokenPipeError", *expected]
 
 
+@pytest.mark.matrix
 def test_exit_without_close_is_silent(run, shared_path):
     program = """
 from contextlib import suppress

@@ -61,6 +61,7 @@ def test_second_opener_sees_settings_names_and_time_of_the_first(queue, shared_p
         assert other.enqueue(ACME, "x", delay_secs=60).not_before >= tomorrow_us + 60_000_000
 
 
+@pytest.mark.matrix
 def test_paths_are_relative_to_the_caller(shared_path, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     with Queue.open(shared_path.name, FAST_CONFIG, shared=True) as queue:
@@ -95,6 +96,7 @@ def test_leases_and_waits_survive_a_killed_owner(queue, shared_path):
         assert leased.result(TIMEOUT_SECS).kind == "second"
 
 
+@pytest.mark.matrix
 def test_ticket_of_a_dead_owner_is_stale(queue, shared_path):
     ticket = queue.ready_ticket(ACME)
     queue.enqueue(ACME, "x")
@@ -104,6 +106,7 @@ def test_ticket_of_a_dead_owner_is_stale(queue, shared_path):
         threads.submit(queue.wait_ready, ACME, None, ticket, 600).result(TIMEOUT_SECS)
 
 
+@pytest.mark.matrix
 def test_settings_follow_a_server_that_takes_over(shared_path):
     config = FAST_CONFIG.replace(lease_ttl_secs=7)
     with Queue.open(shared_path, shared=True) as queue, take_over(shared_path, config) as served:

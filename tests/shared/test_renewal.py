@@ -79,6 +79,7 @@ def test_process_that_does_not_run_loses_its_lease(shared_path, number):
         assert queue.find(job.job_id).crashes == 1
 
 
+@pytest.mark.matrix
 def test_each_lease_of_a_full_batch_gets_its_own_result(shared_path):
     with Queue.open(shared_path, NEVER_REAPED, shared=True) as queue:
         queue.enqueue_many(ACME, [JobSpec("x")] * 1000)

@@ -72,6 +72,7 @@ def test_server_may_change_only_settings_that_no_client_stated(shared_path, monk
             assert (server.config.durability, server.config.max_attempts) == ("group", 9)
 
 
+@pytest.mark.matrix
 def test_server_overrides_the_settings_of_a_worker_command(shared_path):
     with closing(Launcher(shared_path, FAST_CONFIG.replace(max_attempts=9), stated=["max_attempts"])) as worker:
         worker.connect().close()
@@ -98,6 +99,7 @@ def test_client_waits_instead_of_starting_a_rival(shared_path, monkeypatch, open
     assert not (shared_path / election.LOG_NAME).exists()
 
 
+@pytest.mark.matrix
 def test_settings_of_an_embedded_server_outlast_it(shared_path):
     with serving(Queue.open(shared_path, FAST_CONFIG), shared_path):
         client = Queue.open(shared_path, shared=True)

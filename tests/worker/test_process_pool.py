@@ -70,7 +70,7 @@ def test_process_task_runs_in_child_with_job_operations(queue, start_worker, wai
 
 
 @pytest.mark.parametrize(("mode", "reason"), [("sigkill", "poison"), ("permanent", "not_retryable")])
-@pytest.mark.matrix(keep=["rocks-*"])
+@pytest.mark.matrix
 def test_process_task_dead_reasons(queue, clock, start_worker, wait_until, mode, reason):
     job = worker_tasks.fail_with.enqueue(queue, ACME, mode=mode)
     start_worker(worker_tasks.fail_with)
@@ -125,6 +125,7 @@ def test_lease_loss_reaches_only_the_affected_job(pool, lease_job, wait_until, t
     assert len(pool.pids) == 1
 
 
+@pytest.mark.matrix
 def test_leftover_thread_cannot_affect_next_job(pool, lease_job):
     first, second = lease_job(worker_tasks.leak_thread), lease_job(worker_tasks.join_leaked_threads)
     assert (run_one(pool, first), run_one(pool, second)) == (Done(), Done())
@@ -134,6 +135,7 @@ def test_leftover_thread_cannot_affect_next_job(pool, lease_job):
     assert len(pool.pids) == 1
 
 
+@pytest.mark.matrix
 def test_queue_error_keeps_class_and_fields_across_pipe(pool, lease_job):
     job = lease_job(worker_tasks.checkpoint_stale_lease)
     job.queue.release(job.record)
@@ -142,17 +144,20 @@ def test_queue_error_keeps_class_and_fields_across_pipe(pool, lease_job):
     assert outcome.error.startswith("Permanent: True 2 1\n")
 
 
+@pytest.mark.matrix
 def test_handler_threads_can_send_concurrent_requests(pool, lease_job):
     job = lease_job(worker_tasks.concurrent_requests)
     assert run_one(pool, job) == Done()
 
 
+@pytest.mark.matrix
 def test_handler_can_start_subprocesses(pool, lease_job):
     job = lease_job(worker_tasks.use_fork_pool)
     assert run_one(pool, job) == Done()
     assert stats_details(job) == ["pool True"]
 
 
+@pytest.mark.matrix
 def test_child_survives_signals_but_its_subprocess_does_not(pool, lease_job):
     job = lease_job(worker_tasks.signal_self)
     assert run_one(pool, job) == Done()
@@ -181,6 +186,7 @@ def test_abnormal_exit_fails_job_and_pool_recovers(pool, lease_job, mode, error,
 
 
 @pytest.mark.parametrize("cause", ["killed by the system", "stopped by the worker"])
+@pytest.mark.matrix
 def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait_until, tmp_path, cause):
     job, outcomes = lease_job(worker_tasks.fork_and_sleep, str(tmp_path / "end").encode()), []
     thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
@@ -195,6 +201,7 @@ def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait
     (tmp_path / "end").touch()
 
 
+@pytest.mark.matrix
 def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
     assert run_one(pool, lease_job(worker_tasks.report_pid, word="first")) == Done()
     [pid] = pool.pids
@@ -216,6 +223,7 @@ def test_job_with_outcome_is_not_sent_to_child(pool, lease_job):
     assert stats_details(job) == []
 
 
+@pytest.mark.matrix
 def test_unreadable_payload_fails_attempt(pool, lease_job, monkeypatch):
     def unreadable(record):
         raise CorruptionError("the payload is gone")

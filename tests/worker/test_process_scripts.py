@@ -123,6 +123,7 @@ def test_child_does_not_outlive_worker(start_script, wait_until, mode):
     wait_until(lambda: has_exited(pid))
 
 
+@pytest.mark.matrix
 def test_missing_main_guard_is_reported(start_script, tmp_path):
     process, job = start_script(PROGRAM + "main()\n", "once")
     assert process.wait(60) == 0, process.stderr.read()

@@ -136,6 +136,7 @@ def test_lease_survives_blocked_gil_or_loop_for_three_ttls(spawn_worker, kind):
     assert sum(event.count for event in record.events if event.transition == "extended") >= 3
 
 
+@pytest.mark.matrix
 def test_sigkill_keeps_job_and_counts_crash(spawn_worker):
     process, path, job = spawn_worker("wait")
     process.kill()

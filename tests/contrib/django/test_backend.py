@@ -104,6 +104,7 @@ def test_priority_queue_name_and_run_after(backend):
     assert backend.get_result(results[4].id).task.priority == 100
 
 
+@pytest.mark.matrix
 def test_naive_times_without_use_tz(backend):
     with override_settings(USE_TZ=False):
         result = finish(backend, tasks.echo.using(run_after=datetime.now()).enqueue())
@@ -123,6 +124,7 @@ def test_exception_fails_the_task_at_once(backend, sent):
         assert sent[-1] == ("finished", "FAILED", error)
 
 
+@pytest.mark.matrix
 def test_long_traceback_keeps_both_ends(backend):
     [error] = finish(backend, tasks.fail.enqueue("ValueError", "\0\udcff" + "é" * 9000 + "end")).errors
     assert error.exception_class is ValueError
@@ -130,6 +132,7 @@ def test_long_traceback_keeps_both_ends(backend):
     assert error.traceback.endswith("éend\n")
 
 
+@pytest.mark.matrix
 def test_unstorable_return_value_fails_the_task(backend, sent):
     for name, error in {"object": TypeError, "nan": ValueError, "huge": PayloadTooLarge}.items():
         result = finish(backend, tasks.return_invalid.enqueue(name))
@@ -181,6 +184,7 @@ def test_cancellation_and_lost_worker(location, configure):
         assert reason in error.traceback
 
 
+@pytest.mark.matrix
 def test_failing_receiver_does_not_change_the_outcome(backend):
     def receiver(**kwargs):
         raise RuntimeError
@@ -194,6 +198,7 @@ def test_failing_receiver_does_not_change_the_outcome(backend):
             signal.disconnect(receiver)
 
 
+@pytest.mark.matrix
 def test_rejected_enqueue_stores_nothing(location, configure, sent):
     configure(**location)
     with pytest.raises(TypeError, match="Unsupported type"):
@@ -210,6 +215,7 @@ def test_rejected_enqueue_stores_nothing(location, configure, sent):
     assert backend.queue.list() == sent == []
 
 
+@pytest.mark.matrix
 def test_missing_results(backend, location, configure):
     call = json.dumps({"task": "shop.tasks.echo", "args": [], "kwargs": {}}).encode()
     elsewhere = backend.queue.enqueue(Scope.named("other"), "default:task", call)
@@ -250,6 +256,7 @@ def test_payload_cannot_import_or_call_anything_else(backend, tmp_path, monkeypa
     assert [job.last_error.startswith("BadPayload") for job in dead] == [True] * (len(malformed) + 2)
 
 
+@pytest.mark.matrix
 def test_task_under_another_name(backend):
     assert finish(backend, tasks.renamed.enqueue()).return_value == "found"
 
@@ -281,6 +288,7 @@ def test_enqueue_joins_the_transaction(location, database, configure):
 
 
 @on_postgres
+@pytest.mark.matrix
 def test_stale_connections_are_replaced(backend, database, monkeypatch):
     def next_pid():
         result = tasks.backend_pid.enqueue()

@@ -90,6 +90,7 @@ def test_threads_share_one_queue(backend, run_concurrently):
     assert backend.queue.list() == []
 
 
+@pytest.mark.matrix
 def test_changed_settings_select_another_queue(location, configure, tmp_path):
     first = configure(**location).queue
     tasks.echo.enqueue()
@@ -108,6 +109,7 @@ def test_backends_have_separate_scopes(backend, location):
             assert (result.status, result.backend) == (status, "a")
 
 
+@pytest.mark.matrix
 def test_tasks_without_a_kind_of_their_own(location, configure, make_module):
     from shop import reports
 
@@ -125,6 +127,7 @@ def test_tasks_without_a_kind_of_their_own(location, configure, make_module):
     ]
 
 
+@pytest.mark.matrix
 def test_project_that_outgrows_the_limit_on_kinds(location, configure, make_module):
     room = 64 - 2 - sum(isinstance(value, base.Task) for value in vars(tasks).values())
     modules = [make_module(f"task_{number}" for number in range(size)) for size in (room, 1, 100)]
