@@ -77,7 +77,8 @@ class Location:
         tls = dict(parse_qsl(self.query)).get("tls", "false")
         address = self.host or f"unix:{unquote(self.path)}"
         queue = connect(address, token=self.secret, tls=_TLS_FLAGS.get(tls.lower(), tls), patience_secs=patience_secs)
-        _warn_of_old_grpcio()
+        if self.host:  # on a unix socket, waits do not use gRPC
+            _warn_of_old_grpcio()
         return queue
 
     def _validate(self) -> None:
