@@ -22,6 +22,7 @@ class EnginePair:
         self._rng = Random(SEED)
         self._engines = first, second = [PostgresEngine(Database(url, checks_clock=False), config) for _ in range(2)]
         second._next_created_at = first._next_created_at  # the reference has a single sequence
+        second._return_created_at = first._return_created_at
 
     def __getattr__(self, name):
         if not callable(value := getattr(self._engines[0], name)):
