@@ -208,7 +208,7 @@ docs: compile .venv/.docs build/mermaid-js-tiny-$(MERMAID).tgz ## Build the docu
 proto: build ## Regenerate the protobuf descriptor after editing telha_queue/wire/jobs.proto
 	@$(PY) -m grpc_tools.protoc -I telha_queue/wire --descriptor_set_out=telha_queue/wire/jobs.binpb jobs.proto
 
-rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 10 minutes, once)
+rocksdb: ## Build the bundled RocksDB and cache it outside the checkout (about 4 minutes, once)
 	@$(SYSTEM) bundled
 	@scripts/build-rocksdb.sh >/dev/null
 

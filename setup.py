@@ -111,7 +111,7 @@ def build_rocksdb() -> str:
     reason = "TELHA_ROCKSDB is bundled" if MODE == "bundled" else "no system RocksDB 7.8 or newer was found"
     if missing := missing_packages("bundled"):
         sys.exit(f"telha-queue: {reason}, and the bundled RocksDB cannot be built yet\n{missing}")
-    announce(f"{reason}; building the bundled RocksDB (about 10 minutes on 2 CPUs, cached for later installations)")
+    announce(f"{reason}; building the bundled RocksDB (about 4 minutes on 2 CPUs, cached for later installations)")
     if subprocess.run([ROCKSDB_SCRIPT], stdout=subprocess.DEVNULL, check=False).returncode:
         sys.exit("telha-queue: the bundled RocksDB was not built; fix the error above, or install RocksDB 7.8 or newer")
     return cached_rocksdb()
@@ -125,7 +125,8 @@ def rocksdb_options() -> dict[str, list]:
         return {
             "extra_compile_args": ["-isystem", f"{prefix}/include"],
             "extra_objects": [f"{prefix}/lib/librocksdb.a"],
-            "extra_link_args": ["-Wl,--exclude-libs,ALL"],  # avoid symbol clashes with another RocksDB in the process
+            # --exclude-libs avoids symbol clashes with another RocksDB in the process.
+            "extra_link_args": ["-Wl,--exclude-libs,ALL", "-Wl,--gc-sections"],
             "libraries": ["lz4", "zstd"],  # shared: Debian's libzstd.a cannot be linked into a shared object
             "define_macros": [("TELHA_ROCKSDB_MODE", '"bundled"'), ("TELHA_ROCKSDB_ASSERTS", "0")],
         }
@@ -144,6 +145,21 @@ def rocksdb_options() -> dict[str, list]:
         "runtime_library_dirs": [str(library.parent)] if PREFIX else [],
         "define_macros": macros,
     }
+
+
+def check_rocksdb_symbols(module: str) -> None:
+    """Exit if a module uses a part of RocksDB that the bundled library omits.
+
+    The linker cannot report this: it must allow undefined symbols, because the interpreter provides Python's.
+    """
+    nm = subprocess.run([*CXX, "-print-prog-name=nm"], text=True, stdout=subprocess.PIPE, check=True).stdout.strip()
+    command = [nm, "--dynamic", "--undefined-only", "--demangle", module]
+    symbols = subprocess.run(command, text=True, stdout=subprocess.PIPE, check=True).stdout
+    if missing := re.findall(r"^ +U (.*rocksdb.*)", symbols, re.MULTILINE | re.IGNORECASE):
+        sys.exit(
+            "telha-queue: the bundled RocksDB omits these symbols; add their source files to `required` in "
+            "scripts/rocksdb.cmake:\n  " + "\n  ".join(missing)
+        )
 
 
 class BuildExt(build_ext):
@@ -200,6 +216,8 @@ class BuildExt(build_ext):
         marker.parent.mkdir(parents=True, exist_ok=True)
         marker.touch()
         super().build_extension(ext)
+        if any(path.endswith("librocksdb.a") for path in ext.extra_objects):
+            check_rocksdb_symbols(self.get_ext_fullpath(ext.name))
         marker.unlink(missing_ok=True)
 
     def copy_file(self, infile: str, outfile: str, *args, **kwargs) -> tuple[str, bool]:

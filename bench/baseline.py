@@ -23,7 +23,7 @@ def executable() -> Path:
     """Return the path of the baseline executable, compiling it first if it is missing or stale."""
     mode = str(build_info()["rocksdb_mode"])
     target = ROOT / "build" / "bench" / f"baseline-{mode}"
-    sources = [SOURCE, *(ROOT / "ext").rglob("*.hpp"), ROOT / "scripts" / "build-rocksdb.sh"]
+    sources = [SOURCE, *(ROOT / "ext").rglob("*.hpp"), *(ROOT / "scripts").glob("*rocksdb*")]
     if target.exists() and target.stat().st_mtime > max(path.stat().st_mtime for path in sources):
         return target
     target.parent.mkdir(parents=True, exist_ok=True)
@@ -48,7 +48,9 @@ def _include_flags(mode: str) -> list[str]:
 
 
 def _link_flags(mode: str) -> list[str]:
-    return [f"{_rocksdb_prefix()}/lib/librocksdb.a", "-llz4", "-lzstd", "-ldl"] if mode == "bundled" else ["-lrocksdb"]
+    if mode != "bundled":
+        return ["-lrocksdb"]
+    return [f"{_rocksdb_prefix()}/lib/librocksdb.a", "-Wl,--gc-sections", "-llz4", "-lzstd", "-ldl"]
 
 
 def run(

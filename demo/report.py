@@ -64,7 +64,7 @@ class Report:
             f"\nBuild: {build['rocksdb_mode']} RocksDB {build['rocksdb']}."
         )
         if build["rocksdb_mode"] == "system":
-            print("The bundled RocksDB is up to twice as fast: make rocksdb demo (about 10 minutes, once).")
+            print("The bundled RocksDB is up to twice as fast: make rocksdb demo (about 4 minutes, once).")
 
     def print_summary(self) -> None:
         """Print ingestion totals, job counts per scope and event counts."""

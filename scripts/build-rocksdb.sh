@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Builds the pinned RocksDB as a position-independent static library and caches it outside the checkout.
+# It has only the parts that rocksdb.cmake selects, and must be linked with -Wl,--gc-sections.
 # The last line of output is the installation directory, which contains include/ and lib/.
 #
 #   scripts/build-rocksdb.sh            build unless cached, then print the directory
@@ -8,8 +9,7 @@
 #
 #   TELHA_ROCKSDB_SOURCE   path or URL of the source archive; default: the upstream release, then Debian's copy
 #   TELHA_CACHE_DIR        cache directory; default: ${XDG_CACHE_HOME:-~/.cache}/telha-queue
-#   TELHA_JOBS             number of parallel compiler jobs; default: number of CPUs
-#   TELHA_ROCKSDB_UNITY=1  compile files in batches: less than half the CPU time, but more memory per job
+#   TELHA_JOBS             number of parallel compiler jobs; default: one per CPU, if each has 1.5 GiB of memory
 set -euo pipefail
 
 version=9.11.2
@@ -46,13 +46,16 @@ options=(
     -DWITH_GFLAGS=OFF -DWITH_JEMALLOC=OFF -DWITH_LIBURING=OFF -DWITH_NUMA=OFF -DWITH_TBB=OFF
     -DWITH_TESTS=OFF -DWITH_BENCHMARK_TOOLS=OFF -DWITH_CORE_TOOLS=OFF -DWITH_TOOLS=OFF -DWITH_TRACE_TOOLS=OFF
 )
+selection=$(realpath -- "$(dirname -- "$0")")/rocksdb.cmake
+job_memory_kib=$((1536 * 1024))
 
 fail() { echo "telha-queue: $*" >&2; exit 1; }
 hint="set TELHA_ROCKSDB_SOURCE to the path or URL of a copy of $upstream_url"
 
 user_cache=${XDG_CACHE_HOME:-~/.cache} # the tilde works without HOME
 cache=$(realpath -ms -- "${TELHA_CACHE_DIR:-$user_cache/telha-queue}")
-cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" | sha256sum | cut -c1-12)
+rules=$(sed 's/ *#.*//; /^$/d' "$selection") # editing a comment does not cause a rebuild
+cache_key=$(printf '%s\n' "$debian_sha256" "$(uname -m)" "${options[@]}" "$rules" | sha256sum | cut -c1-12)
 prefix=$cache/rocksdb-$version-$cache_key
 licenses=$cache/rocksdb-$version-licenses
 
@@ -68,7 +71,17 @@ case "$mode" in
     *) fail "unknown argument $mode; use --where, --licenses or none" ;;
 esac
 
-jobs=${TELHA_JOBS:-$(nproc)}
+# Prints the number of compiler jobs that fit in the CPUs, the available memory and a container's memory limit.
+default_jobs() {
+    { cat /proc/meminfo /sys/fs/cgroup/{memory.max,memory/memory.limit_in_bytes} 2>/dev/null || true; } |
+        awk -v jobs="$(nproc)" -v job_kib="$job_memory_kib" '
+            function fit(kib) { if (kib < jobs * job_kib) jobs = int(kib / job_kib) }
+            $1 == "MemAvailable:" { fit($2) }
+            /^[0-9]+$/ { fit($1 / 1024) }
+            END { print (jobs > 1 ? jobs : 1) }'
+}
+
+jobs=${TELHA_JOBS:-$(default_jobs)}
 [[ $jobs =~ ^[1-9][0-9]*$ ]] || fail "TELHA_JOBS is '$jobs'; it must be a positive integer"
 for tool in "${tools[@]}"; do
     command -v "$tool" >/dev/null || fail "$tool not found; run scripts/system-packages.sh bundled, then try again"
@@ -177,11 +190,11 @@ mv -T "$work/licenses" "$licenses" 2>/dev/null || [ -d "$licenses" ] || fail "ca
 [ "$mode" != --licenses ] || { echo "$licenses"; exit 0; }
 
 log=$cache/rocksdb-$version-$cache_key.log
-echo "telha-queue: compiling RocksDB $version (about 10 minutes on 2 CPUs; log in $log)" >&2
+echo "telha-queue: compiling RocksDB $version (about 4 minutes on 2 CPUs; parallel jobs: $jobs; log in $log)" >&2
 started=$SECONDS
-[ "${TELHA_ROCKSDB_UNITY:-}" != 1 ] || options+=(-DCMAKE_UNITY_BUILD=ON -DCMAKE_UNITY_BUILD_BATCH_SIZE=24)
+options+=(-DCMAKE_INSTALL_PREFIX="$work/install" -DCMAKE_PROJECT_rocksdb_INCLUDE="$selection")
 {
-    cmake -S "$work/source" -B "$work/build" -DCMAKE_INSTALL_PREFIX="$work/install" "${options[@]}" &&
+    cmake -S "$work/source" -B "$work/build" "${options[@]}" &&
         cmake --build "$work/build" --parallel "$jobs" --target rocksdb &&
         cmake --install "$work/build"
 } >"$log" 2>&1 || { tail -n 20 "$log" >&2; fail "the RocksDB build failed; see $log"; }

@@ -40,7 +40,7 @@ fi
 unset CFLAGS CPPFLAGS CXXFLAGS LDFLAGS TELHA_COMPILE TELHA_SANITIZE TELHA_ROCKSDB_PREFIX
 export CC=$toolchain/bin/x86_64-conda-linux-gnu-gcc
 export CXX="$toolchain/bin/x86_64-conda-linux-gnu-g++ -ffunction-sections -fdata-sections"
-CMAKE_PREFIX_PATH=$toolchain TELHA_ROCKSDB_UNITY=1 scripts/build-rocksdb.sh >/dev/null
+CMAKE_PREFIX_PATH=$toolchain scripts/build-rocksdb.sh >/dev/null
 
 # libstdc++ is linked statically because manylinux_2_28's is too old. Each module exports only its entry point, so that
 # its copy never mixes with another libstdc++ in the process.

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.checks.pages import page
+from tests.checks.pages import ROOT, page
 
 XXHASH_LICENSE = "xxHash - Extremely Fast Hash algorithm\nCopyright\nSUCH DAMAGE.\n"
 
@@ -36,7 +36,7 @@ def fetch(tmp_path):
 
     def run(source=""):
         env = os.environ | {"TELHA_CACHE_DIR": str(tmp_path / "cache"), "TELHA_ROCKSDB_SOURCE": source}
-        command = ["bash", "-c", script, "build-rocksdb.sh", "--licenses"]
+        command = ["bash", "-c", script, ROOT / "scripts/build-rocksdb.sh", "--licenses"]
         return subprocess.run(command, cwd=tmp_path, env=env, text=True, capture_output=True, check=False)
 
     return run

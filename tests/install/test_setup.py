@@ -97,6 +97,24 @@ def test_output_of_an_interrupted_link_is_discarded(build, monkeypatch) -> None:
     assert existed == [False, False, True]
 
 
+def test_module_that_needs_an_omitted_part_of_rocksdb_is_not_built(build) -> None:
+    def compile_module(call: str) -> None:
+        Path("module.cc").write_text(f"{declarations} void run() {{ PyErr_Clear(); rocksdb::{call}(); }}")
+        module = Extension("module", ["module.cc"], extra_objects=["./librocksdb.a"])
+        command = build.BuildExt(Distribution({"ext_modules": [module]}))
+        command.ensure_finalized()
+        command.force = True
+        build.build_ext.run(command)
+
+    declarations = 'extern "C" void PyErr_Clear(); namespace rocksdb { void Open(); void RepairDB(); }'
+    Path("db.cc").write_text("namespace rocksdb { void Open() {} }")
+    subprocess.run([*build.CXX, "-fPIC", "-c", "db.cc"], check=True)
+    subprocess.run(["ar", "rc", "librocksdb.a", "db.o"], check=True)
+    compile_module("Open")
+    with pytest.raises(SystemExit, match=r"scripts/rocksdb.cmake:\n  rocksdb::RepairDB\(\)$"):
+        compile_module("RepairDB")
+
+
 def test_unknown_profile_mode_is_rejected(build) -> None:
     build.PROFILE = "yes"
     with pytest.raises(SystemExit, match="TELHA_PROFILE is 'yes'; it must be generate, use or unset"):

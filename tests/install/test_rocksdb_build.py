@@ -1,0 +1,82 @@
+"""What scripts/build-rocksdb.sh compiles, and with how many jobs, given a small project with RocksDB's layout."""
+
+import hashlib
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+SCRIPTS = Path(__file__).resolve().parents[2] / "scripts"
+GIB = 2**30
+IS_OPTIMIZED = "#ifdef __OPTIMIZE__\n#define OPTIMIZED 1\n#else\n#define OPTIMIZED 0\n#endif\n"
+# Every object has a copy of this function, and the linker keeps one.
+COMMON = f"#pragma once\n{IS_OPTIMIZED}[[gnu::noipa]] inline int shared() {{ return OPTIMIZED; }}\n"
+SOURCES = {
+    "options/db_options.cc": "int cold() { shared(); return OPTIMIZED; }",
+    "db/memtable.cc": "int hot() { return shared(); }\nvoid omitted(); void unreachable() { omitted(); }",
+    "utilities/checkpoint/checkpoint_impl.cc": "int required() { return 7; }",
+    "utilities/backup/backup_engine.cc": "#error must be omitted",
+    "tools/ldb_cmd.cc": "#error must be omitted",
+}
+PROJECT = f"""
+cmake_minimum_required(VERSION 3.12)
+project(rocksdb CXX)
+include_directories(.)
+add_library(rocksdb STATIC {" ".join(SOURCES)})
+target_link_libraries(rocksdb PRIVATE m)
+install(TARGETS rocksdb)
+"""
+PROGRAM = """
+#include <cstdio>
+int cold(), hot(), required();
+int main() { std::printf("%d %d %d", cold(), hot(), required()); }
+"""
+
+
+@pytest.fixture
+def script(tmp_path, monkeypatch):
+    """Run a copy of the script that accepts the small project. Programs in ./bin replace the system's."""
+    monkeypatch.chdir(tmp_path)
+    files = {name: f'#include "common.h"\n{text}\n' for name, text in SOURCES.items()}
+    files |= {"CMakeLists.txt": PROJECT, "common.h": COMMON}
+    for name, text in (dict.fromkeys(["LICENSE.Apache", "LICENSE.leveldb", "util/xxhash.h"], "") | files).items():
+        Path("source", name).parent.mkdir(parents=True, exist_ok=True)
+        Path("source", name).write_text(text)
+    archive = shutil.make_archive("source", "gztar", ".", "source")
+    checksum = hashlib.sha256(Path(archive).read_bytes()).hexdigest()
+    original = (SCRIPTS / "build-rocksdb.sh").read_text()
+    Path("script").write_text(re.sub(r"(?m)^upstream_sha256=.*", f"upstream_sha256={checksum}", original))
+    shutil.copy(SCRIPTS / "rocksdb.cmake", ".")
+    Path("bin").mkdir()
+    env = {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}", "TELHA_CACHE_DIR": "cache", "TELHA_ROCKSDB_SOURCE": archive}
+    return lambda *args: subprocess.run(["bash", "script", *args], env=env, text=True, capture_output=True, check=False)
+
+
+@pytest.mark.skipif(not shutil.which("cmake"), reason="needs cmake")
+def test_library_follows_the_selection(script):
+    result = script()
+    assert result.returncode == 0, result.stderr
+    Path("main.cc").write_text(PROGRAM)
+    subprocess.run(["c++", "main.cc", f"{result.stdout.strip()}/lib/librocksdb.a", "-Wl,--gc-sections"], check=True)
+    assert subprocess.check_output(["./a.out"], text=True) == "0 1 7"
+
+    rules = Path("rocksdb.cmake")
+    rules.write_text(f"# A comment\n{rules.read_text()}")
+    assert script("--where").stdout == result.stdout
+    rules.write_text(rules.read_text().replace("tools/", ""))
+    assert script("--where").returncode == 1
+
+
+@pytest.mark.parametrize(
+    ("available_gib", "container_limit", "jobs"),
+    [(64, "max", 8), (64, 2**63 - 4096, 8), (3.2, "", 2), (64, 5 * GIB, 3), (1, "max", 1)],
+)
+def test_jobs_fit_in_memory(script, available_gib, container_limit, jobs):
+    memory = f"echo 'MemAvailable: {int(available_gib * GIB / 1024)} kB'; echo {container_limit}; exit 1"
+    for name, body in {"nproc": "echo 8", "cat": memory, "cmake": 'echo "$@"; [ "$1" != --build ]'}.items():
+        Path("bin", name).write_text(f"#!/bin/sh\n{body}\n")
+        Path("bin", name).chmod(0o755)
+    assert f"--parallel {jobs} " in script().stderr
