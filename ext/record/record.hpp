@@ -1,4 +1,4 @@
-// Decodes and encodes job records. docs/internals/format.md specifies the bytes, and telha_queue/model/record.py is the
+// Decodes and encodes job records. docs/internals/format.md specifies the bytes, and tests/reference_codec.py is the
 // reference implementation.
 #pragma once
 

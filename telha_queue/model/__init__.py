@@ -1,1 +1,1 @@
-"""Python reference implementations of the compiled state machine, record codec and lease keeper."""
+"""Python reference implementation of the compiled state machine, and the record fields that it works on."""
