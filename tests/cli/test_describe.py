@@ -50,6 +50,17 @@ def test_error_line_uses_last_line_of_traceback(queue: Queue) -> None:
     assert describe.error_line(job) == "ValueError: boom"
 
 
+def test_failure_without_a_message_shows_no_error(queue: Queue) -> None:
+    assert shown_error(queue.fail(lease_job(queue), "", retryable=False)) is None
+
+
+def test_expiry_of_a_released_job_keeps_its_error(queue: Queue) -> None:
+    queue.enqueue(Scope.SYSTEM, "mail", expires_at=queue.now_us() + 60_000_000)
+    queue.fail(queue.lease_next(Scope.SYSTEM, worker_id="w1"), "boom", delay_secs=0)
+    job = queue.release(queue.lease_next(Scope.SYSTEM, worker_id="w1"), delay_secs=120)
+    assert (job.dead_reason, shown_error(job)) == ("expired", "boom")
+
+
 def test_retry_clears_last_error(queue: Queue) -> None:
     job = queue.fail(lease_job(queue), "boom", retryable=False)
     assert shown_error(queue.retry(job.scope, job.job_id)) is None
