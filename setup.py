@@ -228,13 +228,15 @@ class BuildExt(build_ext):
 
 
 def direct_dependencies(path: Path) -> set[Path]:
-    """Return the project files that a source file includes or cimports."""
+    """Return the project files that a source file includes or cimports, or exit if one is missing."""
     text = path.read_text()
-    paths = {EXT / name for name in re.findall(r'(?:#include|cdef extern from) "(.+?\.hpp)"', text)}
+    paths = {EXT / name for name in re.findall(r'^ *(?:#include|cdef extern from) "(.+?\.hpp)"', text, re.MULTILINE)}
     for module in re.findall(r"^(?:cimport |from (?=\S+ cimport ))(\S+)", text, re.MULTILINE):
         parts = module.split(".")
         if parts[0] not in CYTHON_PACKAGES:
             paths.add((EXT.parent if parts[0] == "telha_queue" else EXT).joinpath(*parts).with_suffix(".pxd"))
+    if missing := sorted(str(each) for each in paths if not (Path(__file__).parent / each).exists()):
+        sys.exit(f"telha-queue: {path} needs {', '.join(missing)}; restore the file, or correct the include or cimport")
     return paths
 
 

@@ -72,6 +72,18 @@ def test_other_platforms_are_rejected() -> None:
     assert result.stderr.startswith("telha-queue: darwin is not supported")
 
 
+@pytest.mark.parametrize("line", ['#include "record/gone.hpp"', "from record.gone cimport Job"])
+def test_missing_dependency_is_reported_with_its_user(build, line) -> None:
+    Path("user.pxd").write_text(line)
+    with pytest.raises(SystemExit, match=r"user\.pxd needs ext/record/gone\."):
+        build.direct_dependencies(Path("user.pxd"))
+
+
+def test_include_in_a_comment_is_no_dependency(build) -> None:
+    Path("user.hpp").write_text('// #include "record/gone.hpp"\n#include "record/record.hpp"\n')
+    assert build.direct_dependencies(Path("user.hpp")) == {Path("ext/record/record.hpp")}
+
+
 def test_truncated_copy_is_replaced(build) -> None:
     Path("built.so").write_text("complete")
     Path("copied.so").write_text("comp")
