@@ -62,7 +62,7 @@ def test_every_filter_selects(client: DashboardClient, wanted) -> None:
 
 def test_invalid_filter_is_explained(client: DashboardClient) -> None:
     for query, message in {
-        "since=yesterday": "invalid time",
+        "since=yesterday": "Since:</b> invalid time",
         "since=1m&until=1h": "since is later than until",
         "id=12": "8 to 32 hexadecimal digits",
         "after=x": "cursor",

@@ -39,7 +39,8 @@ def reporting_invalid_fields(view: View) -> View:
             if (invalid := _first_invalid_field(ctx, query)) is None:
                 raise
         name, error = invalid
-        variables = {"query": query, "scope_text": ctx.param("scope"), "invalid": name, "error": str(error)}
+        message = str(error).removeprefix(f"{name}: ")  # the page puts the field's label before it
+        variables = {"query": query, "scope_text": ctx.param("scope"), "invalid": name, "error": message}
         valid_ctx = ctx.with_params(scope="") if name == "scope" else None
         return Page("invalid_filter.html", variables, status_of(error), valid_ctx)
 
