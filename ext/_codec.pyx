@@ -329,7 +329,7 @@ cdef class JobRecord:
     def last_error(self):
         """The message of the latest failure or lease expiry in `events`, or None. `Queue.retry` clears it."""
         for event in reversed(self.events):
-            if event.transition in ("failed", "dead"):
+            if event.transition in ("failed", "dead") and event.detail is not None:  # an expiry has no message
                 return event.detail
             if event.transition == "reaped":
                 return f"lease of {event.detail} expired"

@@ -241,20 +241,12 @@ def id_range(prefix: str, before: bytes) -> tuple[bytes, bytes]:
 
 
 def shown_error(job: JobRecord) -> str | None:
-    """Return why the job last failed or was cancelled, or None if it has since been retried or completed.
-
-    Unlike `JobRecord.last_error`, it skips events without a message, such as the expiry of a released job.
-    """
-    if job.state == JobState.COMPLETED:
-        return None
-    for event in reversed(job.events):
-        if event.transition == "retried":
-            return None
-        if event.transition == "reaped":
-            return f"lease of {event.detail} expired"
-        if event.transition in ("failed", "dead", "cancelled") and event.detail:
-            return event.detail
-    return None
+    """Return the error that lists show: `last_error`, but the reason of a cancelled job and None once completed."""
+    if job.dead_reason == "cancelled":
+        reasons = (event.detail for event in reversed(job.events) if event.transition == "cancelled")
+        if reason := next(reasons, None):
+            return reason
+    return None if job.state == JobState.COMPLETED else job.last_error or None
 
 
 def dead_reason_label(dead_reason: str | None) -> str:

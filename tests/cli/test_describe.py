@@ -58,7 +58,7 @@ def test_expiry_of_a_released_job_keeps_its_error(queue: Queue) -> None:
     queue.enqueue(Scope.SYSTEM, "mail", expires_at=queue.now_us() + 60_000_000)
     queue.fail(queue.lease_next(Scope.SYSTEM, worker_id="w1"), "boom", delay_secs=0)
     job = queue.release(queue.lease_next(Scope.SYSTEM, worker_id="w1"), delay_secs=120)
-    assert (job.dead_reason, shown_error(job)) == ("expired", "boom")
+    assert (job.dead_reason, shown_error(job), job.last_error) == ("expired", "boom", "boom")
 
 
 def test_retry_clears_last_error(queue: Queue) -> None:
