@@ -229,5 +229,5 @@ wheels: compile .venv/.wheels ## Build and check portable wheels in dist/ (needs
 	@PATH="$(CURDIR)/.venv/bin:$$PATH" scripts/wheels/build.sh $(ARGS)
 
 clean: ## Remove .venv and all build output; keep the RocksDB cache
-	rm -rf .venv build dist *.egg-info telha_queue/_internal/*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
+	rm -rf .venv build dist *.egg-info telha_queue/{,_internal/}*.so .pytest_cache .mypy_cache .ruff_cache .hypothesis
 	find . -name __pycache__ -prune -exec rm -rf {} +

@@ -16,6 +16,7 @@ namespace telha {
 
 // 16 random bytes that identify a series of calls, of which at most one is in flight.
 using Slot = JobId;
+inline constexpr size_t kSlotBytes = sizeof(Slot::words);
 
 // The operation that wrote a receipt. These values are stored.
 enum class ReceiptKind : uint8_t { kNone = 0, kEnqueue, kLease, kUpdate, kTransact, kArchive, kSetting };

@@ -38,12 +38,12 @@ class Key {
  public:
   explicit Key(const Slot& slot) noexcept {
     std::memcpy(bytes_, kPrefix.data(), kPrefix.size());
-    std::memcpy(bytes_ + kPrefix.size(), slot.words, kJobIdBytes);
+    std::memcpy(bytes_ + kPrefix.size(), slot.words, kSlotBytes);
   }
   rocksdb::Slice slice() const noexcept { return {bytes_, sizeof bytes_}; }
 
  private:
-  char bytes_[kPrefix.size() + kJobIdBytes];
+  char bytes_[kPrefix.size() + kSlotBytes];
 };
 
 inline ClientCall* thread_call() noexcept { return &ThreadBatch::of_thread().call; }
@@ -245,7 +245,7 @@ inline void expire(Store* store) noexcept {
   Cursor rows;
   rows.set_source(ColumnFamily::kMeta, nullptr);
   for (rows.open(store, kPrefix.data(), kPrefix.size()); rows.valid(); rows.next()) {
-    if (rows.key().size() != kPrefix.size() + kJobIdBytes) continue;
+    if (rows.key().size() != kPrefix.size() + kSlotBytes) continue;
     const uint64_t sequence = rows.value().size() < kSequenceBytes ? 0 : sequence_of(rows.value());
     receipts.push_back({sequence, Slot(rows.key().data() + kPrefix.size())});
   }

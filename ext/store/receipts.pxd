@@ -12,7 +12,7 @@ from store.store cimport CallGuard, Store, decode_row
 
 cdef extern from "store/client_calls.hpp" namespace "telha" nogil:
     enum:
-        SLOT_BYTES "telha::kJobIdBytes"
+        SLOT_BYTES "telha::kSlotBytes"
 
     cdef enum ReceiptKind "telha::ReceiptKind":
         ENQUEUE_RECEIPT "telha::ReceiptKind::kEnqueue"

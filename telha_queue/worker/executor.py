@@ -144,7 +144,8 @@ class Executor:
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
         for each in expired:
             self._time_out(each, reason)
-        if expired if holder is job else _should_stop_batch(holder, reason):
+        should_stop = bool(expired) if holder is job else _should_stop_batch(holder, reason)
+        if should_stop:
             holder.has_outcome = True
             if not self._stop_handler(holder) and holder.thread_id:
                 self._abandon_thread(holder)
@@ -173,7 +174,7 @@ class Executor:
         for job in unfinished:
             job.handle.lost.set("stopped")
             self._writer.put(job, Requeued())
-        if unfinished or isinstance(holder, RunningBatch):
+        if unfinished or type(holder) is RunningBatch:
             holder.has_outcome = True
             self._stop_handler(holder)
 
