@@ -5,13 +5,13 @@ from __future__ import annotations
 import base64
 import json
 import re
-from collections import Counter
 from collections.abc import Collection, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
 from functools import lru_cache
 from typing import Any
 
+from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, shown_error
@@ -57,23 +57,12 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
     return scope, JobSpec(**{name: fields[name] for name in JobSpec._fields if name in fields})
 
 
-def _without_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    document = dict(pairs)
-    if len(document) < len(pairs):
-        [(name, _)] = Counter(name for name, _ in pairs).most_common(1)
-        raise InvalidArgument(f"the name {short_repr(name)} appears twice in one object")
-    return document
-
-
-_DECODER = json.JSONDecoder(object_pairs_hook=_without_duplicates)
-
-
 def _decode(text: str) -> dict[str, Any]:
     rule = "each line must be one JSON object"
     if text.lstrip().startswith("["):
         raise InvalidArgument(f"{rule}, not an array; convert the file with: jq -c '.[]'")
     try:
-        document = _DECODER.decode(text)
+        document = decode_without_duplicates(text)
     except json.JSONDecodeError as error:
         raise InvalidArgument(f"invalid JSON at column {error.pos + 1} ({error.msg}); {rule}") from None
     except InvalidArgument:

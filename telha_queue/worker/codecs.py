@@ -8,14 +8,19 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable, Sequence
+from functools import cache
+from types import ModuleType
 from typing import Any, Protocol, runtime_checkable
 
 from telha_queue._internal.extras import import_extra
+from telha_queue._internal.json_objects import DuplicateName, decode_without_duplicates
 from telha_queue.errors import InvalidArgument, InvalidType, short_repr
 from telha_queue.worker.retry_classification import Permanent
 
-_JSON_ENCODER = json.JSONEncoder(ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+_scan_json: Callable[[str, int], tuple[Any, int]] = json.JSONDecoder().scan_once  # type: ignore[attr-defined]
+_idle_json_encoders: list[Callable[[Any, int], Sequence[str]]] = []
+"""Each encoder tracks the containers that it is in, to detect cycles, so concurrent calls cannot share one."""
 _MAYBE_CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+0-9.e]*|true|false|null)":')
 """Matches any key that `json` converted to a string. Searching is faster than visiting every value."""
 _ENCODING_ERRORS = (TypeError, ValueError, OverflowError, RecursionError)
@@ -52,7 +57,10 @@ class CodecFactory(Protocol):
 
 
 class JsonCodec:
-    """A JSON object in UTF-8. Encoding raises InvalidArgument for NaN, infinities and keys that are not strings."""
+    """A JSON object in UTF-8. Keys are converted to strings, as in `json.dumps`.
+
+    Encoding raises InvalidArgument for NaN, infinities and a map in which two keys would become equal.
+    """
 
     name = "json"
 
@@ -60,23 +68,36 @@ class JsonCodec:
         return self.encode_result(arguments)
 
     def decode(self, payload: bytes) -> dict[str, Any]:
-        return _check_arguments(self.decode_result(payload))
+        arguments = self.decode_result(payload)
+        return arguments if type(arguments) is dict else _check_arguments(arguments)
 
     def encode_result(self, value: Any) -> bytes:
         try:
-            text = _JSON_ENCODER.encode(value)
+            encoder = _idle_json_encoders.pop()
+        except IndexError:
+            encoder = _new_json_encoder()
+        try:
+            text = "".join(encoder(value, 0))
+            _idle_json_encoders.append(encoder)  # not after an error, which leaves containers marked as entered
+            if _MAYBE_CONVERTED_KEY.search(text):
+                decode_without_duplicates(text)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
-        if _MAYBE_CONVERTED_KEY.search(text):
-            _require_string_keys(value)
-        return text.encode(errors="backslashreplace")  # a surrogate, as in a non-UTF-8 file name, becomes a JSON escape
+        return text.encode("utf-8", "backslashreplace")  # a surrogate, as in a file name, becomes a JSON escape
 
     def decode_result(self, result: bytes) -> Any:
-        return json.loads(result)
+        try:
+            text = result.decode()
+            value, end = _scan_json(text, 0)
+            if end == len(text):
+                return value
+        except (StopIteration, ValueError, AttributeError):
+            pass
+        return json.loads(result)  # accepts surrounding whitespace, a BOM, UTF-16 and str, and describes errors
 
 
 class MsgpackCodec:
-    """A msgpack map, which can also hold bytes and numeric keys. Requires the `worker` extra."""
+    """A msgpack map, which can also hold bytes and keys that are not strings. Requires the `worker` extra."""
 
     name = "msgpack"
 
@@ -87,26 +108,58 @@ class MsgpackCodec:
         return _check_arguments(self.decode_result(payload))
 
     def encode_result(self, value: Any) -> bytes:
-        msgpack = import_extra("msgpack", "worker")
         try:
-            packed: bytes = msgpack.packb(value)
+            packed: bytes = _msgpack().packb(value)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
-        try:
-            msgpack.unpackb(packed, strict_map_key=False, raw=True)
-        except TypeError:
-            raise InvalidType("msgpack cannot decode a tuple as a map key; use a string, bytes or a number") from None
         return packed
 
     def decode_result(self, result: bytes) -> Any:
-        return import_extra("msgpack", "worker").unpackb(result, strict_map_key=False)
+        try:
+            return _msgpack().unpackb(result, strict_map_key=False)
+        except TypeError:  # an array is used as a key
+            return _msgpack().unpackb(result, strict_map_key=False, object_pairs_hook=_with_tuple_keys)
 
 
 JSON = JsonCodec()
 MSGPACK = MsgpackCodec()
 
 
+def _new_json_encoder() -> Callable[[Any, int], Sequence[str]]:
+    """Build the C encoder that `JSONEncoder.encode` would build on every call."""
+    return json.encoder.c_make_encoder(  # type: ignore[attr-defined, no-any-return]
+        {},  # markers
+        json.JSONEncoder().default,
+        json.encoder.encode_basestring,
+        None,  # indent
+        ":",
+        ",",
+        False,  # sort_keys
+        False,  # skipkeys
+        False,  # allow_nan
+    )
+
+
+@cache
+def _msgpack() -> ModuleType:
+    return import_extra("msgpack", "worker")
+
+
+def _with_tuple_keys(pairs: Iterable[tuple[Any, Any]]) -> dict[Any, Any]:
+    return {_as_key(key): value for key, value in pairs}
+
+
+def _as_key(value: Any) -> Any:
+    if isinstance(value, dict):
+        raise ValueError("a map cannot be the key of another map")
+    return tuple(map(_as_key, value)) if isinstance(value, list) else value
+
+
 def _unencodable(codec: str, error: Exception) -> InvalidArgument:
+    if isinstance(error, DuplicateName):
+        return InvalidType(
+            f"two keys of one map would both become {short_repr(error.name)} in JSON; rename one or use MSGPACK"
+        )
     if isinstance(error, UnicodeEncodeError):
         return InvalidArgument(
             f"{codec} strings must be UTF-8, not {short_repr(error.object)}; pass a file name as os.fsencode(name)"
@@ -114,21 +167,6 @@ def _unencodable(codec: str, error: Exception) -> InvalidArgument:
     if isinstance(error, TypeError):
         return InvalidType(f"cannot encode as {codec}: {error}; for other types, annotate the task and use codec=TYPED")
     return InvalidArgument(f"cannot encode as {codec}: {error}")
-
-
-def _require_string_keys(value: Any) -> None:
-    pending = [value]
-    while pending:
-        item = pending.pop()
-        if isinstance(item, dict):
-            for key in item:
-                if not isinstance(key, str):
-                    raise InvalidType(
-                        f"JSON keys must be strings, not {short_repr(key)}; convert the key with str() or use MSGPACK"
-                    )
-            pending.extend(item.values())
-        elif isinstance(item, (list, tuple)):
-            pending.extend(item)
 
 
 def _check_arguments(value: Any) -> dict[str, Any]:
