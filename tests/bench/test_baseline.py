@@ -44,7 +44,8 @@ def test_baseline_writes_same_rows_as_queue(tmpfs_path, order, batch):
     metadata_writes = empty.pop("writes")
     assert base.pop("writes") == queue.pop("writes") - metadata_writes == JOBS * 6
     assert base.pop("default") == []
-    assert queue.pop("default") == empty["default"]
+    *metadata, finished_windows = queue.pop("default")  # closing saves the newest finished jobs, 66 bytes each
+    assert [*metadata, [*finished_windows[:2], finished_windows[2] - JOBS * 66]] == empty["default"]
     assert base == queue
     assert queue["jobs"] == [[2, 58, sizes[2]]] * JOBS
     assert queue["ids"] == [[-1, 16, 41]] * JOBS

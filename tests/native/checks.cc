@@ -29,6 +29,7 @@ using telha::Bytes;
 using telha::JobId;
 using telha::JobKey;
 using telha::JobLock;
+using telha::kKeyBytes;
 using telha::Row;
 
 void require(bool condition, const char* message, int step) {

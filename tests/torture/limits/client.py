@@ -10,7 +10,7 @@ from random import Random
 from threading import Event, Semaphore
 
 from telha_queue import Exact, JobRecord, JobSpec, Queue, QueueConfig, Scope, connect
-from telha_queue.errors import BacklogFull, InvalidTransition, LeaseConflict
+from telha_queue.errors import BacklogFull, InvalidTransition, LeaseConflict, StorageError
 from tests.torture.limits.audit import audit
 from tests.torture.limits.oracle import Limit
 
@@ -79,8 +79,13 @@ class Client:
         queue = self._queue
         while not self._stopping.is_set():
             specs = [JobSpec(rng.choice(KINDS), group=rng.choice("xy")) for _ in range(rng.randint(1, 3))]
-            with suppress(BacklogFull):
+            try:
                 queue.enqueue_many(rng.choice(SCOPES), specs, atomic=rng.random() < 0.3)
+            except BacklogFull:
+                pass
+            except StorageError as error:  # a resent call cannot know whether its first attempt filled the backlog
+                if error.outcome != "unknown" or "the backlog of limit" not in str(error):
+                    raise
             scope, kinds = rng.choice([None, None, *SCOPES]), rng.choice((None, None, "sync:", Exact("order")))
             for job in queue.lease_many(scope, rng.choice((1, 1, 5)), kinds, worker_id="w"):
                 with suppress(LeaseConflict, InvalidTransition):  # the lease may have been reaped
