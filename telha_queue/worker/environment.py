@@ -1,14 +1,16 @@
-"""Detects conditions in the host program that keep a worker from running."""
+"""Handles conditions in the host program that would keep a worker from running."""
 
 from __future__ import annotations
 
 import os
 import queue
 import sys
+import sysconfig
 from collections.abc import Iterable
 from importlib.machinery import PathFinder
 
 from telha_queue._internal.green import reject_green_threads
+from telha_queue.errors import ConfigError
 from telha_queue.worker.task import AnyTask
 
 _IMPORTED_SIMPLE_QUEUE = queue.SimpleQueue
@@ -25,8 +27,33 @@ def check_green_threads(tasks: Iterable[AnyTask]) -> None:
             reject_green_threads(f"task {task.kind!r} with process=True", "run it in a program that is not patched")
 
 
-def shadowing_hint() -> str:
-    """Name the files in the working directory that a child would import instead of standard modules, or return ""."""
-    specs = (PathFinder.find_spec(name, [""]) for name in sorted(sys.stdlib_module_names & set(sys.modules)))
-    files = [os.path.relpath(spec.origin) for spec in specs if spec is not None and spec.origin is not None]
-    return f"files in the working directory shadow standard modules, so rename {', '.join(files)}" if files else ""
+def require_importable(subject: str, module_name: str) -> None:
+    """Raise ConfigError unless a child process can import the module that defines `subject`."""
+    module = sys.modules.get(module_name)
+    spec = getattr(module, "__spec__", None)
+    if module_name != "__main__":
+        is_importable = module is None or spec is not None
+    elif spec is not None:  # python -m; `multiprocessing` does not run the __main__.py of a package or zipapp again
+        is_importable = spec.name.rpartition(".")[2] != "__main__"
+    else:
+        is_importable = os.path.isfile(getattr(module, "__file__", ""))
+    if not is_importable:
+        raise ConfigError(
+            f"with process=True, {subject} must be defined in a module that another process can import, not in a "
+            "notebook, an interactive session, python -c or __main__.py; move it to a file and import it"
+        )
+
+
+def protect_standard_modules() -> None:
+    """Make child processes import the same standard modules as this one, despite files such as ./token.py.
+
+    A child starts with the working directory first on its path, and then takes over this process's `sys.path`. Both are
+    changed only if such a file exists.
+    """
+    for name in sys.stdlib_module_names & set(sys.modules):
+        local = PathFinder.find_spec(name, [""])
+        if local is not None and local.origin not in (None, getattr(sys.modules[name], "__file__", None)):
+            os.environ["PYTHONSAFEPATH"] = "1"
+            standard = sysconfig.get_path("stdlib")
+            sys.path.sort(key=lambda entry: not entry.startswith(standard) or "-packages" in entry)
+            return

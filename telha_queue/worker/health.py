@@ -5,7 +5,8 @@
     GET /metrics   Prometheus text format; requires the `metrics` extra
     GET /status    JSON: lanes, kinds and running jobs
 
-It is unauthenticated, so it listens only on loopback or a Unix socket. It exposes job kinds and IDs but no payloads.
+HEAD works too. The endpoint is unauthenticated, so it listens only on loopback or a Unix socket. It exposes job kinds
+and IDs but no payloads.
 """
 
 from __future__ import annotations
@@ -66,21 +67,29 @@ class _Handler(BaseHTTPRequestHandler):
     server: _Server
 
     def do_GET(self) -> None:
-        worker = self.server.worker
-        if self.path == "/healthz":
+        worker, path = self.server.worker, self.path.partition("?")[0]
+        if path == "/healthz":
             self._respond(
                 200 if worker.is_healthy else 503, "text/plain", b"ok\n" if worker.is_healthy else b"broken\n"
             )
-        elif self.path == "/readyz":
+        elif path == "/readyz":
             self._respond(
                 200 if worker.is_ready else 503, "text/plain", b"ready\n" if worker.is_ready else b"not ready\n"
             )
-        elif self.path == "/metrics":
+        elif path == "/metrics":
             self._metrics(worker)
-        elif self.path == "/status":
+        elif path == "/status":
             self._respond(200, "application/json", json.dumps(worker.status()).encode())
         else:
             self._respond(404, "text/plain", b"not found\n")
+
+    def do_HEAD(self) -> None:
+        self.do_GET()
+
+    def _reject_method(self) -> None:
+        self._respond(405, "text/plain", b"method not allowed\n")
+
+    do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = _reject_method  # noqa: N815  # named by the base class
 
     def _metrics(self, worker: WorkerView) -> None:
         try:
@@ -93,8 +102,10 @@ class _Handler(BaseHTTPRequestHandler):
         self.send_header("Content-Type", content_type)
         self.send_header("Content-Length", str(len(body)))
         self.send_header("Cache-Control", "no-store")
+        self.send_header("Allow", "GET, HEAD")
         self.end_headers()
-        self.wfile.write(body)
+        if self.command != "HEAD":
+            self.wfile.write(body)
 
     def address_string(self) -> str:
         return "local"

@@ -29,7 +29,7 @@ from telha_queue._internal.process import pidfd_open, reserve_standard_descripto
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker import pipe
 from telha_queue.worker.child_process import SIGNALS, ChildSettings, serve
-from telha_queue.worker.environment import shadowing_hint
+from telha_queue.worker.environment import protect_standard_modules, require_importable
 from telha_queue.worker.hooks import CLOSE_TIMEOUT_SECS, NO_HOOKS, Hooks
 from telha_queue.worker.logs import current_job
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
@@ -56,8 +56,12 @@ class ProcessPool:
         self._is_stopped = False
         self._pid = os.getpid()
         if task_paths:
-            _require_importable("exception classes in rules", rules)
-            _require_importable("middleware and lifespan functions", hooks)
+            for kind, (module, _) in task_paths.items():
+                require_importable(f"task {kind!r}", module)
+            factories = [*hooks.middleware, *(factory for _, factory in hooks.lifespan)]
+            _require_sendable("exception classes in rules", rules, [*rules.permanent, *rules.transient])
+            _require_sendable("middleware and lifespan functions", hooks, factories)
+            protect_standard_modules()
             _live_pools.add(self)
 
     def run(self, holder: RunningJob, on_start: Callable[[RunningJob], None] = lambda holder: None) -> list[Outcome]:
@@ -142,11 +146,14 @@ class ProcessPool:
             child.close()
 
 
-def _require_importable(subject: str, value: object) -> None:
+def _require_sendable(subject: str, value: object, definitions: Sequence[object]) -> None:
+    """Raise ConfigError unless a child can receive `value`, which refers to `definitions` by name."""
     try:
         ForkingPickler.dumps(value)
     except Exception as error:
         raise ConfigError(f"with process=True, {subject} must be defined at module level: {error}") from error
+    if any(getattr(each, "__module__", None) == "__main__" for each in definitions):
+        require_importable(subject, "__main__")
 
 
 _live_pools: WeakSet[ProcessPool] = WeakSet()
@@ -269,7 +276,7 @@ class _Child:
             reason = f"what it sent cannot be read: {format_error(error)}"
         if self._has_started:
             return Failed(f"the process of the handler died: {reason}", cause="crash")
-        return Failed(f"the process could not start: {reason}; {shadowing_hint() or _MAIN_GUARD_HINT}")
+        return Failed(f"the process could not start: {reason}; {_MAIN_GUARD_HINT}")
 
     def _stop(self, job: RunningJob) -> None:
         """Kill the child unless it has already finished this job."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import signal
 import socket
+import threading
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from types import FrameType
@@ -16,7 +17,8 @@ class ShutdownSignals:
     """A context manager that records SIGTERM, SIGINT and, unless the program handles or ignores it, SIGHUP.
 
     It becomes readable on any handled signal. `on_repeat` runs in the handler of a further SIGTERM or SIGINT, so it
-    must not take a lock: the interrupted main thread may be holding it.
+    must not take a lock: the interrupted main thread may be holding it. Outside the main thread, where Python
+    allows no signal handlers, it records nothing.
     """
 
     def __init__(self, on_repeat: Callable[[], None] = lambda: None) -> None:
@@ -33,9 +35,10 @@ class ShutdownSignals:
             self._reader, writer = socket.socketpair()
             for sock in (self._reader, writer):
                 restore.enter_context(sock).setblocking(False)
-            restore.callback(signal.set_wakeup_fd, signal.set_wakeup_fd(writer.fileno(), warn_on_full_buffer=False))
-            for number in numbers:
-                restore.callback(signal.signal, number, signal.signal(number, self._on_signal))
+            if threading.current_thread() is threading.main_thread():
+                restore.callback(signal.set_wakeup_fd, signal.set_wakeup_fd(writer.fileno(), warn_on_full_buffer=False))
+                for number in numbers:
+                    restore.callback(signal.signal, number, signal.signal(number, self._on_signal))
             self._restore = restore.pop_all()
         return self
 

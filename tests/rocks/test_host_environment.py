@@ -144,7 +144,7 @@ def test_deleted_working_directory(tmp_path, path, monkeypatch):
 
 
 @pytest.mark.matrix
-def test_child_process_failure_names_the_shadowing_file(run_child, tmp_path):
+def test_child_process_ignores_a_file_named_like_a_standard_module(run_child, tmp_path):
     (tmp_path / "signal.py").write_text("raise ImportError")
     (tmp_path / "mytasks.py").write_text(
         "from telha_queue.worker import task\n@task('x', process=True)\ndef handler(job): pass"
@@ -152,11 +152,12 @@ def test_child_process_failure_names_the_shadowing_file(run_child, tmp_path):
     program = """
 from telha_queue.worker import Worker
 os.chdir(os.path.dirname(PATH))
+sys.path.insert(0, os.getcwd())
 from mytasks import handler
 with Queue.open(PATH, QueueConfig(max_attempts=1)) as queue, Worker(queue, tasks=[handler]):
-    emit(queue.wait(ACME, queue.enqueue(ACME, "x").job_id, 600).events)
+    emit(queue.wait(ACME, queue.enqueue(ACME, "x").job_id, 600).state)
 """
-    assert "so rename signal.py" in run_child(program, stderr_suffix=None)[0]
+    assert run_child(program, stderr_suffix=None) == ["completed"]
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import socket
 import stat
+from contextlib import closing
+from http.client import HTTPConnection
 
 import pytest
 
@@ -42,3 +44,14 @@ def test_unusable_path_leaks_no_keeper(queue, start_worker, tmp_path, name):
     with pytest.raises(ConfigError, match="cannot listen on unix:"):
         start_worker(noop, health=f"unix:{tmp_path / name}")
     assert not queue._keepers
+
+
+@pytest.mark.matrix(keep=["memory"])
+def test_methods_and_query_strings(start_worker):
+    address, replies = start_worker(noop, health="127.0.0.1:0")._health.address, []
+    for method, path in (("GET", "/healthz?probe=1"), ("HEAD", "/readyz"), ("HEAD", "/other"), ("POST", "/healthz")):
+        with closing(HTTPConnection(address, timeout=20)) as connection:
+            connection.request(method, path)
+            response = connection.getresponse()
+            replies.append((response.status, response.length, response.fp.read()))
+    assert replies == [(200, 3, b"ok\n"), (200, 0, b""), (404, 0, b""), (405, 19, b"method not allowed\n")]
