@@ -54,6 +54,8 @@ TRANSIENT_TEXTS = (
     "connection reset",
     "broken pipe",
 )
+_INVALID_DATA = (ValueError, TypeError, LookupError, AttributeError, NameError, AssertionError)
+"""The messages of these errors quote names and values, as in "timeout must be positive"."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,6 +66,8 @@ class ErrorRules:
     its message contains one of `transient_texts`, which must be lower case. Otherwise its `__cause__` is classified in
     the same way and, if it has none, `unknown` applies: "retry" or "dead". An exception group is retryable if all of
     its members are. BacklogFull is transient unless `permanent` lists it. Use `extended` to add to the default rules.
+
+    The default texts do not apply to validation errors, such as ValueError, TypeError, KeyError and `ValidationError`.
     """
 
     permanent: tuple[type[BaseException], ...] = ()
@@ -128,8 +132,14 @@ class ErrorRules:
                 return False
             if error_class in self.transient or error_class is BacklogFull:
                 return True
+        parts = set(self.transient_texts).difference(TRANSIENT_TEXTS if _is_validation_error(error) else ())
         text = error_message(error).lower()
-        return True if any(part in text for part in self.transient_texts) else None
+        return True if any(part in text for part in parts) else None
+
+
+def _is_validation_error(error: BaseException) -> bool:
+    """The `ValidationError` classes of Django, jsonschema and marshmallow derive directly from Exception."""
+    return isinstance(error, _INVALID_DATA) or any("Validation" in base.__name__ for base in type(error).__mro__)
 
 
 def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:

@@ -131,3 +131,14 @@ def test_jitter_spreads_simultaneous_retries(wait_until):
     random.seed(1)  # seeding the global generator must not give two workers the same jitter
     with Worker(queue, tasks=[x], jitter=0.5) as first, Worker(queue, tasks=[x], jitter=0.5) as second:
         assert first._executor._random.random() != second._executor._random.random()
+
+
+class ValidationError(Exception):
+    pass
+
+
+@pytest.mark.parametrize("error_class", [ValueError, Invalid, TypeError, KeyError, AttributeError, ValidationError])
+def test_default_texts_do_not_apply_to_validation_errors(error_class):
+    assert not STRICT.passes(error_class("timeout must be positive"))
+    assert STRICT.extended(transient_texts=("overloaded",)).passes(error_class("the model is overloaded"))
+    assert STRICT.passes(RuntimeError("timeout"))
