@@ -3,6 +3,9 @@
 A batch occupies one slot, however many jobs it has. It opens when the poller leases a job of its kind in the usual
 order, so batches compete fairly with other kinds. Further jobs are leased without a slot, until the batch is full or
 has waited for `batch_wait_secs`.
+
+A job that has failed is retried in a smaller batch, so that the job that causes a failure ends up alone. The size
+follows from the job's record, and therefore also holds after a crash and in another worker.
 """
 
 from __future__ import annotations
@@ -10,10 +13,23 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Sequence
 
-from telha_queue.job import Exact
+from telha_queue.config import QueueConfig
+from telha_queue.job import Exact, JobRecord
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Slots
+from telha_queue.worker.task import AnyTask
+
+
+def batch_size(task: AnyTask, record: JobRecord, config: QueueConfig) -> int:
+    """Return the size of the largest batch that a job may join: a quarter per failure, and 1 for a final retry."""
+    size = task.limits.batch or 1
+    if not record.attempts:
+        return size
+    max_attempts = record.max_attempts or task.limits.default_max_attempts or config.max_attempts
+    if record.attempts + 1 >= max_attempts or 0 < config.max_crashes - 1 <= record.crashes:
+        return 1
+    return max(size >> 2 * record.attempts, 1)
 
 
 class RunningBatch(RunningJob):
@@ -22,11 +38,12 @@ class RunningBatch(RunningJob):
     Leases, timeouts and outcomes belong to its `members`. Here, `has_outcome` means that the handler is to be stopped.
     """
 
-    __slots__ = ("due_at", "members")
+    __slots__ = ("due_at", "members", "size")
 
     def __init__(self, first: RunningJob) -> None:
         super().__init__(first.queue, first.record, first.task, first.backend.held, first.share, first.leased_ns, 0)
         self.members = [first]
+        self.size = batch_size(first.task, first.record, first.queue.config)
         self.due_at = time.monotonic() + first.task.limits.batch_wait_secs
 
     @property
@@ -36,7 +53,16 @@ class RunningBatch(RunningJob):
     @property
     def room(self) -> int:
         """The number of jobs that the batch can still take."""
-        return (self.task.limits.batch or 1) - len(self.members)
+        return self.size - len(self.members)
+
+    def add(self, job: RunningJob) -> bool:
+        """Add a job, unless the batch is too large for it or full."""
+        size = min(self.size, batch_size(job.task, job.record, job.queue.config))
+        if len(self.members) >= size:
+            return False
+        self.size = size
+        self.members.append(job)
+        return True
 
 
 class BatchCollector:
@@ -78,9 +104,9 @@ class BatchCollector:
             if job.task.limits.batch is None:
                 holders.append(job)
                 continue
-            if kind in self._open:
-                self._open[kind].members.append(job)
-            else:
+            if kind in self._open and not self._open[kind].add(job):
+                full.append(self._open.pop(kind))
+            if kind not in self._open:
                 self._open[kind] = RunningBatch(job)
                 holders.append(self._open[kind])
             if not self._open[kind].room:
@@ -110,8 +136,10 @@ class BatchCollector:
 
     def _top_up(self, batch: RunningBatch) -> int:
         jobs = self._lease(batch.share, batch.room, [Exact(batch.task.kind)])
-        batch.members += jobs
-        if not batch.room or batch.due_at <= time.monotonic():
+        surplus = [job for job in jobs if not batch.add(job)]
+        for job in surplus:  # it needs a batch of its own, and so a slot
+            self._release(job)
+        if surplus or not batch.room or batch.due_at <= time.monotonic():
             self._close(batch)
         return len(jobs)
 

@@ -24,6 +24,7 @@ from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker
 from telha_queue.worker.lanes import Share
 from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.outcome import CANCELLED, DONE, Done, Failed, Outcome, Requeued, format_error, limit_result_size
 from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
@@ -55,6 +56,7 @@ class Executor:
         slots: Slots,
         monitor: LeaseMonitor,
         writer: OutcomeWriter,
+        limited: LimitedOutcomes,
         scheduler: PeriodicScheduler,
         *,
         concurrency: int,
@@ -71,6 +73,7 @@ class Executor:
         self._slots = slots
         self._monitor = monitor
         self._writer = writer
+        self._limited = limited
         self._scheduler = scheduler
         self._rules = rules
         self._jitter = jitter
@@ -141,9 +144,11 @@ class Executor:
         holder = self._batch_of.get(job, job)
         if reason == "lost":
             job.mark_lost()
+        self._limited.give_up(job)
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
+        self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
         for each in expired:
-            self._time_out(each, reason)
+            each.handle.lost.set(reason)
         should_stop = bool(expired) if holder is job else _should_stop_batch(holder, reason)
         if should_stop:
             holder.has_outcome = True
@@ -154,8 +159,8 @@ class Executor:
         """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
         return [job for job in jobs if self._slots.claim_outcome(job)]
 
-    def _time_out(self, job: RunningJob, reason: str) -> None:
-        """Fail a job whose outcome the caller has claimed, and notify its handler."""
+    def _timeout_failure(self, job: RunningJob, reason: str, is_shared: bool) -> Outcome:
+        """A timeout that several jobs share is always retried, in smaller batches, since one may have caused it."""
         limits = job.task.limits
         if job.is_starting:
             obstacle = "its process is still loading the task" if limits.is_process else "the event loop is blocked"
@@ -164,16 +169,15 @@ class Executor:
             detail = f"ran longer than {limits.timeout_secs} s"
         else:
             detail = f"made no progress for {limits.progress_secs} s"
-        failed = Failed(f"timeout: the handler {detail}", retryable=limits.retries_timeout, cause="timeout")
-        self._writer.put(job, self._add_jitter(job, failed))
-        job.handle.lost.set(reason)
+        retryable = limits.retries_timeout or is_shared
+        return self._add_jitter(job, Failed(f"timeout: the handler {detail}", retryable, cause="timeout"))
 
     def requeue(self, holder: RunningJob) -> None:
         """Release the unfinished jobs of a holder during shutdown, then stop its handler if possible."""
         unfinished = self._claim_outcomes(holder.jobs)
+        self._limited.put(holder, dict.fromkeys(unfinished, Requeued()))
         for job in unfinished:
             job.handle.lost.set("stopped")
-            self._writer.put(job, Requeued())
         if unfinished or type(holder) is RunningBatch:
             holder.has_outcome = True
             self._stop_handler(holder)
@@ -330,6 +334,8 @@ class Executor:
             if outcome is not DONE:
                 outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
             self._writer.put(job, outcome)
+        else:
+            self._limited.submit(job)
 
     def _release_slot(self, job: RunningJob) -> RunningJob | None:
         """Free the job's slot. Returns the prefetched job that takes it over, if any."""
@@ -383,10 +389,19 @@ def _startup_secs(job: RunningJob) -> float:
 
 
 def _expired_jobs(holder: RunningJob, job: RunningJob, reason: str) -> Sequence[RunningJob]:
-    """Return the jobs that expire together with `job`: all of them on a timeout, otherwise those that have stalled."""
-    if reason == "lost":
-        return ()
-    return [each for each in holder.jobs if reason == "timeout" or each is job or each.backend.held.over == reason]
+    """Return the jobs that expire together with `job`: all of them on a timeout, otherwise those that have stalled.
+
+    The timers of a batch start one after another, so jobs that have never reported progress stall together.
+    """
+    if reason != "stalled":
+        return holder.jobs if reason == "timeout" else ()
+    return [
+        each
+        for each in holder.jobs
+        if each is job
+        or each.backend.held.over == reason
+        or not (job.backend.has_progress or each.backend.has_progress)
+    ]
 
 
 def _should_stop_batch(batch: RunningJob, reason: str) -> bool:

@@ -14,12 +14,14 @@ from telha_queue.errors import ConfigError, JobError, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.worker.batch_collector import batch_size
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.invoker import Invoker, job_context
 from telha_queue.worker.job import Job
-from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, limit_result_size, rejection_failure
-from telha_queue.worker.periodic import PeriodicScheduler
+from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, limit_result_size, rejection_failure
+from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.retry_classification import ErrorRules
 from telha_queue.worker.task import AnyTask
@@ -99,21 +101,35 @@ def run_due(
         if point == lost_at and len(results) >= lost_after:
             raise WorkerLost(point)
 
+    def hand_over(record: JobRecord) -> None:
+        """Release a tick of another schedule once this run is over, so that the next run finds it due."""
+        results.append(_write_outcome(queue, by_kind[record.kind], record, Requeued()))
+
     with ExitStack() as cleanup:
         cleanup.callback(loop.stop)
         invoker.lifespan.open()
         cleanup.callback(invoker.lifespan.close)
+        if policy.recovers_leases:
+            LeaseRecovery(queue, scope, by_kind.values()).recover()
         scheduler.schedule_next()
         while records := lease(1, by_kind):
             task = by_kind[records[0].kind]
-            if room := (task.limits.batch or 1) - 1:
-                records += lease(room, [task.kind])
+            size = batch_size(task, records[0], queue.config)
+            for record in lease(size - 1, [task.kind]) if size > 1 else ():
+                if len(records) < (smaller := min(size, batch_size(task, record, queue.config))):
+                    size = smaller
+                    records.append(record)
+                else:
+                    queue.release(record)
             maybe_crash("leased")
             skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
             jobs = [Job(each, _InlineBackend(queue, each, policy.late)) for each in records if not skips[each.job_id]]
             outcomes = iter(_run_handler(invoker, loop, task, jobs) if jobs else ())
             maybe_crash("handled")
             for record in records:
+                if skips[record.job_id] is HANDOVER:
+                    cleanup.callback(hand_over, record)
+                    continue
                 result = _settle(queue, task, record, skips[record.job_id] or next(outcomes))
                 maybe_crash("settled")
                 results.append(result)
@@ -129,8 +145,11 @@ def _run_handler(invoker: Invoker, loop: LoopThread, task: AnyTask, jobs: Sequen
 
 
 async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
-    """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt."""
-    outcomes = await invoker.call_async(task, jobs)
+    """`asyncio.run` delivers Ctrl-C as a cancellation, which must end the run rather than only the attempt.
+
+    The handler gets a task of its own, because a failed `TaskGroup` can leave its task marked as cancelling.
+    """
+    outcomes = await asyncio.create_task(invoker.call_async(task, jobs))
     if (current := asyncio.current_task()) is not None and current.cancelling():
         raise asyncio.CancelledError
     return outcomes

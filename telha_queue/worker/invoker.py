@@ -14,6 +14,7 @@ import inspect
 from collections.abc import Coroutine, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from contextvars import Context, copy_context
+from itertools import starmap
 from typing import Any, TypeVar
 
 from telha_queue.config import HARD_PAYLOAD_BYTES
@@ -32,7 +33,7 @@ T = TypeVar("T")
 class _Attempt:
     """One job's part in a call of its handler."""
 
-    __slots__ = ("arguments", "error", "job", "stack", "value")
+    __slots__ = ("arguments", "error", "is_error_shared", "job", "stack", "value")
 
     def __init__(self, job: Job) -> None:
         self.job = job
@@ -40,6 +41,8 @@ class _Attempt:
         self.arguments: dict[str, Any] = {}
         self.value: object = None
         self.error: BaseException | None = None
+        self.is_error_shared = False
+        """The handler raised `error` for several jobs, so this one may not be at fault."""
 
 
 class Invoker:
@@ -98,7 +101,7 @@ class Invoker:
                 _run_without_loop(run, batch_context)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempts
             _fail(attempts, error)
-        return [await self._exit(task, attempt) for attempt in reversed(attempts)][::-1]
+        return [_spare(attempt, await self._exit(task, attempt)) for attempt in reversed(attempts)][::-1]
 
     async def _enter(self, task: AnyTask, attempt: _Attempt) -> None:
         """Enter the job's middleware and decode its payload. An error keeps only this job from the handler."""
@@ -158,7 +161,7 @@ def _outcome_of_return(task: AnyTask, value: object) -> Outcome:
         value.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
     if inspect.isgenerator(value) or inspect.isasyncgen(value):
-        return Failed("the function returned a generator, which nobody runs", retryable=False)
+        return Failed("the function returned a generator, so its body did not run", retryable=False)
     return _outcome_of_value(task, value)
 
 
@@ -169,7 +172,7 @@ def _outcome_of_value(task: AnyTask, value: object) -> Outcome:
     try:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code
-        return Failed(f"what the function returned cannot be kept: {format_error(error)}", retryable=False)
+        return Failed(f"the return value cannot be stored: {format_error(error)}", retryable=False)
     return limit_result_size(Done(result), HARD_PAYLOAD_BYTES)
 
 
@@ -189,20 +192,38 @@ async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
         return
     first = attempts[0]
     current_job.set(first.job.record if len(attempts) == 1 else None)
+    is_batch = task.limits.batch is not None
+    columns = {name: [attempt.arguments[name] for attempt in attempts] for name in first.arguments}
+    jobs = [attempt.job for attempt in attempts]
+    orders = [(items, [*map(id, items)]) for items in (jobs, *columns.values())]
     try:
-        if task.limits.batch is None:
-            returned = task.run(first.job)
-        else:
-            columns = {name: [attempt.arguments[name] for attempt in attempts] for name in first.arguments}
-            returned = task.function([attempt.job for attempt in attempts], **columns)
+        returned = task.function(jobs, **columns) if is_batch else task.run(first.job)
         if task.limits.is_async:
             returned = await returned
-        if task.limits.batch is None:
-            first.value = returned
-        elif returned is not None:
-            _store_items(attempts, _check_items(returned, len(attempts)))
     except BaseException as error:  # noqa: BLE001  # SystemExit would stop the loop, and StopIteration change its type
-        _fail(attempts, error)
+        for attempt in attempts:
+            attempt.error, attempt.is_error_shared = error, len(attempts) > 1
+        return
+    if not is_batch:
+        first.value = returned
+    elif returned is not None:
+        try:
+            _store_items(attempts, _check_items(returned, len(attempts), any(starmap(_is_reordered, orders))))
+        except Exception as error:  # noqa: BLE001  # the value's methods are user code
+            _fail(attempts, error)
+
+
+def _is_reordered(items: list[Any], original_ids: list[int]) -> bool:
+    ids = [*map(id, items)]
+    return ids != original_ids and sorted(ids) == sorted(original_ids)
+
+
+def _spare(attempt: _Attempt, outcome: Outcome) -> Outcome:
+    """Retry a job at once, in a smaller batch, if its permanent error may have been caused by another job."""
+    may_retry = attempt.is_error_shared and attempt.job.attempt != attempt.job.record.max_attempts
+    if may_retry and isinstance(outcome, Failed) and not outcome.retryable:
+        return Failed(outcome.error, delay_secs=0)
+    return outcome
 
 
 def _fail(attempts: Sequence[_Attempt], error: BaseException) -> None:
@@ -228,7 +249,7 @@ def _instantiate(error_class: type[BaseException]) -> BaseException:
         return error
 
 
-def _check_items(returned: Any, count: int) -> list[object]:
+def _check_items(returned: Any, count: int, is_reordered: bool) -> list[object]:
     """Return the items of a batch handler's return value, which may be any sequence, including a NumPy array."""
     if inspect.iscoroutine(returned):
         returned.close()
@@ -237,5 +258,11 @@ def _check_items(returned: Any, count: int) -> list[object]:
     elif len(returned) != count:
         problem = f"{len(returned)} items for {count} jobs"
     else:
-        return list(returned)  # type: ignore[call-overload, no-any-return]
+        items: list[object] = list(returned)  # type: ignore[call-overload]
+        if is_reordered and any(item is not items[0] for item in items):
+            raise Permanent(
+                "the batch handler reordered one of its lists in place, so its results cannot be matched to its jobs; "
+                "sort a copy, and return the results in the order received"
+            )
+        return items
     raise Permanent(f"a batch handler must return None or a list with one result or exception per job, not {problem}")

@@ -40,7 +40,8 @@ MAX_MISSED = 1000
 """misfire="all" catches up on at most this many of the most recent ticks."""
 MAX_MISSED_US = 31 * 86_400 * 1_000_000
 """misfire="all" does not catch up on ticks older than this."""
-_HANDOVER_SECS = 2
+HANDOVER = Requeued(2)
+"""Offers a tick to the workers that have its schedule. It is skipped if none has appeared within LATE_US."""
 _SCHEDULING_FAILED = "cannot enqueue the following ticks: "
 
 
@@ -130,8 +131,11 @@ class PeriodicScheduler:
 
         A job without the tick header, such as a manually enqueued one, always runs and schedules nothing.
         """
-        if record.kind not in self._recurring or TICK_HEADER not in record.headers:
+        is_recurring = record.kind in self._recurring
+        if not (is_recurring or record.idempotency_key) or TICK_HEADER not in record.headers:
             return None
+        if not is_recurring or record.headers.get(SCHEDULE_HEADER) != self._recurring[record.kind][1].schedule.text:
+            return self._prepare_foreign_tick(record)
         if _is_retry(record):
             return None  # the following ticks were enqueued before, and may since have run and been purged
         try:
@@ -139,18 +143,35 @@ class PeriodicScheduler:
         except JobError as error:
             return Failed(_SCHEDULING_FAILED + format_error(error))
 
+    def _prepare_foreign_tick(self, record: JobRecord) -> Outcome | None:
+        """Handle a tick whose schedule this worker lacks. In a rolling deploy, it may be the old one or the new one."""
+        transitions = [event.transition for event in record.events]
+        if record.attempts or "retried" in transitions or "rescheduled" in transitions:
+            return None  # it has begun, or an operator asked for it
+        stored, own = record.headers.get(SCHEDULE_HEADER), self._recurring.get(record.kind)
+        is_live = self._is_announced(record, stored)
+        if is_live and own is None:
+            return None  # another worker schedules the task, and this one only runs it
+        now_us = self._queue.now_us()
+        offered_us = next((event.at for event in record.events if event.transition == "released"), now_us)
+        if is_live or now_us - offered_us < LATE_US:
+            return HANDOVER
+        current = "no schedule" if own is None else repr(own[1].schedule.text)
+        return _skipped(f"its schedule is {stored!r}, but the task now has {current}")
+
+    def _is_announced(self, record: JobRecord, schedule: str | None) -> bool:
+        """Whether a live worker has the schedule. False if this worker cannot list workers."""
+        try:
+            workers = self._queue.workers(record.scope)
+        except JobError:
+            return False
+        return any((each.kind, each.schedule) == (record.kind, schedule) for w in workers for each in w.schedules)
+
     def _prepare_tick(self, record: JobRecord) -> Outcome | None:
         task, recurrence = self._recurring[record.kind]
         schedule = recurrence.schedule
         now_us, tick_us = self._queue.now_us(), int(record.headers[TICK_HEADER])
         is_rescheduled = any(event.transition == "rescheduled" for event in record.events)
-        if (stored := record.headers.get(SCHEDULE_HEADER)) != schedule.text:
-            if record.crashes or is_rescheduled:
-                return None
-            if abs(now_us - tick_us) < LATE_US:
-                return Requeued(_HANDOVER_SECS)  # in a rolling deploy, another worker may have that schedule
-            return _skipped(f"its schedule is {stored!r}, but the task now has {schedule.text!r}")
-
         leased_at = [event.at for event in record.events if event.transition == "leased"]
         is_resumed = len(leased_at) > 1
         missed: deque[int] = deque(maxlen=MAX_MISSED)

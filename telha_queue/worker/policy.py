@@ -32,6 +32,8 @@ class Policy(NamedTuple):
     applies_max_attempts: bool = False
     lease_grace_secs: float = 0
     late: str = "refuse"
+    recovers_leases: bool = False
+    """Whether the worker uses `LeaseRecovery`. Only a preset sets it."""
 
     def apply(self, task: AnyTask) -> AnyTask:
         """Return a copy of the task whose limits include this policy."""
@@ -61,7 +63,11 @@ class Policy(NamedTuple):
 
 PRESETS = {
     "fail-fast": Policy(
-        rules=ErrorRules(unknown="dead"), retries_timeout=False, lease_grace_secs=60, late="accept_if_unclaimed"
+        rules=ErrorRules(unknown="dead"),
+        retries_timeout=False,
+        lease_grace_secs=60,
+        late="accept_if_unclaimed",
+        recovers_leases=True,
     ),
 }
 

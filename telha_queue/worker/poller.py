@@ -15,6 +15,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.batch_collector import BatchCollector
 from telha_queue.worker.lanes import Share, matches_any
 from telha_queue.worker.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
+from telha_queue.worker.lease_recovery import LeaseRecovery
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Slots
@@ -45,6 +46,7 @@ class Poller:
         scope: Scope | None,
         worker_id: str,
         lease_ttl_secs: float | None,
+        recovery: LeaseRecovery | None,
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
         release: Callable[[RunningJob], None],
@@ -58,6 +60,7 @@ class Poller:
         self._scope = scope
         self._worker_id = worker_id
         self._ttl_secs = lease_ttl_secs
+        self._recovery = recovery
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
@@ -185,6 +188,8 @@ class Poller:
 
     def _fill_slots(self, version: int) -> tuple[bool, list[Exact]]:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
+        if self._recovery is not None:
+            self._recovery.recover()
         if self._reaps:
             self._queue.reap_expired()
         if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():
@@ -237,6 +242,8 @@ class Poller:
         # With lanes, a freed slot may also be due to another share's prefetched job.
         self._wakes_on_capacity = len(unfilled_kinds) < len(self._tasks) or len(self._slots.shares) > 1
         wait_secs = self._interval_secs() if self._batches is None else self._batches.limit_wait(self._interval_secs())
+        if self._recovery is not None:
+            wait_secs = self._recovery.limit_wait(wait_secs)
         self._is_asleep = True
         try:
             if self._slots.version == version and not self._must_stay_awake():

@@ -92,13 +92,14 @@ class QueueBackend:
     It must not refer to the `RunningJob`: a cycle would keep each payload in memory until the next garbage collection.
     """
 
-    __slots__ = ("_throttle", "held", "late", "progressed_at", "queue", "record")
+    __slots__ = ("_throttle", "has_progress", "held", "late", "progressed_at", "queue", "record")
 
     def __init__(self, queue: Queue, record: JobRecord, held: Held, late: str) -> None:
         self.queue = queue
         self.record = record
         self.held = held
         self.late = late
+        self.has_progress = False
         self.progressed_at = 0.0
         """Monotonic time. It replaces the keeper's once the lease is lost."""
         self._throttle: ProgressThrottle | None = None
@@ -112,7 +113,7 @@ class QueueBackend:
 
     def progress(self, update: tuple[float, str | None] | None) -> None:
         self.held.progress()
-        self.progressed_at = time.monotonic()
+        self.has_progress, self.progressed_at = True, time.monotonic()
         if update is not None:
             if self._throttle is None:
                 self._throttle = ProgressThrottle(self.queue, self.record)

@@ -50,6 +50,8 @@ from telha_queue.worker.health import HealthServer
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.outcome import Failed, Requeued
 from telha_queue.worker.outcome_writer import OutcomeEntry, OutcomeWriter
@@ -97,9 +99,10 @@ class Worker:
     lease_grace_secs: the minimum time between the end of a lease's TTL and its reclamation. The worker lengthens its
         leases by the part that the queue's own `lease_grace_secs` does not cover.
     preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
-        `lease_grace_secs=60` and `late="accept_if_unclaimed"`.
+        `lease_grace_secs=60` and `late="accept_if_unclaimed"`. The worker then also reclaims expired leases before it
+        polls, and their jobs skip the backoff.
 
-    Raises ConfigError for invalid settings. All methods except `run` may be called from any thread.
+    Raises ConfigError for invalid settings. All methods may be called from any thread.
     """
 
     def __init__(
@@ -167,6 +170,8 @@ class Worker:
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(queue, self._keeper, policy.late, prefetch > 0, self._on_batch_done)
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
+        ttl_secs = policy.lease_ttl_secs(lease_ttl_secs, queue.config)
+        self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
         scheduler = PeriodicScheduler(
             queue, tasks, scope, lambda: self._poller.interrupt(), lambda: self._announcer.refresh()
         )
@@ -190,6 +195,7 @@ class Worker:
             self._slots,
             self._monitor,
             self._writer,
+            self._limited,
             scheduler,
             concurrency=concurrency,
             rules=policy.rules,
@@ -209,7 +215,8 @@ class Worker:
             {task.kind: task for task in tasks},
             scope=scope,
             worker_id=self.worker_id,
-            lease_ttl_secs=policy.lease_ttl_secs(lease_ttl_secs, queue.config),
+            lease_ttl_secs=ttl_secs,
+            recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
             reaps=reaps,
             start=self._executor.start_batch,
             release=self._executor.requeue,
@@ -329,6 +336,13 @@ class Worker:
             unfinished = [job for job in self._slots.running() if not job.is_finishing]
             for job in unfinished:
                 self._executor.requeue(job)
+            if self._limited.jobs:
+                limit_deadline = time.monotonic() + _FINISH_TIMEOUT_SECS
+                self._slots.wait_drained(
+                    limit_deadline, should_abort=lambda: self._is_hurried or not self._limited.jobs
+                )
+                for job in self._limited.jobs.copy():
+                    self._limited.give_up(job)
             # The writer must outlive threads that are still submitting an outcome or leasing their next job.
             all_submitted = self._slots.wait_for_finishing(_FINISH_TIMEOUT_SECS)
             self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
@@ -383,7 +397,8 @@ class Worker:
         """Process jobs until SIGTERM, SIGINT or SIGHUP, then shut down gracefully.
 
         A further SIGTERM or SIGINT ends the grace period. SIGHUP is left alone if the program handles or ignores it.
-        Must be called from the main thread. Shows a status line if stderr is a terminal. Returns an exit code:
+        Outside the main thread, it handles no signals and runs until `stop` is called or the queue is closed. Shows a
+        status line if stderr is a terminal. Returns an exit code:
 
             0  all handlers finished
             2  the server no longer allows this worker to lease

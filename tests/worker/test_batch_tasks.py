@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import threading
+import time
 import weakref
 from contextlib import suppress
 from dataclasses import dataclass
@@ -11,7 +12,7 @@ from datetime import date
 import hook_tasks
 import pytest
 
-from telha_queue import JobState, Scope
+from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import ConfigError, InvalidType
 from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import JSON, TYPED, ErrorRules, Job, Lane, Permanent, Worker, task
@@ -371,3 +372,89 @@ def test_timeout_stops_a_handler_that_ignores_cancellation_of_its_jobs(queue, cl
     assert worker.wait_idle(TIMEOUT_SECS)
     assert "cancelled" in reasons
     assert {job.dead_reason for job in stored(queue, jobs)} == {"cancelled"}
+
+
+@pytest.mark.parametrize("error", [ValueError, Permanent])
+@pytest.mark.parametrize("max_attempts", [2, 5])
+@pytest.mark.matrix(keep=["memory-*"])
+def test_retries_separate_the_job_that_fails_its_batch(make_queue, run_jobs, error, max_attempts):
+    @task("insert", batch=50, batch_wait_secs=0, max_attempts=max_attempts)
+    def insert(jobs):
+        if any(job.payload for job in jobs):
+            raise error("bad row")
+
+    queue = make_queue(backoff_base_secs=0)
+    jobs = [insert.enqueue(queue, ACME, b"bad" * (number == 7)) for number in range(20)]
+    run_jobs(queue, insert)
+    assert [job.dead_reason for job in stored(queue, jobs) if job.state != JobState.COMPLETED] == [
+        "not_retryable" if error is Permanent else "attempts"
+    ]
+    assert stored(queue, jobs)[7].state == JobState.DEAD
+
+
+@pytest.mark.parametrize(("settings", "sizes"), [({}, [16, 4, 1, 1, 1]), ({"max_crashes": 2}, [16, 1])])
+def test_crashes_shrink_a_batch(clock, settings, sizes):
+    queue, leased = memory_queue(QueueConfig(**settings), clock=clock), []
+    first, *others = enqueue(queue, "embed", 16)
+    while queue.find(first.job_id).state != JobState.DEAD:
+        with pytest.raises(WorkerLost):
+            run_due(queue, [recording([], batch=16)], lost_at="leased")
+        leased.append(queue.counts()[JobState.LEASED])
+        for _ in range(2):
+            clock.advance(secs=3600)
+            queue.reap_expired()
+    run_due(queue, [recording([], batch=16)])
+    assert (leased, {job.state for job in stored(queue, others)}) == (sizes, {JobState.COMPLETED})
+
+
+@on_memory
+def test_final_timeout_applies_only_to_a_job_that_runs_alone(make_queue, clock, start_worker):
+    @task("embed", batch=3, batch_wait_secs=0, timeout_secs=10, retries_timeout=False)
+    def embed(jobs):
+        if any(job.payload for job in jobs):
+            clock.advance(secs=10)
+            jobs[0].lost.wait(TIMEOUT_SECS)
+
+    queue = make_queue(backoff_base_secs=0)
+    jobs = [embed.enqueue(queue, ACME, payload) for payload in (b"", b"slow", b"")]
+    assert start_worker(embed, queue=queue, concurrency=1).wait_idle()
+    assert [(job.dead_reason, job.attempts) for job in stored(queue, jobs)] == [(None, 1), ("timeout", 2), (None, 1)]
+
+
+@on_memory
+def test_retried_job_does_not_join_a_large_batch(queue, run_jobs):
+    sizes = []
+    enqueue(queue, "embed", 6)
+    *fresh, retried = queue.lease_many(ACME, 6, worker_id="w")
+    queue.fail(retried, "no", delay_secs=0)
+    for job in fresh:
+        queue.release(job)
+    run_jobs(queue, recording(sizes, batch=8, batch_wait_secs=0))
+    assert sorted(sizes) == [1, 5]
+
+
+@pytest.mark.parametrize(
+    ("handler", "results"),
+    [
+        (lambda jobs, n: jobs.reverse() or [1, 2], None),
+        (lambda jobs, n: n.sort() or n, None),
+        (lambda jobs, n: jobs.reverse(), [b"null"] * 2),
+        (lambda jobs, n: jobs.reverse() or [7, 7], [b"7"] * 2),
+        (lambda jobs, n: [n.pop(0), n.pop(0)], [b"2", b"1"]),
+    ],
+)
+def test_results_of_a_reordered_batch_are_not_misassigned(handler, results):
+    queue, echo = memory_queue(), task("echo", batch=2, codec=JSON, keeps_result=True)(handler)
+    queue.enqueue_many(ACME, [echo.spec(2), echo.spec(1)])
+    jobs = run_due(queue, [echo])
+    assert [job.result for job in jobs] == (results or [None] * 2)
+    assert ["reordered one of its lists" in (job.last_error or "") for job in jobs] == [results is None] * 2
+
+
+def test_jobs_without_progress_stall_together():
+    queue = memory_queue(clock=lambda: time.time_ns() // 1000)
+    jobs = enqueue(queue, "embed", 200)
+    embed = task("embed", batch=200, progress_secs=0.02)(lambda jobs: jobs[0].lost.wait(TIMEOUT_SECS) and None)
+    with Worker(queue, tasks=[embed]) as worker:
+        assert worker.wait_idle()
+    assert {job.attempts for job in stored(queue, jobs)} == {1}

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import asyncio
+
 import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
-from telha_queue.testing import WorkerLost, run_due
+from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import Job, task
 
 ACME = Scope.named("acme")
@@ -80,3 +82,18 @@ def test_run_due_simulates_crash_at_named_point(queue, clock, point, call_count,
 def test_run_due_rejects_unknown_crash_point(queue):
     with pytest.raises(ConfigError, match="leased, handled, settled"):
         run_due(queue, [split], lost_at="nowhere")
+
+
+def test_failed_task_group_fails_only_its_attempt():
+    @task("pages")
+    async def pages(job):
+        async def page():
+            raise ValueError("page 7 is torn")
+
+        async with asyncio.TaskGroup() as group:
+            group.create_task(page())
+
+    queue = memory_queue()
+    pages.enqueue(queue, Scope.SYSTEM)
+    [job] = run_due(queue, [pages])
+    assert "ValueError: page 7 is torn" in job.last_error

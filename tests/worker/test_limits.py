@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import asyncio
 import threading
+from contextlib import suppress
 
 import pytest
 
@@ -125,3 +127,76 @@ def test_refused_tick_runs_once_there_is_room(queue, clock, start_worker, wait_u
     queue.remove_limit("backlog")
     wait_until(lambda: queue.counts()[JobState.COMPLETED] == count)
     assert sorted(ticks) == list(range(ticks[0], ticks[0] + count))
+
+
+class Stuck:
+    """A task whose first job ignores its timeout until `finish` is set."""
+
+    def __init__(self, queue, clock, mode):
+        self.started, self.finish, self.jobs, self.runs = threading.Event(), threading.Event(), [], []
+
+        def handle(job):
+            self.runs.append(job.payload)
+            if not self.jobs:
+                self.jobs.append(job)
+                self.started.set()
+                self.finish.wait(20)
+
+        async def handle_async(job):
+            call = asyncio.ensure_future(asyncio.to_thread(handle, job))
+            while not call.done():
+                with suppress(asyncio.CancelledError):
+                    await asyncio.shield(call)
+
+        function = {"thread": handle, "async": handle_async, "batch": lambda jobs: handle(jobs[0])}[mode]
+        settings = {"batch": 2, "batch_wait_secs": 0} if mode == "batch" else {}
+        self.task = task("step", timeout_secs=10, max_attempts=1, **settings)(function).options(group="order")
+        self.first, self.second = (self.task.enqueue(queue, ACME, payload) for payload in (b"charge", b"ship"))
+
+
+@pytest.mark.parametrize("limit", [{"running": 1}, {"running": 1, "ordered": True}], ids=["running", "ordered"])
+@pytest.mark.parametrize("mode", ["thread", "async", "batch"])
+@pytest.mark.matrix(keep=["memory-*-running", "rocks-thread-ordered"])
+def test_timed_out_handler_keeps_its_place_until_it_returns(queue, clock, start_worker, mode, limit):
+    queue.set_limit("serial", by="group", **limit)
+    stuck = Stuck(queue, clock, mode)
+    worker = start_worker(stuck.task)
+    assert stuck.started.wait(20)
+    clock.advance(secs=10)
+    assert stuck.jobs[0].lost.wait(20)
+    assert not worker.wait_idle(0.02)
+    assert (queue.find(stuck.first.job_id).state, stuck.runs) == (JobState.LEASED, [b"charge"])
+    stuck.finish.set()
+    assert queue.wait(ACME, stuck.first.job_id, 20).dead_reason == "timeout"
+    assert queue.wait(ACME, stuck.second.job_id, 20).state == JobState.COMPLETED
+
+
+@pytest.mark.parametrize(("kinds", "held_secs"), [("step", 100), ("other", 0)])
+@pytest.mark.matrix(keep=["memory-*"])
+def test_hung_handler_keeps_its_place_for_one_ttl(queue, clock, start_worker, caplog, kinds, held_secs):
+    queue.set_limit("serial", kinds=kinds, running=1)
+    stuck = Stuck(queue, clock, "thread")
+    worker = start_worker(stuck.task, lease_ttl_secs=100, reaper=False, concurrency=1)
+    assert stuck.started.wait(20)
+    clock.advance(secs=10)
+    assert stuck.jobs[0].lost.wait(20)
+    clock.advance(secs=held_secs)
+    assert worker.wait_idle(20)
+    assert (queue.find(stuck.first.job_id).dead_reason, stuck.runs) == ("timeout", [b"charge", b"ship"])
+    assert ("although its handler still runs" in caplog.text) == bool(held_secs)
+    stuck.finish.set()
+
+
+@pytest.mark.parametrize("returns", [True, False])
+@pytest.mark.matrix(keep=["memory-*"])
+def test_shutdown_waits_briefly_for_a_handler_under_a_limit(queue, clock, start_worker, monkeypatch, returns):
+    monkeypatch.setattr("telha_queue.worker.worker._FINISH_TIMEOUT_SECS", 20 if returns else 0.02)
+    queue.set_limit("serial", running=1)
+    stuck, states = Stuck(queue, clock, "thread"), []
+    worker = start_worker(stuck.task)
+    assert stuck.started.wait(20)
+    stuck.jobs[0].lost.on_set(lambda: (states.append(queue.list()[-1].state), returns and stuck.finish.set()))
+    assert not worker.stop(0)
+    job = queue.find(stuck.first.job_id)
+    assert (states, job.attempts, job.events[-1].transition) == ([JobState.LEASED], 0, "released")
+    stuck.finish.set()

@@ -6,6 +6,7 @@ import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
+from telha_queue.reports import WorkerSchedule
 from telha_queue.testing import run_due
 from telha_queue.worker import periodic, task
 from telha_queue.worker.cron import Cron
@@ -93,6 +94,10 @@ def test_skipped_tick_is_dead_and_runs_when_retried(queue, clock, cron, reason):
     current, days = recording_task(cron, "none")
     clock.advance(secs=DAY_SECS + 600)
     [job] = run_due(queue, [current])
+    if cron != "@daily":  # it is first offered to other workers, however late it is
+        assert job.state == JobState.PENDING
+        clock.advance(secs=60)
+        [job] = run_due(queue, [current])
     assert (days, job.state, job.last_error) == ([], JobState.DEAD, f"tick skipped: {reason}")
     queue.retry(job.scope, job.job_id)
     [job] = run_due(queue, [current])
@@ -107,6 +112,33 @@ def test_tick_waits_for_a_worker_with_its_schedule(queue, clock):
     clock.advance(secs=5)
     run_due(queue, [daily])
     assert days == [1]
+
+
+def test_old_release_leaves_a_late_tick_of_the_new_one(queue, clock):
+    (old, old_days), (new, new_days) = recording_task("@yearly"), recording_task("@daily")
+    run_due(queue, [new])
+    clock.advance(secs=DAY_SECS + 3600)
+    for release in (old, new):
+        run_due(queue, [release])
+    assert (old_days, new_days) == ([], [1])
+
+
+@pytest.mark.parametrize("is_announced", [False, True])
+@pytest.mark.parametrize("cron", [None, "@yearly"])
+def test_tick_of_a_schedule_that_this_worker_lacks(queue, clock, cron, is_announced):
+    run_due(queue, [recording_task("@daily")[0]])
+    current, days = recording_task(cron or "@daily")
+    if cron is None:
+        current.recurrence = None
+    [tick] = queue.list()
+    for secs in (DAY_SECS, 59, 1):
+        clock.advance(secs=secs)
+        if is_announced:
+            schedules = [WorkerSchedule("report", Scope.SYSTEM, "0 0 * * * UTC")]
+            queue.announce_worker(None, worker_id="other", started_at=1, schedules=schedules)
+        run_due(queue, [current])
+    state = JobState.DEAD if not is_announced else JobState.PENDING if cron else JobState.COMPLETED
+    assert (queue.find(tick.job_id).state, days) == (state, [1] if state == JobState.COMPLETED else [])
 
 
 def test_next_tick_is_enqueued_when_the_clock_trails_the_server(queue, clock, monkeypatch):

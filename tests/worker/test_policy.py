@@ -153,3 +153,32 @@ def test_explicit_default_overrides_the_preset():
 def test_invalid_policy(settings, message):
     with pytest.raises(ConfigError, match=message):
         Worker(memory_queue(), tasks=[task("x", max_attempts=0)(fail)], **settings)
+
+
+@pytest.mark.parametrize("is_reaped", [False, True])
+@pytest.mark.matrix(keep=["*-worker-False", "memory-*"])
+def test_preset_runs_an_expired_job_at_once(queue, clock, run_jobs, is_reaped):
+    handler = task("x")(lambda job: None)
+    crashed, failed, running = (queue.enqueue(ACME, "x") for _ in range(3))
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=360)
+    queue.fail(queue.lease_next(ACME, worker_id="w"), "no", delay_secs=3600)
+    queue.lease_next(ACME, worker_id="w", lease_ttl_secs=361)
+    clock.advance(secs=360)
+    if is_reaped:
+        queue.reap_expired()
+    run_jobs(queue, handler, preset="fail-fast")
+    states = [queue.find(job.job_id).state for job in (crashed, failed, running)]
+    assert states == [JobState.COMPLETED, JobState.PENDING, JobState.LEASED]
+
+
+@pytest.mark.parametrize(("preset", "state"), [("fail-fast", JobState.COMPLETED), (None, JobState.PENDING)])
+@on_memory
+def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, start_worker, preset, state):
+    job = queue.enqueue(ACME, "x")
+    queue.lease_next(ACME, worker_id="gone")
+    worker = start_worker(task("x")(lambda job: None), preset=preset)
+    assert worker.wait_idle()
+    clock.advance(secs=300)
+    queue.reap_expired()
+    assert worker.wait_idle()
+    assert queue.find(job.job_id).state == state

@@ -1,0 +1,80 @@
+"""Reclaims expired leases before a poll and makes their jobs due at once, as the fail-fast preset requires.
+
+A reaper always applies the backoff, and may belong to another process. The worker therefore watches the leases of its
+kinds, and cancels the backoff of those that were reclaimed, whichever reaper came first.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Iterable
+from contextlib import suppress
+
+from telha_queue.errors import InvalidTransition, JobNotFound, PermissionDenied
+from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.queue import MAX_LIST, Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.task import AnyTask
+
+log = logging.getLogger("telha_queue.worker")
+
+_MIN_INTERVAL_US = 1_000_000
+_INTERVAL_PER_LEASE_US = 10_000
+"""With many leases, checks are less frequent, so that a worker reads about 100 leases per second at most."""
+_NEVER_US = 2**63
+
+
+class LeaseRecovery:
+    """Used by one thread."""
+
+    def __init__(self, queue: Queue, scope: Scope | None, tasks: Iterable[AnyTask]) -> None:
+        self._queue = queue
+        self._scope = scope
+        self._kinds = [Exact(task.kind) for task in tasks]
+        self._leased: list[JobRecord] = []
+        self._first_expiry_us = _NEVER_US
+        self._next_check_us = 0
+
+    def recover(self) -> None:
+        """Recover the expired leases, unless the last check is recent and none of its leases has expired since."""
+        now_us = self._queue.now_us()
+        if now_us < min(self._next_check_us, self._first_expiry_us):
+            return
+        try:
+            self._check(now_us)
+        except PermissionDenied as error:
+            log.warning("leaving expired leases to the server's reaper and its backoff: %s", error)
+            self._first_expiry_us = self._next_check_us = _NEVER_US
+
+    def limit_wait(self, wait_secs: float) -> float:
+        """Shorten a wait so that it ends when the first known lease can be reclaimed."""
+        return min(wait_secs, max(self._first_expiry_us - self._queue.now_us(), _MIN_INTERVAL_US) / 1_000_000)
+
+    def _check(self, now_us: int) -> None:
+        if not self._next_check_us:  # jobs that were reclaimed before this worker started are among the oldest
+            for job in self._list(JobState.PENDING):
+                self._cancel_backoff(job, now_us)
+        leased = page = self._list(JobState.LEASED)
+        while len(page) == MAX_LIST:
+            page = self._list(JobState.LEASED, page[-1])
+            leased = leased + page
+        if any(self._expiry_us(job) <= now_us for job in leased):
+            self._queue.reap_expired()
+        for job in {job.job_id: job for job in self._leased + leased}.values():
+            if self._expiry_us(job) <= now_us:
+                with suppress(JobNotFound):
+                    self._cancel_backoff(self._queue.get(job.scope, job.job_id), now_us)
+        self._leased = [job for job in leased if self._expiry_us(job) > now_us]
+        self._first_expiry_us = min(map(self._expiry_us, self._leased), default=_NEVER_US)
+        self._next_check_us = now_us + max(_MIN_INTERVAL_US, len(leased) * _INTERVAL_PER_LEASE_US)
+
+    def _list(self, state: JobState, after: JobRecord | None = None) -> list[JobRecord]:
+        return self._queue.list(self._scope, state=state, kinds=self._kinds, limit=MAX_LIST, after=after)
+
+    def _cancel_backoff(self, job: JobRecord, now_us: int) -> None:
+        if (job.not_before or 0) > now_us and job.events[-1].transition == "reaped":
+            with suppress(InvalidTransition, JobNotFound):  # another worker was faster
+                self._queue.reschedule(job.scope, job.job_id, delay_secs=0)
+
+    def _expiry_us(self, job: JobRecord) -> int:
+        return (job.lease_deadline or 0) + round(self._queue.config.lease_grace_secs * 1_000_000)

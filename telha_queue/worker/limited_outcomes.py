@@ -1,0 +1,77 @@
+"""Keeps a job's place under the queue's `running` and `ordered` limits for as long as its handler runs.
+
+The place belongs to the lease. When a timeout or shutdown decides the outcome of such a job, the outcome is therefore
+withheld, and the lease renewed, until the handler has returned.
+"""
+
+from __future__ import annotations
+
+import logging
+
+from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.job import JobRecord
+from telha_queue.limits import Limit
+from telha_queue.queue import Queue
+from telha_queue.worker.lanes import matches_any
+from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.outcome import Outcome
+from telha_queue.worker.outcome_writer import OutcomeWriter
+from telha_queue.worker.running_job import RunningJob
+
+log = logging.getLogger("telha_queue.worker")
+
+
+class LimitedOutcomes:
+    """The withheld outcomes of one worker. Thread-safe. `hold_secs` bounds the wait for a hung handler."""
+
+    def __init__(self, queue: Queue, monitor: LeaseMonitor, writer: OutcomeWriter, hold_secs: float) -> None:
+        self._queue = queue
+        self._monitor = monitor
+        self._writer = writer
+        self._hold_secs = hold_secs
+        self.jobs: dict[RunningJob, Outcome] = {}
+
+    def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
+        """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
+        running = [job for job in outcomes if job.started_ns and not job.is_starting and not job.handle.lost]
+        limited = self._limited(running) if running else []
+        for job, outcome in outcomes.items():
+            if job not in limited:
+                self._writer.put(job, outcome)
+                continue
+            self._monitor.set_timeouts(job, self._hold_secs, None)
+            self.jobs[job] = outcome
+            if holder.is_finishing:  # the handler has returned meanwhile
+                self.submit(job)
+
+    def submit(self, job: RunningJob) -> bool:
+        """Submit a job's withheld outcome. Returns False if it has none."""
+        outcome = self.jobs.pop(job, None)
+        if outcome is not None:
+            self._writer.put(job, outcome)
+        return outcome is not None
+
+    def give_up(self, job: RunningJob) -> None:
+        """Submit a job's withheld outcome, if any, although its handler has not returned."""
+        if self.submit(job):
+            log.error(
+                "job %s (%s): freeing its place under a running or ordered limit, although its handler still runs",
+                job.record.job_id, job.task.kind,
+            )  # fmt: skip
+
+    def _limited(self, jobs: list[RunningJob]) -> list[RunningJob]:
+        try:
+            limits = [limit for limit in self._queue.limits() if limit.running is not None or limit.ordered]
+        except UnsupportedByEngine:
+            return []
+        except JobError:  # withholding is the safe choice
+            return jobs
+        return [job for job in jobs if any(_applies(limit, job.record) for limit in limits)]
+
+
+def _applies(limit: Limit, job: JobRecord) -> bool:
+    return (
+        limit.scope in (None, job.scope)
+        and (limit.kinds is None or matches_any(job.kind, limit.kinds))
+        and (limit.by != "group" or job.group is not None)
+    )
