@@ -15,6 +15,7 @@ import click
 from telha_queue.cli import arguments, exits, filters, listing
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
+from telha_queue.cli.output_file import open_output
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound
 from telha_queue.job import JobRecord, JobState
@@ -60,7 +61,7 @@ def export(
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
         jobs = islice(jobs, limit and min(limit, sys.maxsize))
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
-        stream = None if dry_run else sys.stdout.buffer if output == "-" else stack.enter_context(open(output, "wb"))
+        stream = None if dry_run else stack.enter_context(open_output(output))
         exporter = _Exporter(stream, now_us)
         is_on_terminal = stream is not None and stream.isatty()
         with ProgressBar(

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 import base64
 import json
-import sys
 import time
 from contextlib import ExitStack
-from typing import IO, TYPE_CHECKING
+from typing import TYPE_CHECKING
 from uuid import UUID
 
 import click
@@ -16,6 +15,7 @@ from telha_queue.causes import headline
 from telha_queue.cli import arguments, exits
 from telha_queue.cli.connection import database_url, is_remote, open_queue
 from telha_queue.cli.options import queue_options
+from telha_queue.cli.output_file import open_output
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
 from telha_queue.job import JobState
@@ -36,8 +36,8 @@ _UNUSED_POLLS = 5
 @click.command()
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
-@click.option("--output", type=click.File("wb", lazy=True), metavar="FILE", help="Write to FILE instead of stdout.")
-def result(path: str | None, as_json: bool, job_id: UUID, output: IO[bytes] | None) -> None:
+@click.option("--output", type=click.Path(allow_dash=True), metavar="FILE", help="Write to FILE instead of stdout.")
+def result(path: str | None, as_json: bool, job_id: UUID, output: str | None) -> None:
     """Write a completed job's result as raw bytes."""
     if as_json and output is not None:
         raise exits.CommandError("pass --json or --output, not both")
@@ -50,7 +50,13 @@ def result(path: str | None, as_json: bool, job_id: UUID, output: IO[bytes] | No
         fields = {"job_id": str(job_id), "result_bytes": len(data), "result_base64": base64.b64encode(data).decode()}
         click.echo(json.dumps(fields))
     else:
-        (output or sys.stdout.buffer).write(data)
+        try:
+            with open_output("-" if output is None else output) as stream:
+                stream.write(data)
+        except OSError as error:
+            if error.filename is None:  # a failed write
+                raise
+            raise click.FileError(error.filename, error.strerror) from None
 
 
 @click.command()

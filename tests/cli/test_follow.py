@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import json
+import os
 from collections.abc import Callable
 from contextlib import AbstractContextManager
 from pathlib import Path
@@ -48,6 +49,23 @@ def test_result_round_trips(
         "result_bytes": len(data),
         "result_base64": base64.b64encode(data).decode(),
     }
+
+
+def test_files_with_job_data_are_private(
+    open_queue: OpenQueue, telha: Telha, leased: JobRecord, tmp_path: Path
+) -> None:
+    umask = os.umask(0)
+    try:
+        with open_queue() as queue:
+            queue.complete(leased, result=b"secret")
+            queue.snapshot(tmp_path / "snapshot")
+        assert telha("jobs", "result", leased.job_id, "--output", tmp_path / "result").exit_code == 0
+        assert telha("jobs", "export", "--output", tmp_path / "export").exit_code == 0
+        assert telha("restore", tmp_path / "snapshot", tmp_path / "restored").exit_code == 0
+    finally:
+        os.umask(umask)
+    modes = {name: (tmp_path / name).stat().st_mode & 0o777 for name in ("result", "export", "snapshot", "restored")}
+    assert modes == {"result": 0o600, "export": 0o600, "snapshot": 0o700, "restored": 0o700}
 
 
 def test_missing_result_creates_no_file(telha: Telha, leased: JobRecord, tmp_path: Path) -> None:
