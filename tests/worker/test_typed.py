@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from enum import Enum
-from http import HTTPStatus
+from http import HTTPMethod, HTTPStatus
 from pathlib import Path
 from threading import Lock
 from typing import Annotated, Any, Literal
@@ -17,13 +17,14 @@ from uuid import UUID
 from zoneinfo import ZoneInfo
 
 import pytest
-from pydantic import BaseModel, Field, SecretStr
+from pydantic import AfterValidator, BaseModel, Field, SecretStr
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidType
 from telha_queue.job import shown_error
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import TYPED, BadPayload, Job, Worker, task
+from telha_queue.worker.typed_format import TypedFormat
 
 ACME = Scope.named("acme")
 NOON = datetime(2026, 3, 1, 12, 0, 0, 5, UTC)
@@ -111,6 +112,42 @@ def test_values_arrive_with_their_type(annotation, value):
         assert (received, type(received)) == (value, type(value))
 
 
+@pytest.mark.parametrize(
+    ("annotation", "values"),
+    [
+        (int, [0, -(10**3000), HTTPStatus.OK]),
+        (str, ["", "é\0\U0001f600", HTTPMethod.GET]),
+        (float | None, [None, 0.1, 5e-324, 1.7976931348623157e308, -math.inf]),
+        (bytes | None, [b"", b"\xfb\xff"]),
+        (int | str | bool | None, [1, "1", True, "true", None]),
+        (dict[str, list[tuple[int, ...]]], [{"é": [(1, 2), ()]}]),
+        (Literal["a", "b"], ["b"]),
+    ],
+)
+def test_plain_values_survive_without_verification(annotation, values, monkeypatch):
+    monkeypatch.delattr(TypedFormat, "_verify")
+    codec = codec_of(annotation)
+    for value in values:
+        plain = getattr(value, "value", value)
+        for received in (
+            codec.decode(codec.encode({"value": value}))["value"],
+            codec.decode_result(codec.encode_result(value)),
+        ):
+            assert (received, type(received)) == (plain, type(plain))
+
+
+def test_plain_values_that_resemble_lossy_ones_are_accepted():
+    codec = codec_of(dict[str, str])
+    value = {"\ufffd": "7" * 5000}
+    assert codec.decode_result(codec.encode_result(value)) == value
+
+
+@pytest.mark.parametrize("payload", [b"null", b"[]", b"", b'{"other":1}'])
+def test_payload_must_be_a_map_of_known_arguments(payload):
+    with pytest.raises(ValueError, match=r"should be an object|Invalid JSON|other: Extra inputs"):
+        codec_of(int).decode(payload)
+
+
 def test_harmless_conversions_are_accepted():
     def round_trip(annotation, value):
         codec = codec_of(annotation)
@@ -143,6 +180,13 @@ def test_harmless_conversions_are_accepted():
         (Any, Lock(), "serialize"),
         (SecretStr, SecretStr("hunter2"), "would not be decoded unchanged"),
         (str, "\udc80", "surrogate|unicode"),
+        (list[dict[str, int]], [{"\udc80": 1}], "a key contains a surrogate"),
+        (dict[Any, int], {1: 1}, "in a key, int would arrive as str"),
+        pytest.param(list[int], [10**4300], "out of range", id="long integer"),
+        (float | str, math.inf, "float would arrive as str"),
+        (str | bytes, b"a", "bytes would arrive as str"),
+        (list, [NOON], "datetime would arrive as str"),
+        (Annotated[int, AfterValidator(lambda number: number + 1)], 1, "a validator or serializer changes"),
     ],
 )
 def test_mismatch_names_the_argument(annotation, value, reason):
@@ -151,6 +195,17 @@ def test_mismatch_names_the_argument(annotation, value, reason):
         codec.encode({"value": value})
     with pytest.raises(InvalidType, match=r"^the return value of"):
         codec.encode_result(value)
+
+
+def test_arguments_are_verified_beside_plain_ones():
+    @task("k", codec=TYPED)
+    def mixed(job, sizes: dict[str, int], anything=None): ...
+
+    assert mixed.spec({"a": 1}, [2]).payload == b'{"sizes":{"a":1},"anything":[2]}'
+    with pytest.raises(InvalidType, match=r"argument anything .* datetime would arrive as str"):
+        mixed.spec({"a": 1}, NOON)
+    with pytest.raises(InvalidType, match=r"argument sizes .* surrogate"):
+        mixed.spec({"\udc80": 1}, [2])
 
 
 def test_mismatch_enqueues_nothing_and_hides_the_value(queue):

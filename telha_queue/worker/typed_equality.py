@@ -1,0 +1,148 @@
+"""Compares a value with its decoded copy for the TYPED codec, and explains the first difference. Requires pydantic."""
+
+from __future__ import annotations
+
+import dataclasses
+import math
+from collections import deque
+from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime
+from enum import Enum
+from typing import Any
+
+from pydantic import BaseModel, Secret, SecretBytes, SecretStr
+
+SECRETS = (Secret, SecretBytes, SecretStr)
+MASKED = "a secret is masked when it is serialized; pass a reference to it, or give it a serializer that reveals it"
+EXCLUDED = "the field is excluded from serialization; pass it as a separate argument"
+
+_PRIVATE = "a private attribute is not serialized; make it a field, or define an __eq__ that ignores it"
+_ALTERED = "a validator or serializer changes the value; validating the serialized value must give the same value"
+_SCALARS = frozenset([str, int, bool, bytes, type(None)])
+_BUILT_IN = _SCALARS | {float, list, dict}
+_ABSENT: Any = object()
+
+
+@dataclasses.dataclass
+class Difference:
+    """Where and why a value changed. The reason names types but no values, which may be confidential."""
+
+    reason: str
+    path: tuple[Any, ...] = ()
+    is_hidden_state: bool = False
+    """Whether it concerns state outside the annotated class's fields: a subclass or a private attribute."""
+
+
+def find_difference(sent: Any, received: Any) -> Difference | None:
+    """Compare like ==, except that a tuple may become a list, a time zone an offset, and NaN equals itself."""
+    if sent is received or (type(sent) is type(received) and type(sent) in _SCALARS and sent == received):
+        return None
+    if (fields := fields_of(sent)) is not None:
+        if _class_of(sent) is not _class_of(received):
+            return _describe(sent, received)
+        return _in_object(sent, received, fields)
+    if isinstance(sent, (list, tuple)) and isinstance(received, (list, tuple)):
+        return _in_sequence(sent, received)
+    if isinstance(sent, deque) and isinstance(received, deque):
+        return _in_sequence(sent, received)
+    if isinstance(sent, dict) and isinstance(received, dict):
+        return _in_mapping(sent, received)
+    if _is_equal(sent, received):
+        return None
+    if isinstance(sent, (set, frozenset)) and isinstance(received, (set, frozenset)):
+        return _in_lost_member(sent, received)
+    return _describe(sent, received)
+
+
+def fields_of(value: Any) -> dict[str, Any] | None:
+    """Return the declared fields of a model, a dataclass or a named tuple, or None for any other value."""
+    if type(value) in _BUILT_IN or isinstance(value, Enum):
+        return None
+    if isinstance(value, BaseModel):
+        return {name: vars(value).get(name, _ABSENT) for name in type(value).model_fields}
+    if dataclasses.is_dataclass(value):
+        return {field.name: getattr(value, field.name, _ABSENT) for field in dataclasses.fields(value)}
+    return value._asdict() if isinstance(value, tuple) and hasattr(value, "_asdict") else None
+
+
+def _class_of(value: Any) -> type:
+    """Ignore the type arguments of a generic model, as its == does."""
+    origin = value.__pydantic_generic_metadata__["origin"] if isinstance(value, BaseModel) else None
+    return origin or type(value)
+
+
+def _in_object(sent: Any, received: Any, fields: dict[str, Any]) -> Difference | None:
+    if found := _in_mapping(fields, fields_of(received) or {}):
+        field = getattr(type(sent), "__pydantic_fields__", {}).get(found.path[0])
+        is_excluded = field is not None and (
+            field.exclude or (field.exclude_if and field.exclude_if(fields[found.path[0]]))
+        )
+        return Difference(EXCLUDED, found.path[:1]) if is_excluded else found
+    if not isinstance(sent, BaseModel):
+        return None
+    if found := _in_mapping(sent.model_extra or {}, received.model_extra or {}):
+        return found
+    found = _in_mapping(sent.__pydantic_private__ or {}, received.__pydantic_private__ or {})
+    if found and (type(sent).__eq__ is BaseModel.__eq__ or sent != received):
+        return Difference(_PRIVATE, found.path[:1], is_hidden_state=True)
+    return None
+
+
+def _in_sequence(sent: Any, received: Any) -> Difference | None:
+    if len(sent) != len(received):
+        return Difference(_ALTERED)
+    return _in_items(zip(range(len(sent)), sent, received, strict=True))
+
+
+def _in_mapping(sent: Mapping[Any, Any], received: Mapping[Any, Any]) -> Difference | None:
+    if sent.keys() == received.keys():
+        return _in_items((key, item, received[key]) for key, item in sent.items())
+    lost, added = ([key for key in one if key not in other] for one, other in ((sent, received), (received, sent)))
+    if not (lost and added):
+        return Difference(_ALTERED, ((lost or added)[0],))
+    if isinstance(lost[0], str) and any("\ud800" <= char <= "\udfff" for char in lost[0]):
+        return Difference("a key contains a surrogate, which is not valid Unicode", (ascii(lost[0]),))
+    return Difference(f"in a key, {_in_lost_member(lost, added).reason}", (lost[0],))
+
+
+def _in_items(items: Iterable[tuple[object, Any, Any]]) -> Difference | None:
+    for key, sent, received in items:
+        if found := find_difference(sent, received):
+            found.path = (key, *found.path)
+            return found
+    return None
+
+
+def _in_lost_member(sent: Iterable[Any], received: Iterable[Any]) -> Difference:
+    """Explain unequal collections that have no order, by comparing a member that only one has with one of the other."""
+    lost, added = set(sent).difference(received), set(received).difference(sent)
+    return (find_difference(lost.pop(), added.pop()) if lost and added else None) or Difference(_ALTERED)
+
+
+def _is_equal(sent: Any, received: Any) -> bool:
+    if isinstance(sent, Enum) or isinstance(received, Enum):
+        return sent is received
+    if isinstance(sent, datetime) and isinstance(received, datetime):
+        return sent.isoformat() == received.isoformat()
+    if isinstance(sent, float) and isinstance(received, float) and math.isnan(sent):
+        return math.isnan(received)
+    if type(sent) is not type(received):
+        return (sent == received) is True
+    equals: Callable[..., object] = type(sent).__eq__
+    return equals(sent, received) is not False  # a class without equality has its own serializer
+
+
+def _describe(sent: Any, received: Any) -> Difference:
+    if isinstance(sent, SECRETS):
+        return Difference(MASKED)
+    if sent is _ABSENT:
+        return Difference("the field has no value; create the object with validation")
+    if type(sent) is type(received):
+        return Difference(_ALTERED)
+    change = f"{type(sent).__name__} would arrive as {type(received).__name__}"
+    if isinstance(sent, _class_of(received)):
+        remedy = "annotate it with its exact type, and in a union give each member a Literal field"
+        return Difference(f"{change}, its base class; {remedy}", is_hidden_state=fields_of(sent) is not None)
+    if fields_of(sent) is not None and fields_of(received) is not None:
+        return Difference(f"{change}; give each member of a union a Literal field that identifies it")
+    return Difference(f"{change}; annotate it with its exact type")
