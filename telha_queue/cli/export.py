@@ -6,9 +6,10 @@ import json
 import sys
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from itertools import islice
 from typing import IO, TYPE_CHECKING, Any
+from uuid import UUID
 
 import click
 
@@ -18,7 +19,7 @@ from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound
-from telha_queue.job import JobRecord, JobState
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.render.text import plural, size
 from telha_queue.search import JobFilter
 
@@ -48,21 +49,22 @@ def export(
 ) -> None:
     """Write jobs with their payloads as JSON Lines, for telha jobs enqueue --jsonl.
 
-    Without filters, all live jobs are written, including finished ones. An import enqueues each as a new, pending job
-    without dependencies.
+    Without filters, all live jobs are written, including finished ones. An import enqueues each as a new, pending job,
+    and restores the dependencies between them.
     """
     is_search = listing.uses_search(options, ready, _LOOKUP_PARAMS)
     # The queue is shared, because the reader may be slow, or may be an import into the same queue.
     with open_queue(path, is_brief=False) as queue, ExitStack() as stack:
         now_us = queue.now_us()
         which = filters.job_filter(options, now_us)
+        is_whole = not ready and limit is None and which == JobFilter(which.scope)
         has_total = not ready and which == JobFilter(which.scope, which.state, which.kinds)
         which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
         jobs = islice(jobs, limit and min(limit, sys.maxsize))
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(open_output(output))
-        exporter = _Exporter(stream, now_us)
+        exporter = _Exporter(queue, stream, now_us)
         is_on_terminal = stream is not None and stream.isatty()
         with ProgressBar(
             lambda: _count(queue, which, limit) if has_total else None, data_is_on_terminal=is_on_terminal
@@ -75,11 +77,27 @@ def export(
                     bar.print_errors(["the export is incomplete"])
                 raise
     click.echo(json.dumps(exporter.report()) if as_json else exporter.summary(), err=stream is sys.stdout.buffer)
-    if exporter.blocked:
-        warning = f"{plural(exporter.blocked, 'job')} waiting for dependencies would not wait after an import"
-        click.echo(f"warning: {warning}", err=True)
+    if exporter.blocked and not is_whole:
+        click.echo(
+            f"warning: the export has {plural(exporter.blocked, 'job')} waiting for dependencies; an import rejects a "
+            "job whose dependencies are neither in the file nor in the target queue",
+            err=True,
+        )
     if exporter.failed:
         raise click.exceptions.Exit(exits.STORAGE)
+
+
+def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
+    """Return the dependencies that block a job, or that would block it after a retry."""
+    if job.state != JobState.DEAD:
+        return list(job.waits_for)
+    released = FINISHED_STATES if job.dependency_policy == "proceed" else (JobState.COMPLETED,)
+    blockers = []
+    for job_id in job.waits_for:  # a dead job's list is not kept up to date
+        with suppress(JobNotFound):
+            if queue.get(job.scope, job_id).state not in released:
+                blockers.append(job_id)
+    return blockers
 
 
 def _newest_first(queue: Queue, which: JobFilter) -> Iterator[JobRecord]:
@@ -100,10 +118,11 @@ def _count(queue: Queue, which: JobFilter, limit: int | None) -> int:
 class _Exporter:
     """Writes and counts jobs. `stream` is None in a dry run, which loads no payloads."""
 
-    def __init__(self, stream: IO[bytes] | None, now_us: int) -> None:
+    def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int) -> None:
         self.blocked = self.failed = 0
         self._jobs = self._payload_bytes = 0
         self._states: Counter[JobState] = Counter()
+        self._queue = queue
         self._stream = stream
         self._now_us = now_us
 
@@ -113,8 +132,9 @@ class _Exporter:
 
         for job in jobs:
             try:
+                waits_for = _waits_for(self._queue, job)
                 if self._stream is not None:
-                    self._stream.write(format_line(job, self._now_us))
+                    self._stream.write(format_line(job, self._now_us, waits_for))
             except JobNotFound:  # purged since it was listed
                 continue
             except CorruptRecord as error:
@@ -124,7 +144,7 @@ class _Exporter:
             self._jobs += 1
             self._states[job.state] += 1
             self._payload_bytes += job.payload_bytes
-            self.blocked += job.is_held
+            self.blocked += bool(waits_for)
             bar.update(self._jobs, f"{self._jobs:,} jobs")
         if self._stream is not None:
             self._stream.flush()

@@ -1,22 +1,30 @@
-"""`telha jobs enqueue --jsonl`: enqueue a stream of jobs in batches."""
+"""`telha jobs enqueue --jsonl`: enqueue a stream of jobs in batches.
+
+An exported job names its dependencies by their old ids, and can be enqueued only after their copies. From the first
+line whose dependencies have not all been seen, lines are postponed until the input ends. Postponing only that line
+would change the order of the jobs.
+"""
 
 from __future__ import annotations
 
 import io
 import json
 import os
+import shlex
 import signal
 import stat
 import threading
-from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, contextmanager, suppress
-from typing import TYPE_CHECKING, Any
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import ExitStack, closing, contextmanager, suppress
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import UUID
 
 import click
 
 from telha_queue._internal.arguments import new_job
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
+from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.line_reader import Line, LineReader
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, QueueConfig
@@ -29,7 +37,7 @@ from telha_queue.errors import (
     PermissionDenied,
     UniqueConflict,
 )
-from telha_queue.job import JobSpec, Outcomes
+from telha_queue.job import JobRecord, JobSpec, JobState, Outcomes
 from telha_queue.render import scopes
 from telha_queue.scope import Scope
 
@@ -43,15 +51,17 @@ def import_jobs(
     defaults: Mapping[str, Any],
     *,
     from_line: int,
+    id_map: str | None,
     create: bool,
     dry_run: bool,
     as_json: bool,
 ) -> None:
     """Enqueue a job for each line and print a summary, also after a failure. Exits with 1 if a line was rejected."""
     with ExitStack() as stack:
+        state = stack.enter_context(closing(ImportState(id_map)))
         # The queue is shared, because the input may be slow, or may come from an export of the same queue.
         queue = None if dry_run and create else stack.enter_context(open_queue(path, create=create, is_brief=False))
-        importer = _Importer(queue, defaults, from_line, dry_run)
+        importer = _Importer(queue, state, defaults, from_line, dry_run)
         try:
             importer.run(stream)
         except (KeyboardInterrupt, JobError, OSError):
@@ -63,10 +73,30 @@ def import_jobs(
         raise click.exceptions.Exit(exits.REJECTED)
 
 
+class _Job(NamedTuple):
+    """A valid line."""
+
+    number: int
+    scope: Scope
+    spec: JobSpec
+    source: job_lines.Source | None
+
+    @property
+    def source_id(self) -> UUID | None:
+        return None if self.source is None else self.source.job_id
+
+    @property
+    def dependencies(self) -> list[UUID]:
+        """The original ids of an exported job's dependencies."""
+        return [] if self.source is None else self.source.depends_on
+
+
 class _Importer:
     """One run of an import. `queue` is None in a dry run for a queue that may not exist yet."""
 
-    def __init__(self, queue: Queue | None, defaults: Mapping[str, Any], from_line: int, dry_run: bool) -> None:
+    def __init__(
+        self, queue: Queue | None, state: ImportState, defaults: Mapping[str, Any], from_line: int, dry_run: bool
+    ) -> None:
         self.rejected = 0
         self._valid = self._created = self._existed = 0
         self._target = None if dry_run else queue
@@ -76,18 +106,28 @@ class _Importer:
         self._last_line = from_line - 1
         """Every line up to this one has been processed or skipped."""
         self._last_sent_line = 0
-        """No line after this one can have been enqueued."""
+        """No line after this one can have been enqueued, except those that `_state` records."""
+        self._state = state
+        self._is_resumed = state.has_copies()
+        self._is_postponing = False
+        self._unsent: dict[Scope, list[_Job]] = {}
+        self._unsent_ids: set[UUID | None] = set()
+        self._problems: dict[int, str] = {}
 
     def run(self, stream: io.BufferedIOBase) -> None:
         """Process the stream to its end."""
         reader = LineReader(stream, job_lines.max_line_chars(self._max_payload_bytes))
         interrupts = _Interrupts()
         with interrupts.handled(), ProgressBar(lambda: _size_of(stream), data_is_on_terminal=stream.isatty()) as bar:
+            last_line = self._last_line
             for batch in reader.batches(MAX_BATCH_JOBS):
-                if batch[-1].number > self._last_line:
-                    with interrupts.deferred():
-                        self._process(batch, bar)
+                if batch[-1].number > last_line:
+                    last_line = batch[-1].number
+                    with interrupts.deferred(), self._reporting(bar):
+                        self._read(batch)
                 bar.update(reader.read_bytes, f"line {batch[-1].number:,}")
+            self._finish_postponed(interrupts, bar)
+            self._last_line = last_line
 
     def report(self) -> dict[str, int]:
         """Return the counts so far."""
@@ -103,9 +143,14 @@ class _Importer:
         return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected"
 
     def stop_notice(self) -> str:
-        """Say how far the import got, and how to continue it."""
+        """Say how far the import got, and how to continue it. Saves the ids that the rest of the import needs."""
         first = self._last_line + 1
         notice = f"stopped after line {self._last_line}; to continue, repeat the command with --from-line {first}"
+        try:
+            if id_map := self._state.save():
+                notice += f" --id-map {shlex.quote(id_map)}"
+        except OSError as error:
+            notice += f"\nthe new ids were not saved, so that may reject or duplicate jobs with dependencies: {error}"
         if self._last_sent_line >= first:
             notice += (
                 f"\nsome of lines {first} to {self._last_sent_line} may have been enqueued; "
@@ -113,61 +158,178 @@ class _Importer:
             )
         return notice
 
-    def _process(self, batch: list[Line], bar: ProgressBar) -> None:
-        problems: dict[int, str] = {}
-        by_scope: dict[Scope, dict[int, JobSpec]] = {}
-        now_us = self._now_us()
-        for line in batch:
-            if line.number > self._last_line and (line.problem or line.text.strip()):
-                try:
-                    scope, spec = self._parse(line, now_us)
-                except InvalidArgument as error:
-                    problems[line.number] = str(error)
-                else:
-                    by_scope.setdefault(scope, {})[line.number] = spec
+    @contextmanager
+    def _reporting(self, bar: ProgressBar) -> Iterator[None]:
+        """Count and print the lines that the block rejects."""
         try:
-            for scope, specs in by_scope.items():
-                self._valid += len(specs)
-                if self._target is not None:
-                    self._store(self._target, scope, specs, problems)
-            self._last_line = batch[-1].number
+            yield
         finally:
+            problems, self._problems = self._problems, {}
             self.rejected += len(problems)
             bar.print_errors([f"line {number}: {problem}" for number, problem in sorted(problems.items())])
 
-    def _parse(self, line: Line, now_us: int) -> tuple[Scope, JobSpec]:
-        if line.problem:
-            raise InvalidArgument(line.problem)
-        scope, spec = job_lines.parse_line(line.text, self._defaults)
-        new_job(*spec, self._max_payload_bytes, now_us)  # so that a dry run finds the same errors
-        return scope, spec
+    def _read(self, batch: list[Line]) -> None:
+        """Enqueue or postpone new lines."""
+        now_us = self._now_us()
+        last_line = self._last_line
+        for line in batch:
+            is_skipped = line.number <= self._last_line or (self._is_resumed and self._state.has_line(line.number))
+            if not is_skipped and (line.problem or line.text.strip()) and (job := self._parse(line, now_us)):
+                if self._target is None:
+                    self._valid += 1
+                elif self._is_postponing or not all(self._has_seen(job.scope, old) for old in job.dependencies):
+                    self._is_postponing = True
+                    is_pending = job.source is not None and job.source.state == "pending"
+                    self._state.postpone(line, job.scope, job.source_id, is_pending)
+                else:
+                    self._add(self._target, job)
+            if not self._is_postponing:
+                last_line = max(last_line, line.number)
+        self._send()
+        self._last_line = last_line
 
-    def _store(self, queue: Queue, scope: Scope, specs: dict[int, JobSpec], problems: dict[int, str]) -> None:
-        """Enqueue one scope's jobs, given by line number, and add the rejected ones to `problems`."""
-        sent_before = self._last_sent_line
-        self._last_sent_line = max(sent_before, *specs)
+    def _finish_postponed(self, interrupts: _Interrupts, bar: ProgressBar) -> None:
+        """Enqueue the postponed lines. A pass skips the jobs that depend on a later one, such as a leased job."""
+        is_progressing = self._is_postponing
+        while is_progressing:
+            is_progressing = False
+            for batch in self._state.postponed():
+                with interrupts.deferred(), self._reporting(bar):
+                    is_progressing |= self._enqueue_postponed(batch)
+        for batch in self._state.postponed():
+            with self._reporting(bar):
+                self._problems = {line.number: "source.depends_on leads to a cycle" for line in batch}
+
+    def _enqueue_postponed(self, batch: list[Line]) -> bool:
+        """Enqueue the lines that depend on no postponed line. Returns whether there were any."""
+        assert self._target is not None
+        now_us = self._now_us()
+        is_progressing = False
+        for line in batch:
+            job = self._parse(line, now_us)
+            if job is None or not any(self._state.is_postponed(job.scope, old) for old in job.dependencies):
+                is_progressing = True
+                self._state.remove_postponed(line.number)
+                if job is not None:
+                    self._add(self._target, job)
+        self._send()
+        self._last_sent_line = 0
+        return is_progressing
+
+    def _parse(self, line: Line, now_us: int) -> _Job | None:
+        """Return a line's job, or reject the line."""
+        job = None
         try:
-            outcomes = _enqueue(queue, scope, list(specs.values()))
+            if line.problem:
+                raise InvalidArgument(line.problem)
+            job = _Job(line.number, *job_lines.parse_line(line.text, self._defaults))
+            new_job(*job.spec, self._max_payload_bytes, now_us)  # so that a dry run finds the same errors
+        except InvalidArgument as error:
+            self._problems[line.number] = str(error)
+            if job and job.source and type(job.spec.expires_at) is int and job.spec.expires_at <= now_us:
+                self._state.add_copies([Copy(job.number, job.scope, job.source_id, None)])
+            return None
+        return job
+
+    def _has_seen(self, scope: Scope, source_id: UUID) -> bool:
+        return source_id in self._unsent_ids or self._state.copy_of(scope, source_id) is not None
+
+    def _add(self, queue: Queue, job: _Job) -> None:
+        """Add a job to the next write, with the ids and times that apply in the target."""
+        if not self._unsent_ids.isdisjoint(job.dependencies):
+            self._send()
+        spec, source = job.spec, job.source
+        if source and source.depends_on:
+            restored = [self._dependency(queue, job, old, old in source.waits_for) for old in source.depends_on]
+            job_ids = dict.fromkeys([*(spec.depends_on or ()), *filter(None, restored)])
+            spec = spec._replace(depends_on=list(job_ids))
+        if source and source.unique_until is not None and spec.unique and not isinstance(spec.unique.until, str):
+            left_us = source.unique_until - self._now_us()
+            spec = spec._replace(unique=spec.unique._replace(until=left_us / 1_000_000) if left_us > 0 else None)
+        self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
+        self._unsent_ids.add(job.source_id)
+
+    def _dependency(self, queue: Queue, job: _Job, source_id: UUID, is_awaited: bool) -> UUID | None:
+        """Return the job that takes the place of an exported job's dependency, or None if it needs none."""
+        copy = self._state.copy_of(job.scope, source_id)
+        if copy is not None and (copy.job_id is not None or job.spec.dependency_policy == "proceed"):
+            return copy.job_id
+        if is_awaited:
+            return source_id  # the enqueue fails unless the target has the original
+        try:
+            return None if queue.get(job.scope, source_id).state == JobState.DEAD else source_id
+        except (JobNotFound, PermissionDenied):
+            return None
+
+    def _send(self) -> None:
+        unsent, self._unsent, self._unsent_ids = self._unsent, {}, set()
+        for scope, jobs in unsent.items():
+            assert self._target is not None
+            self._store(self._target, scope, jobs)
+
+    def _store(self, queue: Queue, scope: Scope, jobs: list[_Job]) -> None:
+        """Enqueue one scope's jobs, and record their outcomes."""
+        sent_before = self._last_sent_line
+        self._last_sent_line = max(sent_before, *(job.number for job in jobs))
+        try:
+            outcomes = _enqueue(queue, scope, [job.spec for job in jobs])
         except (InvalidArgument, PermissionDenied) as error:
-            if isinstance(error, InvalidArgument) and len(specs) > 1:  # one job makes the batch too large
+            if isinstance(error, InvalidArgument) and len(jobs) > 1:  # one job makes the batch too large
                 self._last_sent_line = sent_before
-                for number, spec in specs.items():
-                    self._store(queue, scope, {number: spec}, problems)
+                for job in jobs:
+                    self._store(queue, scope, [job])
                 return
-            outcomes = [error] * len(specs)
+            outcomes = [error] * len(jobs)
         except JobError as error:
             if getattr(error, "outcome", "none") == "none":
                 self._last_sent_line = sent_before
             raise
-        for number, outcome in zip(specs, outcomes, strict=True):
-            if isinstance(outcome, JobNotFound):
-                problems[number] = f"depends_on: no job {outcome.job_id} in scope {scopes.label(scope)}"
-            elif isinstance(outcome, JobError):
-                problems[number] = str(outcome)
+        results = list(zip(jobs, outcomes, strict=True))
+        self._record((job, outcome) for job, outcome in results if isinstance(outcome, JobRecord) and outcome.is_new)
+        displaced, existing = [], []
+        for job, outcome in results:
+            if isinstance(outcome, JobError):
+                self._problems[job.number] = _describe(job, outcome)
             elif outcome.is_new:
                 self._created += 1
+            elif self._is_displaced(job, outcome):
+                displaced.append(job._replace(spec=job.spec._replace(unique=None)))
             else:
                 self._existed += 1
+                existing.append((job, outcome))
+        self._record(existing)
+        if displaced:
+            self._store(queue, scope, displaced)
+
+    def _record(self, results: Iterable[tuple[_Job, JobRecord]]) -> None:
+        """Remember the jobs that a dependent, or the continuation of an interrupted import, may need."""
+        self._state.add_copies(
+            Copy(job.number, job.scope, job.source_id, record.job_id, record.is_new)
+            for job, record in results
+            if job.source or self._is_postponing
+        )
+
+    def _is_displaced(self, job: _Job, holder: JobRecord) -> bool:
+        """Whether an unfinished job shared its unique key with another exported job, whose copy now holds it.
+
+        Both jobs existed in the source, for example a running job and its waiting successor, so both must be kept.
+        """
+        source, unique = job.source, job.spec.unique
+        if source is None or unique is None or source.state not in ("pending", "leased"):
+            return False
+        return self._state.was_created_for_another(holder.job_id, source.job_id)
+
+
+def _describe(job: _Job, error: JobError) -> str:
+    if not isinstance(error, JobNotFound):
+        return str(error)
+    label = scopes.label(job.scope)
+    if error.job_id not in job.dependencies:
+        return f"depends_on: no job {error.job_id} in scope {label}"
+    return (
+        f"the job waits for job {error.job_id}, which was not imported and is not in scope {label}; "
+        "import both together, or remove source.waits_for to run it without waiting"
+    )
 
 
 def _enqueue(queue: Queue, scope: Scope, specs: list[JobSpec]) -> Outcomes:

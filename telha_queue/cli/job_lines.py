@@ -5,16 +5,17 @@ from __future__ import annotations
 import base64
 import json
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from difflib import get_close_matches
 from functools import lru_cache
-from typing import Any
+from typing import Any, NamedTuple
+from uuid import UUID
 
 from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.errors import InvalidArgument, short_repr
-from telha_queue.job import UNTIL, JobRecord, JobSpec, JobState, Unique, shown_error
+from telha_queue.job import FINISHED_STATES, UNTIL, JobRecord, JobSpec, JobState, Unique, shown_error
 from telha_queue.render import describe, parse, scopes
 from telha_queue.render.text import iso_time
 from telha_queue.scope import Scope
@@ -28,12 +29,24 @@ _MAX_METADATA_CHARS = 256 * 1024
 _scope_of = lru_cache(1024)(parse.scope_of)
 
 
+class Source(NamedTuple):
+    """What an import needs to know about the job that an exported line describes. The ids are the original ones."""
+
+    job_id: UUID
+    state: object
+    depends_on: list[UUID]
+    waits_for: frozenset[UUID]
+    """The dependencies that had not released the job. Exports of the second release do not name them."""
+    unique_until: int | None
+    """When a timed unique key is released."""
+
+
 def max_line_chars(max_payload_bytes: int) -> int:
     """Return a line length that is enough for any valid job, even if its whole payload is escaped."""
     return _MAX_ESCAPE_CHARS * max_payload_bytes + _MAX_METADATA_CHARS
 
 
-def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
+def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec, Source | None]:
     """Parse a line, taking omitted and null fields from `defaults`. Raises InvalidArgument.
 
     `defaults` must include the scope. Values that pass into the `JobSpec` unchanged are not validated here.
@@ -53,8 +66,32 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec]:
     if "unique" in fields:
         fields["unique"] = _unique_of(_typed(fields, "unique", dict))
     if "depends_on" in fields:
-        fields["depends_on"] = [parse.job_id_of(str(job_id)) for job_id in _typed(fields, "depends_on", list)]
-    return scope, JobSpec(**{name: fields[name] for name in JobSpec._fields if name in fields})
+        fields["depends_on"] = _job_ids(fields, "depends_on")
+    spec = JobSpec(**{name: fields[name] for name in JobSpec._fields if name in fields})
+    return scope, spec, _source_of(document.get("source"))
+
+
+def _source_of(document: Any) -> Source | None:
+    """Parse the `source` of an export. Other producers may put any value there, which is ignored."""
+    if not isinstance(document, dict):
+        return None
+    fields = _without_nulls(document)
+    try:
+        return Source(
+            parse.job_id_of(str(fields.get("job_id"))),
+            fields.get("state"),
+            _job_ids(fields, "depends_on"),
+            frozenset(_job_ids(fields, "waits_for")),
+            parse.timestamp_of(_typed(fields, "unique_until", str)) if "unique_until" in fields else None,
+        )
+    except InvalidArgument as error:
+        if fields.keys() >= {"job_id", "waits_for"}:  # ignoring it would run the job too early
+            raise InvalidArgument(f"source: {error}") from None
+        return None
+
+
+def _job_ids(fields: dict[str, Any], name: str) -> list[UUID]:
+    return [parse.job_id_of(str(job_id)) for job_id in _typed(fields, name, list)] if name in fields else []
 
 
 def _decode(text: str) -> dict[str, Any]:
@@ -95,8 +132,14 @@ def _unique_of(document: dict[str, Any]) -> Unique:
     return Unique(**{name: value for name, value in document.items() if value is not None})
 
 
-def format_line(job: JobRecord, now_us: int) -> bytes:
-    """Return the ASCII line that enqueues a copy of a job. `source` holds what an import does not restore."""
+def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = ()) -> bytes:
+    """Return the ASCII line that enqueues a copy of a job. `source` holds its history and whatever refers to old ids.
+
+    `waits_for` names the dependencies without which the copy must not run.
+    """
+    # A finished job is exported to be run again, but an unfinished one that has expired must never run.
+    has_expiry = job.expires_at is not None and (job.expires_at > now_us or job.state not in FINISHED_STATES)
+    unique = _unique_field(job, now_us)
     is_delayed = job.state == JobState.PENDING and (job.not_before or 0) > now_us
     source = {
         "job_id": str(job.job_id),
@@ -107,6 +150,8 @@ def format_line(job: JobRecord, now_us: int) -> bytes:
         "dead_reason": job.dead_reason,
         "last_error": shown_error(job),
         "depends_on": [str(job_id) for job_id in job.depends_on] or None,
+        "waits_for": [str(job_id) for job_id in waits_for] or None,
+        "unique_until": iso_time(job.unique_until or 0) if unique and unique["until"] not in UNTIL else None,
     }
     fields = {
         "kind": job.kind,
@@ -116,9 +161,10 @@ def format_line(job: JobRecord, now_us: int) -> bytes:
         "headers": dict(job.headers) or None,
         "max_attempts": job.max_attempts,
         "idempotency_key": job.idempotency_key,
-        "unique": _unique_field(job, now_us),
+        "unique": unique,
         "not_before": iso_time(job.not_before or 0) if is_delayed else None,
-        "expires_at": iso_time(job.expires_at) if job.expires_at and job.expires_at > now_us else None,
+        "expires_at": iso_time(job.expires_at or 0) if has_expiry else None,
+        "dependency_policy": job.dependency_policy,
         **_payload_field(job.payload),
         "source": _without_nulls(source),
     }

@@ -26,7 +26,7 @@ from telha_queue.job import CONFLICTS, POLICIES, Unique
 from telha_queue.render import describe, scopes, waiting
 from telha_queue.scope import Scope
 
-_IMPORT_PARAMS = ("jsonl", "dry_run", "from_line")
+_IMPORT_PARAMS = ("jsonl", "dry_run", "from_line", "id_map")
 _IMPORT_DEFAULTS = ("kind", "scope", "priority", "group", "max_attempts")
 
 _delay_option = click.option(
@@ -55,6 +55,12 @@ _not_before_option = click.option(
     type=arguments.integer("--from-line", 1),
     default=1,
     help="With --jsonl: start at line N.",
+)
+@click.option(
+    "--id-map",
+    metavar="FILE",
+    type=click.Path(exists=True, dir_okay=False),
+    help="With --jsonl: read the job ids that an interrupted import saved in FILE.",
 )
 @click.option("--payload", metavar="TEXT", help="The payload, as UTF-8.")
 @click.option("--payload-file", type=click.File("rb"), help="Read the payload from a file; - is stdin.")
@@ -107,6 +113,7 @@ def enqueue(
     jsonl: io.BufferedIOBase | None,
     dry_run: bool,
     from_line: int,
+    id_map: str | None,
     payload: str | None,
     payload_file: IO[bytes] | None,
     scope: Scope,
@@ -138,7 +145,9 @@ def enqueue(
             if name not in (*_IMPORT_PARAMS, *_IMPORT_DEFAULTS, "path", "as_json", "create"):
                 raise exits.CommandError(f"{flag_of(name)} cannot be used with --jsonl; set the field in each line")
         defaults = {name: ctx.params[name] for name in _IMPORT_DEFAULTS if ctx.params[name] is not None}
-        import_jobs(path, jsonl, defaults, from_line=from_line, create=create, dry_run=dry_run, as_json=as_json)
+        import_jobs(
+            path, jsonl, defaults, from_line=from_line, id_map=id_map, create=create, dry_run=dry_run, as_json=as_json
+        )
         return
     if kind is None:
         raise click.UsageError("Missing argument 'KIND'. To import a file, pass --jsonl FILE.")

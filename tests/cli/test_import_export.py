@@ -5,9 +5,14 @@ from __future__ import annotations
 import json
 import os
 import pty
+import random
+import shlex
 import signal
 import subprocess
+import tempfile
 from contextlib import suppress
+from operator import attrgetter
+from uuid import UUID
 
 import pytest
 
@@ -303,20 +308,20 @@ def test_import_restarts_jobs_without_their_history(telha, queue):
     queue.fail(queue.lease_next(ACME, worker_id="w"), "boom", retryable=False)
     queue.enqueue(ACME, "blocked", depends_on=[first])
     export = telha("jobs", "export")
-    assert "warning: 1 job waiting for dependencies would not wait after an import" in export.stderr
     blocked, dead = exported(export, "source")
     assert blocked["depends_on"] == [dead["job_id"]] == [str(first.job_id)]
     assert (dead["state"], dead["last_error"], dead["attempts"]) == ("dead", "boom", 1)
     telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout_bytes.replace(b'"acme"', b'"globex"'))
-    copies = queue.list(GLOBEX, ready=True)
-    assert [(job.kind, job.attempts, job.unique_key) for job in copies] == [("blocked", 0, None), ("dead", 0, "u")]
+    copies = [(job.kind, job.attempts, job.unique_key, job.is_held) for job in queue.list(GLOBEX)]
+    assert copies == [("dead", 0, "u", False), ("blocked", 0, None, True)]
 
 
 def test_times_that_have_passed_are_not_exported(queue):
     job = queue.enqueue(ACME, "x", delay_secs=5, expires_secs=10, unique=Unique("u", 10))
     timed = {"not_before", "expires_at", "unique"}
     assert timed <= json.loads(job_lines.format_line(job, job.created_at)).keys()
-    assert timed.isdisjoint(json.loads(job_lines.format_line(job, job.expires_at)))
+    assert timed & json.loads(job_lines.format_line(job, job.expires_at)).keys() == {"expires_at"}  # it must not run
+    assert timed.isdisjoint(json.loads(job_lines.format_line(queue.cancel(ACME, job.job_id), job.expires_at)))
 
 
 def test_export_filters_keep_queue_order(telha, queue, tmp_path):
@@ -348,10 +353,10 @@ def test_export_continues_after_an_unreadable_payload(telha, queue, monkeypatch)
     errors = {"purged": JobNotFound(purged.job_id), "damaged": CorruptRecord("the payload is missing")}
     format_line = job_lines.format_line
 
-    def fail_to_load(job, now_us):
+    def fail_to_load(job, *args):
         if job.kind in errors:
             raise errors[job.kind]
-        return format_line(job, now_us)
+        return format_line(job, *args)
 
     monkeypatch.setattr(job_lines, "format_line", fail_to_load)
     result = telha("jobs", "export")
@@ -380,3 +385,147 @@ def test_progress_bar_is_shown_on_a_terminal(telha_process, queue, tmp_path):
                 screen += chunk
         assert all(text in screen.decode() for text in [*texts, "100%"])
         assert "\x1b" not in process.communicate(timeout=TIMEOUT_SECS)[0]
+
+
+def copy_to_globex(telha, *filters, edit=list):
+    """Export from acme and import into globex, where the original ids do not exist."""
+    lines = [json.loads(line) for line in telha("jobs", "export", "--scope", "acme", *filters).stdout.splitlines()]
+    return telha("jobs", "enqueue", "--jsonl", "-", stdin=jsonl(edit([{**line, "scope": "globex"} for line in lines])))
+
+
+def graph(queue, scope):
+    """Map each job's kind to the kinds of its dependencies."""
+    return {job.kind: [queue.find(job_id).kind for job_id in job.depends_on] for job in queue.list(scope, limit=1000)}
+
+
+def finish(queue, kind, error=None):
+    lease = queue.lease_next(ACME, kind, worker_id="w")
+    return queue.complete(lease) if error is None else queue.fail(lease, error, retryable=False)
+
+
+def test_import_restores_dependencies_in_every_state(telha, any_queue):
+    queue, hour_later = any_queue, any_queue.now_us() + 3600 * 10**6
+    done, dead, running, late = (
+        queue.enqueue(ACME, kind, priority=200) for kind in ("done", "dead", "running", "late")
+    )
+    finish(queue, "done")
+    finish(queue, "dead", "boom")
+    queue.lease_next(ACME, "running", worker_id="w")
+    options = {"not_before": hour_later, "expires_at": hour_later + 1, "group": "g", "unique": Unique("u")}
+    join = queue.enqueue(ACME, "join", depends_on=[late, done, running, dead], dependency_policy="proceed", **options)
+    queue.enqueue(ACME, "last", priority=0, depends_on=[join], dependency_policy="cancel")
+    result = copy_to_globex(telha)
+    assert (result.stdout, result.stderr) == ("6 created, 0 already existed, 0 rejected\n", "")
+    assert graph(queue, GLOBEX) == graph(queue, ACME)
+    names = ("priority", "dependency_policy", "not_before", "expires_at", "group", "unique_key", "is_held")
+    for kind in ("join", "last"):
+        original, copy = (attrgetter(*names)(*queue.list(scope, kinds=kind)) for scope in (ACME, GLOBEX))
+        assert copy == original
+
+
+@pytest.mark.parametrize("order", ["exported", "reversed", "shuffled"])
+def test_import_restores_a_graph_from_lines_in_any_order(telha, queue, order):
+    rng, jobs = random.Random(7), []
+    for number in range(40):
+        depends_on = rng.sample(jobs, min(len(jobs), rng.randrange(3)))
+        jobs.append(queue.enqueue(ACME, f"job{number}", priority=rng.randrange(3), depends_on=depends_on))
+    edits = {"exported": list, "reversed": reversed, "shuffled": lambda lines: rng.sample(lines, len(lines))}
+    assert copy_to_globex(telha, edit=edits[order]).exit_code == 0
+    assert graph(queue, GLOBEX) == graph(queue, ACME)
+    if order == "exported":
+        assert list(graph(queue, GLOBEX)) == list(graph(queue, ACME))
+
+
+def test_absent_dependency_rejects_only_the_jobs_that_wait_for_it(telha, queue):
+    done, waiting = queue.enqueue(ACME, "done"), queue.enqueue(ACME, "waiting")
+    queue.cancel(ACME, queue.enqueue(ACME, "x:cancelled", depends_on=[done]).job_id)
+    finish(queue, "done")
+    queue.enqueue(ACME, "x:released", depends_on=[done])
+    queue.enqueue(ACME, "x:indirect", depends_on=[queue.enqueue(ACME, "x:blocked", depends_on=[done, waiting])])
+    queue.enqueue(ACME, "x:free")
+    result = copy_to_globex(telha, "--kind", "x:")
+    assert (result.exit_code, result.stdout) == (exits.REJECTED, "3 created, 0 already existed, 2 rejected\n")
+    assert f"line 2: the job waits for job {waiting.job_id}, which was not imported" in result.stderr
+    assert list(graph(queue, GLOBEX).items()) == [("x:released", []), ("x:free", []), ("x:cancelled", [])]
+
+    export = telha("jobs", "export", "--scope", "acme", "--kind", "x:blocked")
+    assert "warning: the export has 1 job waiting for dependencies" in export.stderr
+    assert telha("jobs", "enqueue", "--jsonl", "-", stdin=export.stdout_bytes).exit_code == 0
+    assert [job.depends_on for job in queue.list(ACME, kinds="x:blocked")] == [(done.job_id, waiting.job_id)] * 2
+
+
+def source_line(number, *depends_on, waits=True, source=(), **fields):
+    ids = [str(UUID(int=other)) for other in depends_on]
+    source = {"job_id": str(UUID(int=number)), "state": "pending", "depends_on": ids, **dict(source)}
+    return {"kind": str(number), "source": source | ({"waits_for": ids} if waits else {}), **fields}
+
+
+EDITED = {
+    "second release": ([source_line(2, 1, 9, waits=False), source_line(1, waits=False)], {"1": [], "2": ["1"]}, ""),
+    "newer dependency": ([source_line(1, 2), source_line(2, 3), source_line(3)], {"1": ["2"], "2": ["3"], "3": []}, ""),
+    "cycle": ([source_line(1, 2), source_line(2, 1), source_line(3, 3), {"kind": "a"}], {"a": []}, "leads to a cycle"),
+    "rejected": ([source_line(2, 1), source_line(1, priority=999)], {}, "line 1: the job waits for job"),
+    "expired": (
+        [source_line(2, 1), source_line(3, 1, dependency_policy="proceed"), source_line(1, expires_at="2001-01-01")],
+        {"3": []},
+        "already expired",
+    ),
+    "damaged source": ([source_line(1, source={"depends_on": "2"})], {}, "source: depends_on must be an array"),
+    "foreign source": (
+        [{"kind": "a", "source": "crm"}, {"kind": "b", "source": {"job_id": 7}}],
+        {"a": [], "b": []},
+        "",
+    ),
+}
+
+
+@pytest.mark.parametrize(("lines", "expected", "problem"), EDITED.values(), ids=EDITED)
+def test_dependencies_of_edited_lines(load, queue, lines, expected, problem):
+    result = load(lines)
+    assert graph(queue, None) == expected
+    assert problem in result.stderr
+    assert result.stdout == f"{len(expected)} created, 0 already existed, {len(lines) - len(expected)} rejected\n"
+
+
+def test_dependency_that_already_exists_is_used(load, queue):
+    existing = queue.enqueue(Scope.SYSTEM, "1", idempotency_key="k")
+    load([source_line(2, 1), source_line(1, idempotency_key="k")])
+    assert [job.depends_on for job in queue.list()] == [(), (existing.job_id,)]
+
+
+def test_timed_unique_key_ends_at_its_original_time(telha, load, queue):
+    original = queue.enqueue(ACME, "x", unique=Unique("u", 3600))
+    copy_to_globex(telha, edit=lambda lines: [{**line, "unique": {"key": "u", "until": 9999}} for line in lines])
+    assert queue.list(GLOBEX)[0].unique_until == pytest.approx(original.unique_until, abs=TIMEOUT_SECS * 10**6)
+    load([source_line(1, unique={"key": "u", "until": 5}, source={"unique_until": "2001-01-01"})])
+    assert queue.list(Scope.SYSTEM)[0].unique_key is None
+
+
+def test_unfinished_jobs_that_share_a_unique_key_are_all_kept(telha, queue):
+    queue.enqueue(ACME, "done", unique=Unique.one_waiting("u"))
+    finish(queue, "done")
+    queue.enqueue(ACME, "running", unique=Unique.one_waiting("u"))
+    queue.lease_next(ACME, worker_id="w")
+    queue.enqueue(ACME, "waiting", unique=Unique.one_waiting("u"))
+    assert copy_to_globex(telha).stdout == "2 created, 1 already existed, 0 rejected\n"
+    assert [(job.kind, job.unique_key) for job in queue.list(GLOBEX)] == [("waiting", "u"), ("running", None)]
+    assert copy_to_globex(telha).stdout == "0 created, 3 already existed, 0 rejected\n"
+
+
+@pytest.mark.parametrize("write", [1, 2, 3, 4])
+def test_interrupted_import_of_dependencies_resumes_with_its_id_map(load, queue, monkeypatch, tmp_path, write):
+    monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
+    lines = [source_line(1), source_line(4, 3, 1), {"kind": "plain"}, source_line(3, 2), source_line(2, 1)]
+    before_write(monkeypatch, write, raising(StorageFull("the disk is full")))
+    result = load(lines)
+    assert result.exit_code == exits.STORAGE
+    assert load(lines, *shlex.split(result.stderr.splitlines()[0].partition("command with ")[2])).exit_code == 0
+    assert graph(queue, None) == {"1": [], "2": ["1"], "3": ["2"], "4": ["3", "1"], "plain": []}
+    assert pending(queue) == len(lines)
+
+
+def test_id_map_must_come_from_an_import(load, queue, tmp_path):
+    for contents in (b"", jsonl(numbered(20))):
+        (tmp_path / "ids").write_bytes(contents)
+        result = load(numbered(1), "--id-map", tmp_path / "ids")
+        assert ("is not the id map of an interrupted import" in result.stderr, pending(queue)) == (True, 0)

@@ -1,0 +1,148 @@
+"""What an import remembers about exported jobs: the ids of their copies, and the lines that it has postponed.
+
+It is kept in a temporary SQLite database, so that memory does not grow with the file.
+"""
+
+from __future__ import annotations
+
+import os
+import sqlite3
+import tempfile
+from collections.abc import Iterable, Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from telha_queue.cli.line_reader import Line
+from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.errors import InvalidArgument
+from telha_queue.job import LAST_ID
+from telha_queue.scope import Scope
+
+_BATCH_CHARS = 1024 * 1024
+_SCHEMA = """
+CREATE TABLE IF NOT EXISTS copy (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, job_id BLOB, is_new INTEGER);
+CREATE INDEX IF NOT EXISTS copy_by_source ON copy (source_id);
+CREATE INDEX IF NOT EXISTS copy_by_job ON copy (job_id) WHERE is_new;
+CREATE TEMP TABLE postponed (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, position BLOB, text TEXT);
+CREATE INDEX postponed_by_source ON postponed (source_id);
+CREATE INDEX postponed_in_order ON postponed (position);
+"""
+
+
+class Copy(NamedTuple):
+    """The job that a line became. `source_id` is None unless the line was exported, and `job_id` if it had expired."""
+
+    line: int
+    scope: Scope
+    source_id: UUID | None
+    job_id: UUID | None
+    is_new: bool = False
+
+
+class ImportState:
+    """The state of one import. Its methods raise OSError if the temporary directory is full."""
+
+    def __init__(self, id_map: str | None) -> None:
+        """Start with the copies in `id_map`, a file written by `save`. Raises InvalidArgument for any other file."""
+        self._db = sqlite3.connect("")
+        if id_map is not None:
+            try:
+                with closing(sqlite3.connect(f"{Path(id_map).absolute().as_uri()}?mode=ro", uri=True)) as saved:
+                    saved.execute("SELECT line, scope, source_id, job_id, is_new FROM copy LIMIT 1")
+                    saved.backup(self._db)
+            except sqlite3.Error as error:
+                self._db.close()
+                raise InvalidArgument(f"{id_map} is not the id map of an interrupted import ({error})") from None
+        self._db.executescript(_SCHEMA)
+
+    def close(self) -> None:
+        """Delete the database."""
+        self._db.close()
+
+    def save(self) -> str | None:
+        """Write the copies to a new file in the temporary directory and return its path, or None if there are none."""
+        if not self.has_copies():
+            return None
+        descriptor, path = tempfile.mkstemp(prefix="telha-import-", suffix=".ids")
+        os.close(descriptor)
+        with _as_os_error(), closing(sqlite3.connect(path)) as saved:
+            self._db.commit()
+            self._db.backup(saved)
+        return path
+
+    def add_copies(self, copies: Iterable[Copy]) -> None:
+        """Record the outcome of lines."""
+        rows = [
+            (line, scope.key, source_id and source_id.bytes, job_id and job_id.bytes, is_new)
+            for line, scope, source_id, job_id, is_new in copies
+        ]
+        with _as_os_error(), self._db:
+            self._db.executemany("INSERT OR REPLACE INTO copy VALUES (?, ?, ?, ?, ?)", rows)
+
+    def has_copies(self) -> bool:
+        """Whether the outcome of any line is recorded."""
+        return self._first("SELECT 1 FROM copy") is not None
+
+    def has_line(self, number: int) -> bool:
+        """Whether the outcome of a line is recorded."""
+        return self._first("SELECT 1 FROM copy WHERE line = ?", number) is not None
+
+    def copy_of(self, scope: Scope, source_id: UUID) -> Copy | None:
+        """Return the first copy of an exported job."""
+        query = "SELECT line, job_id, is_new FROM copy WHERE source_id = ? AND scope = ? ORDER BY line"
+        row = self._first(query, source_id.bytes, scope.key)
+        return None if row is None else Copy(row[0], scope, source_id, row[1] and UUID(bytes=row[1]), row[2])
+
+    def was_created_for_another(self, job_id: UUID, source_id: UUID) -> bool:
+        """Whether this import created a job as the copy of an exported job other than `source_id`."""
+        query = "SELECT 1 FROM copy WHERE job_id = ? AND is_new AND source_id != ?"
+        return self._first(query, job_id.bytes, source_id.bytes) is not None
+
+    def postpone(self, line: Line, scope: Scope, source_id: UUID | None, is_pending: bool) -> None:
+        """Keep a line for `postponed`."""
+        source = None if source_id is None else source_id.bytes
+        position = bytes([not is_pending]) + (source or LAST_ID) + line.number.to_bytes(8)
+        self._first("INSERT INTO postponed VALUES (?, ?, ?, ?, ?)", line.number, scope.key, source, position, line.text)
+
+    def is_postponed(self, scope: Scope, source_id: UUID) -> bool:
+        """Whether the line of an exported job is postponed."""
+        query = "SELECT 1 FROM postponed WHERE source_id = ? AND scope = ?"
+        return self._first(query, source_id.bytes, scope.key) is not None
+
+    def postponed(self) -> Iterator[list[Line]]:
+        """Yield the postponed lines in batches of at most one line plus 1 MiB.
+
+        Pending jobs come first, so that they keep their unique keys. Then the order is that of the original ids, which
+        is the order of enqueueing, and so puts dependencies before their dependents.
+        """
+        query = "SELECT position, line, text FROM postponed WHERE position > ? ORDER BY position"
+        position = b""
+        while True:
+            batch: list[Line] = []
+            chars = 0
+            while len(batch) < MAX_BATCH_JOBS and chars < _BATCH_CHARS and (row := self._first(query, position)):
+                position, number, text = row
+                batch.append(Line(number, text))
+                chars += len(text)
+            if not batch:
+                return
+            yield batch
+
+    def remove_postponed(self, number: int) -> None:
+        """Forget a postponed line."""
+        self._first("DELETE FROM postponed WHERE line = ?", number)
+
+    def _first(self, statement: str, *parameters: object) -> Any:
+        """Execute a statement and return its first row, or None."""
+        with _as_os_error():
+            return self._db.execute(statement, parameters).fetchone()
+
+
+@contextmanager
+def _as_os_error() -> Iterator[None]:
+    try:
+        yield
+    except sqlite3.Error as error:
+        raise OSError(f"cannot write the import's temporary file ({error}); free space or set TMPDIR") from None
