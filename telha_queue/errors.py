@@ -71,9 +71,12 @@ class LeaseConflict(JobError):
     next lease holder will run it.
 
     `held` is the job's current lease generation, `presented` the caller's, and `state` the job's state as an int.
+    `holder` is the worker that has the job now. It is None if the job is not leased, or if the caller may not read it.
     """
 
-    def __init__(self, job_id: UUID, *, held: int, presented: int, state: int) -> None:
+    holder: str | None = None  # the default for an error that an earlier release sent or pickled
+
+    def __init__(self, job_id: UUID, *, held: int, presented: int, state: int, holder: str | None = None) -> None:
         if held < presented:  # a restored queue has not seen the leases that the original issued after the snapshot
             reason = f"lease generation {presented} was not issued by this queue"
         elif held != presented:
@@ -82,6 +85,9 @@ class LeaseConflict(JobError):
             reason = f"lease generation {presented} belongs to another worker"
         else:
             reason = f"lease generation {presented} has ended: the job is {_state_name(state)}"
+        if holder is not None:
+            reason += f"; the job is leased by {holder!r}"
+            self.holder = holder
         super().__init__(f"job {job_id}: {reason}")
         self.job_id = job_id
         self.held = held
@@ -296,6 +302,8 @@ def short_repr(value: object) -> str:
     """Return a truncated repr for an error message. Never raises, even for an int that is too large to print."""
     if isinstance(value, int) and int.bit_length(value) > _MAX_REPR_BITS:
         return f"an int of {int.bit_length(value)} bits"
+    if type(value) is str or type(value) is bytes:
+        value = value[:_MAX_REPR_CHARACTERS]  # escapes can make a repr many times larger than its value
     try:
         text = repr(value)
     except Exception:  # noqa: BLE001  # a broken __repr__ must not hide the error being reported

@@ -26,7 +26,8 @@ cdef inline object error_of(
     if status.code == CODE_NOT_FOUND:
         return errors.JobNotFound(job)
     if status.code == CODE_LEASE_CONFLICT:
-        return errors.LeaseConflict(job, held=status.generation, presented=presented, state=status.state)
+        holder = status.holder().decode("utf-8", "replace") or None
+        return errors.LeaseConflict(job, held=status.generation, presented=presented, state=status.state, holder=holder)
     if status.code == CODE_INVALID_TRANSITION:
         from telha_queue.model.transitions import Operation as PythonOperation
 

@@ -14,7 +14,7 @@ namespace telha {
 enum class StatusCode : int {
   kOk = 0,
   kNotFound,             // no such job in the scope
-  kLeaseConflict,        // `generation` and `state` describe the stored job
+  kLeaseConflict,        // `generation`, `state` and holder() describe the stored job
   kInvalidTransition,    // `state` is the stored job's state
   kIdempotencyConflict,  // the Outcome holds the row of the job that owns the key
   kUniqueConflict,       // as above, and `state` is that job's state
@@ -40,6 +40,7 @@ struct Status {
 
   rocksdb::Status rocks_status() const noexcept { return cause ? *cause : rocksdb::Status(); }
   const char* limit_name() const noexcept { return cause->getState(); }
+  const char* holder() const noexcept { return cause ? cause->getState() : ""; }  // empty unless the job is leased
 
   bool ok() const noexcept { return code == StatusCode::kOk; }
 
@@ -68,6 +69,12 @@ struct Status {
     Status status = of(code);
     status.generation = generation;
     status.state = state;
+    return status;
+  }
+  [[gnu::noinline]] static Status lease_conflict(uint64_t generation, uint8_t state,
+                                                 const rocksdb::Slice& holder) noexcept {
+    Status status = rejected(StatusCode::kLeaseConflict, generation, state);
+    if (!holder.empty()) status.cause = std::make_shared<rocksdb::Status>(rocksdb::Status::Busy(holder));
     return status;
   }
   static Status backlog_full(const rocksdb::Slice& limit, uint64_t waiting) noexcept {

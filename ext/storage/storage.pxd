@@ -3,7 +3,7 @@
 from libc.stdint cimport int64_t, uint32_t, uint64_t, uint8_t
 from libcpp.string cimport string
 
-from storage.rocksdb cimport DB, ColumnFamilyHandle, RocksStatus
+from storage.rocksdb cimport DB, ColumnFamilyHandle, RocksStatus, Slice
 
 cdef extern from "storage/status.hpp" namespace "telha" nogil:
     cdef enum StatusCode "telha::StatusCode":
@@ -32,11 +32,15 @@ cdef extern from "storage/status.hpp" namespace "telha" nogil:
         const char* reason
         RocksStatus rocks_status() noexcept
         const char* limit_name() noexcept
+        const char* holder() noexcept
         bint ok() noexcept
 
     Status status_of "telha::Status::of"(StatusCode code) noexcept
     Status status_from_read "telha::Status::from_read"(RocksStatus status) noexcept
     Status status_rejected "telha::Status::rejected"(StatusCode code, uint64_t generation, uint8_t state) noexcept
+    Status status_lease_conflict "telha::Status::lease_conflict"(
+        uint64_t generation, uint8_t state, const Slice& holder
+    ) noexcept
     Status status_corrupt "telha::Status::corrupt"(const char* reason) noexcept
 
 cdef extern from "storage/settings.hpp" namespace "telha" nogil:

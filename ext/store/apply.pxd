@@ -12,8 +12,8 @@ from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row
 from record.transitions cimport step
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, WriteBatch
 from storage.storage cimport (
-    ARCHIVE, CODE_INVALID_TRANSITION, CODE_LEASE_CONFLICT, EXPIRIES, IDEMPOTENCY, IDS, JOBS, LINKS, PAYLOADS, RESULTS,
-    Status, status_rejected,
+    ARCHIVE, CODE_INVALID_TRANSITION, EXPIRIES, IDEMPOTENCY, IDS, JOBS, LINKS, PAYLOADS, RESULTS, Status,
+    status_lease_conflict, status_rejected,
 )
 from store.lookup cimport ID_ROW_BYTES, encode_id_row
 from store.store cimport (
@@ -52,12 +52,10 @@ cdef inline Status apply_decoded(
     cdef int rejection
     policy_for(store, job.kind, &policy)
     rejection = step(job, command, now_us, &policy, updated, &transition)
+    if rejection == LEASE_CONFLICT:
+        return status_lease_conflict(job.lease_generation, job.state, slice_of_bytes(job.worker_id))
     if rejection != APPLIED:
-        return status_rejected(
-            CODE_LEASE_CONFLICT if rejection == LEASE_CONFLICT else CODE_INVALID_TRANSITION,
-            job.lease_generation,
-            job.state,
-        )
+        return status_rejected(CODE_INVALID_TRANSITION, job.lease_generation, job.state)
     outcome.row = encode_row(row.key(), updated[0], &transition.event)
     outcome.due_us = updated.lease_deadline if updated.state == LEASED else updated.not_before
     outcome.is_written = True

@@ -83,6 +83,8 @@ inline void append(ReceiptKind kind, const Outcome& outcome, std::string* out) n
   Bytes head{"", 0}, record{"", 0};
   if (outcome.status.code == StatusCode::kBacklogFull) {
     record = text(outcome.status.limit_name());
+  } else if (outcome.status.code == StatusCode::kLeaseConflict) {
+    record = text(outcome.status.holder());
   } else if (!row.is_null() && is_stored_by_id(kind, outcome)) {
     head = {row.job_id(), kJobIdBytes};
   } else if (!row.is_null()) {
@@ -153,6 +155,10 @@ inline bool parse(msgpack::Reader* reader, Outcome* out) noexcept {
   out->status.code = static_cast<StatusCode>(code);
   if (out->status.code == StatusCode::kBacklogFull) {
     out->status = Status::backlog_full({job.data, job.size}, out->status.generation);
+    return true;
+  }
+  if (out->status.code == StatusCode::kLeaseConflict) {
+    out->status = Status::lease_conflict(out->status.generation, out->status.state, {job.data, job.size});
     return true;
   }
   out->status.reason = "one of its rows is corrupt; run fsck for details";

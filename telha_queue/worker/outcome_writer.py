@@ -227,7 +227,11 @@ class OutcomeWriter:
         if is_applied and stored.lease_generation == record.lease_generation and stored.state is not JobState.LEASED:
             return stored
         return LeaseConflict(
-            record.job_id, held=stored.lease_generation, presented=record.lease_generation, state=stored.state
+            record.job_id,
+            held=stored.lease_generation,
+            presented=record.lease_generation,
+            state=stored.state,
+            holder=stored.worker_id,
         )
 
 

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import pickle
 from uuid import UUID
 
 import pytest
 
 from telha_queue.errors import JobNotFound, LeaseConflict
-from telha_queue.job import JobState, Lease
+from telha_queue.job import JobSpec, JobState, Lease
 from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
@@ -120,6 +121,17 @@ def test_every_operation_rejects_stale_lease(queue, clock, assert_rejected, make
         conflict = caught.value
         assert (conflict.job_id, conflict.presented) == (lease.job_id, stale.lease_generation)
         assert (conflict.held, conflict.state) == (current.lease_generation, current.state)
+        assert conflict.holder == pickle.loads(pickle.dumps(conflict)).holder == current.worker_id
+        assert str(conflict).endswith(f"; the job is leased by {current.worker_id!r}") == bool(current.worker_id)
+
+
+def test_conflict_in_a_batch_names_the_holder(queue):
+    queue.enqueue_many(ACME, [JobSpec("embed")] * 2)
+    taken, released = queue.lease_many(ACME, 2, worker_id="w1")
+    queue.release(taken)
+    holder = queue.lease_next(ACME, worker_id="máquina-2").worker_id
+    queue.release(released)
+    assert [conflict.holder for conflict in queue.complete_many([taken, released])] == [holder, None]
 
 
 def test_lease_with_wrong_scope_raises_not_found(queue, assert_rejected):

@@ -88,6 +88,18 @@ def test_replay_reports_the_limit_that_rejected_a_job(queue):
         queue.remove_limit(name)
 
 
+def test_replay_names_the_holder_that_caused_a_conflict(queue):
+    queue.enqueue_many(ACME, [JobSpec("x")] * 2)
+    lost, kept = queue.lease_many(ACME, 2, worker_id="w")
+    queue.release(lost)
+    other = queue.lease_next(ACME, worker_id="16 bytes, as ids")
+    with call(queue):
+        queue.complete_many([lost, kept])
+    queue.complete(other)
+    with call(queue, retry=True):
+        assert queue.complete_many([lost, kept])[0].holder == other.worker_id
+
+
 def test_replay_omits_leases_that_have_ended(queue):
     queue.enqueue_many(ACME, [JobSpec("x")] * 5)
     with call(queue):

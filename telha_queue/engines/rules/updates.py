@@ -125,7 +125,9 @@ def rejection_error(job: RecordFields, command: Command, rejection: int) -> JobE
     """Return the error that reports a rejected command."""
     job_id = UUID(bytes=job.job_id)
     if rejection == Rejection.LEASE_CONFLICT:
-        return LeaseConflict(job_id, held=job.lease_generation, presented=command.lease_generation, state=job.state)
+        return LeaseConflict(
+            job_id, held=job.lease_generation, presented=command.lease_generation, state=job.state, holder=job.worker_id
+        )
     return InvalidTransition(job_id, verb=command.operation.name.lower(), state=job.state)
 
 
