@@ -145,6 +145,9 @@ def restore(
     Leased jobs become pending. The new queue rejects every lease issued by the original, whether before or after the
     snapshot. The directory is complete and fsynced if the call returns, and absent if it raises. Raises InvalidPath if
     `directory` exists or `snapshot` is not a snapshot, CorruptionError and StorageError.
+
+    A server rejects the original's access tokens, and callers without a token, until `telha token reinstate` or
+    `telha token create` is run. That does not apply if the snapshot shows that the original never had a token.
     """
     from telha_queue.engines.rocks.snapshots import restore_snapshot
 

@@ -206,6 +206,7 @@ def telha() -> None:
         "create": "telha_queue.cli.tokens:create",
         "list": "telha_queue.cli.tokens:list_tokens",
         "revoke": "telha_queue.cli.tokens:revoke",
+        "reinstate": "telha_queue.cli.tokens:reinstate",
     },
 )
 @group_options

@@ -43,8 +43,13 @@ def recover(path: str | None, as_json: bool) -> None:
 def _recover_database(as_json: bool) -> None:
     with open_queue(None) as queue:
         from telha_queue.postgres import PostgresEngine, fence_lost_writes
+        from telha_queue.server.tokens import Tokens, names_of
 
         floor, ended = fence_lost_writes(cast(PostgresEngine, queue._engine), queue.now_us())
+        names = names_of(Tokens(queue).read_all())
+    # Locking every client out would prolong a failover, so the tokens stay valid.
+    advice = f"revoke again any of these that were revoked: {names}" if names else "there are none now"
+    click.echo(f"warning: changes to access tokens may have been lost too; {advice}", err=True)
     if as_json:
         click.echo(json.dumps({"leases_ended": ended, "generation_floor": floor}))
     else:

@@ -58,11 +58,15 @@ def restore(as_json: bool, snapshot: str, directory: str) -> None:
     """Create a queue in DST from a snapshot.
 
     Both are local directories, and the snapshot is not modified. DST must not exist, but its parent must. Leased jobs
-    return to pending, and the new queue rejects all earlier leases.
+    return to pending, and the new queue rejects all earlier leases. Access tokens are suspended until telha token
+    reinstate.
     """
     from telha_queue import restore as restore_snapshot
+    from telha_queue.server.tokens import Tokens
 
     report = restore_snapshot(snapshot, directory)
+    if notice := Tokens(directory).restore_notice():
+        click.echo(f"warning: {notice}", err=True)
     if as_json:
         click.echo(json.dumps(report._asdict() | {"directory": str(report.directory)}))
         return

@@ -1,4 +1,4 @@
-"""`telha token create`, `list` and `revoke`."""
+"""`telha token create`, `list`, `revoke` and `reinstate`."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import database_url, open_queue, require_path
 from telha_queue.cli.exits import REJECTED, CommandError
 from telha_queue.cli.options import storage_option, storage_options
+from telha_queue.errors import InvalidArgument
 from telha_queue.render.text import timestamp
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
@@ -64,13 +65,14 @@ def create(
 @storage_options
 def list_tokens(path: str | None, as_json: bool) -> None:
     """List tokens with their permissions and scopes."""
-    tokens = _open_tokens(path).read_all()
+    store = _open_tokens(path)
+    tokens, suspended = store.read_all(), store.read_suspended()
     if as_json:
-        click.echo(json.dumps({"tokens": [_as_json(token) for token in tokens]}))
-    elif tokens:
-        rows = [
-            tables.Row((token.name, timestamp(token.created_at), _expiry(token), *_grants(token))) for token in tokens
-        ]
+        extra = {"suspended": [*map(_as_json, suspended)]} if suspended else {}
+        click.echo(json.dumps({"tokens": [*map(_as_json, tokens)], **extra}))
+    elif tokens or suspended:
+        named = [(token.name, token) for token in tokens] + [(f"{each.name} (suspended)", each) for each in suspended]
+        rows = [tables.Row((name, timestamp(each.created_at), _expiry(each), *_grants(each))) for name, each in named]
         tables.show(tables.Table(("NAME", "CREATED", "EXPIRES", "MAY", "SCOPES"), rows))
     else:
         click.echo("there are no tokens", err=True)
@@ -84,6 +86,26 @@ def revoke(path: str | None, name: str) -> None:
     if not _open_tokens(path).revoke(name):
         raise CommandError(f"there is no token {name!r}", REJECTED)
     click.echo(f"revoked: {name}")
+
+
+@click.command()
+@storage_option
+@click.argument("names", metavar="[NAME]...", nargs=-1)
+@click.option("--all", "is_all", is_flag=True, help="Reinstate every suspended token.")
+def reinstate(path: str | None, names: tuple[str, ...], is_all: bool) -> None:
+    """Accept tokens again that telha restore suspended.
+
+    A snapshot also holds the tokens that were revoked after it was taken. Revoke those again first.
+    """
+    if bool(names) == is_all:
+        raise CommandError("pass either --all or at least one NAME")
+    tokens = _open_tokens(path)
+    chosen = names or [token.name for token in tokens.read_suspended()]
+    try:
+        tokens.reinstate(chosen)
+    except InvalidArgument as error:
+        raise CommandError(str(error), REJECTED) from None
+    click.echo(f"reinstated: {', '.join(chosen)}" if chosen else "there are no suspended tokens", err=not chosen)
 
 
 def _open_tokens(path: str | None) -> Tokens:

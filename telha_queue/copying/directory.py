@@ -10,6 +10,7 @@ from itertools import groupby
 from pathlib import Path
 
 from telha_queue._internal._codec import JobRecord, decode_key
+from telha_queue._internal.token_document import FILE_NAME as TOKENS_NAME
 from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
 from telha_queue.copying.staging import StagingDirectory, path_errors
@@ -22,7 +23,6 @@ from telha_queue.reports import FsckReport
 
 _CONFIG = QueueConfig(durability="os", memtable_bytes=16 << 20, block_cache_bytes=8 << 20)
 """Closing the store makes the copy durable. Sequential scans need little cache."""
-_TOKENS_NAME = "telha.tokens"
 _UNUSED_FEED = (0).to_bytes(8) + (1).to_bytes(8)
 
 
@@ -56,7 +56,7 @@ _LOCATIONS = {
 class _Reader:
     def __init__(self, name: str, engine: RocksEngine) -> None:
         self.name, self._engine = name, engine
-        self._tokens = Path(os.fsdecode(engine.directory()), _TOKENS_NAME)
+        self._tokens = Path(os.fsdecode(engine.directory()), TOKENS_NAME)
 
     def read(self, section: Section) -> Rows:
         if section is Section.TOKENS:
@@ -134,7 +134,7 @@ class DirectoryTarget(_Reader):
         self._resources.close()
 
     def _write_tokens(self, document: bytes) -> None:
-        temporary = self._tokens.with_name(f"{_TOKENS_NAME}.new")
+        temporary = self._tokens.with_name(f"{TOKENS_NAME}.new")
         with path_errors(self.name):
             temporary.touch(0o600)
             temporary.write_bytes(document)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import os
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -27,6 +28,7 @@ from telha_queue.shared.protocol import SOCKET_NAME
 from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
 
+_log = logging.getLogger("telha_queue.server")
 _SIGNAL_POLL_SECS = 1
 
 
@@ -151,6 +153,10 @@ def _create_listeners(queue: Queue, directory: str | None, settings: ServerSetti
     else:
         tokens, snapshots = Tokens(directory), Snapshots(directory, settings.snapshots_dir)
     sessions = SessionFactory(queue, tokens, snapshots)
+    if notice := tokens.restore_notice():
+        _log.warning("%s", notice)
+    elif settings.hosts and not tokens.is_enabled:
+        _log.warning("there are no tokens, so anyone who can reach %s has full access", settings.hosts[0])
     grpc_addresses = _grpc_addresses(settings)
     listeners: list[Listener] = []
     try:

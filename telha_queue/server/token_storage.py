@@ -10,12 +10,11 @@ from typing import TYPE_CHECKING, Protocol
 
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue._internal.token_document import FILE_NAME
 from telha_queue.errors import ConfigError, InvalidPath, path_error
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
-
-FILE_NAME = "telha.tokens"
 
 
 class TokenStorage(Protocol):

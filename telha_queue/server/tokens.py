@@ -1,13 +1,15 @@
 """Access tokens. A document maps each token's hash to a principal; the secrets themselves are never stored.
 
 The document is reloaded whenever it changes, so creating or revoking a token takes effect on the next call.
+
+The tokens of a restored queue are suspended until the operator reinstates them, because a snapshot cannot know which
+were revoked after it.
 """
 
 from __future__ import annotations
 
 import hashlib
 import hmac
-import json
 import logging
 import os
 import secrets
@@ -17,12 +19,13 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from telha_queue._internal import arguments as check
+from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
+from telha_queue._internal.token_document import FILE_NAME as FILE_NAME
 from telha_queue.errors import ConfigError, InvalidArgument, JobError, StorageError, Unauthenticated
 from telha_queue.render.parse import scope_of
 from telha_queue.render.scopes import label
 from telha_queue.scope import Scope
 from telha_queue.server.access import NAME_SEPARATOR, Permission, Principal
-from telha_queue.server.token_storage import FILE_NAME as FILE_NAME
 from telha_queue.server.token_storage import storage_of
 
 if TYPE_CHECKING:
@@ -35,7 +38,6 @@ MAX_SCOPES = 64
 MAX_NAME_BYTES = 64
 _PREFIX = "telha"
 _SECRET_BYTES = 24
-_VERSION = 1
 
 
 class Token(NamedTuple):
@@ -66,7 +68,8 @@ class Tokens:
         self.storage = storage_of(directory)
         self._lock = threading.Lock()
         self._version: object = None
-        self._by_id: dict[str, tuple[Token, Principal]] = {}
+        self._by_id: dict[str, tuple[Token, Principal | None]] = {}
+        """A suspended token has no principal."""
 
     @property
     def is_enabled(self) -> bool:
@@ -74,19 +77,44 @@ class Tokens:
         return self.storage.exists()
 
     def principal(self, text: str) -> Principal:
-        """Authenticate a token. Raises Unauthenticated, with the same message for every cause."""
+        """Authenticate a token. Raises Unauthenticated, with the same message for every invalid one."""
         self._refresh()
         digest = hashlib.sha256(text.encode(errors="replace")).hexdigest()
         token_id = text.split("_", 2)[1] if text.count("_") > 1 else ""
         token, principal = self._by_id.get(token_id, (None, None))
         matches = hmac.compare_digest(digest, token.sha256 if token else digest[::-1])
-        if token is None or principal is None or not matches or _is_expired(token):
+        if token is None or not matches or _is_expired(token):
             raise Unauthenticated("the token is invalid, expired or revoked")
+        if principal is None:
+            raise Unauthenticated("the token is suspended because the queue was restored; see telha token reinstate")
         return principal
 
     def read_all(self) -> list[Token]:
-        """Return all tokens, oldest first."""
-        return self._parse(self.storage.read())
+        """Return all tokens that are not suspended, oldest first."""
+        return self._parse(self.storage.read()).tokens
+
+    def read_suspended(self) -> list[Token]:
+        """Return the tokens that came from a snapshot and have been neither reinstated nor revoked."""
+        return self._parse(self.storage.read()).suspended or []
+
+    def restore_notice(self) -> str | None:
+        """Describe what the operator of a restored queue has yet to decide, or return None."""
+        try:
+            tokens, suspended = self._parse(self.storage.read())
+        except JobError as error:
+            return f"all tokens are rejected: {error}"
+        if suspended:
+            return (
+                "these tokens are suspended, because they may have been revoked after the snapshot: "
+                f"{names_of(suspended)}; accept them with telha token reinstate, or remove them with telha token revoke"
+            )
+        if suspended is None or tokens:
+            return None
+        remedy = "" if self.storage.is_networked else f", or delete {self.storage.location} to allow anonymous access"
+        return (
+            "the snapshot has no tokens, but the original queue may have required them, so the server's TCP addresses "
+            f"reject every caller; run telha token create{remedy}"
+        )
 
     def create(
         self,
@@ -98,8 +126,8 @@ class Tokens:
     ) -> str:
         """Create a token and return its secret, which cannot be retrieved later.
 
-        `name` must be unique and appears in event trails. `scopes=None` grants all scopes, including the system scope.
-        Raises InvalidArgument.
+        `name` must be unique and appears in event trails. A suspended token of that name is replaced. `scopes=None`
+        grants all scopes, including the system scope. Raises InvalidArgument.
         """
         if NAME_SEPARATOR in check.name("token name", name, MAX_NAME_BYTES):
             raise InvalidArgument(
@@ -120,21 +148,36 @@ class Tokens:
         digest = hashlib.sha256(text.encode()).hexdigest()
         record = Token(token_id, name, digest, scope_labels, permission_names, now_us, expires_at)
 
-        def add(tokens: list[Token]) -> list[Token]:
+        def add(document: TokenDocument) -> TokenDocument:
+            tokens = document.tokens
             if record in tokens:  # an earlier attempt was stored, but its reply was lost
-                return tokens
+                return document
             if any(name == token.name or token_id == token.token_id for token in tokens):
                 raise InvalidArgument(f"a token named {name!r} already exists; revoke it or choose another name")
             if len(tokens) >= MAX_TOKENS:
                 raise InvalidArgument(f"the limit of {MAX_TOKENS} tokens is reached: revoke some first")
-            return [*tokens, record]
+            return _without(document, {name})._replace(tokens=[*tokens, record])
 
         self._edit(add)
         return text
 
     def revoke(self, name: str) -> bool:
         """Revoke a token by name. Returns whether it existed."""
-        return self._edit(lambda tokens: [token for token in tokens if token.name != name])
+        return self._edit(lambda document: _without(document, {name}) if name in _names(document) else document)
+
+    def reinstate(self, names: Iterable[str]) -> None:
+        """Accept suspended tokens again. Raises InvalidArgument, and changes nothing, if a name is unknown."""
+        chosen = set(names)
+
+        def move(document: TokenDocument) -> TokenDocument:
+            if unknown := chosen - _names(document):
+                raise InvalidArgument(f"there is no token {min(unknown)!r}")
+            if not (moved := [token for token in document.suspended or () if token.name in chosen]):
+                return document
+            tokens = sorted([*document.tokens, *moved], key=lambda token: token.created_at)
+            return _without(document, chosen)._replace(tokens=tokens)
+
+        self._edit(move)
 
     def _refresh(self) -> None:
         """Reload the document if it has changed."""
@@ -143,19 +186,22 @@ class Tokens:
             return
         with self._lock:
             try:
-                self._by_id = {token.token_id: (token, token.principal) for token in self.read_all()}
+                tokens, suspended = self._parse(self.storage.read())
+                by_id = {token.token_id: (token, None) for token in suspended or ()}
+                self._by_id = by_id | {token.token_id: (token, token.principal) for token in tokens}
             except JobError as error:
                 _log.error("cannot load the %s, so all tokens are rejected: %s", self.storage.noun, error)
                 raise StorageError(f"the server's {self.storage.noun} cannot be read; see the server log") from error
             self._version = version
 
-    def _parse(self, document: bytes | None) -> list[Token]:
+    def _parse(self, document: bytes | None) -> TokenDocument:
+        """Decode a document, with a `Token` for each entry."""
         try:
-            return [] if document is None else [_token_of(entry) for entry in _entries(json.loads(document.decode()))]
-        except (ValueError, TypeError, KeyError, RecursionError) as error:
+            return TokenDocument([]) if document is None else _converted(TokenDocument.decode(document), _token_of)
+        except DAMAGE_ERRORS as error:
             raise ConfigError(f"{self.storage.location}: the {self.storage.noun} is damaged: {error}") from error
 
-    def _edit(self, change: Callable[[list[Token]], list[Token]]) -> bool:
+    def _edit(self, change: Callable[[TokenDocument], TokenDocument]) -> bool:
         """Replace the token list atomically. Returns whether it changed."""
         is_changed = False
 
@@ -165,17 +211,29 @@ class Tokens:
             if (after := change(before)) == before:
                 return None
             is_changed = True
-            return json.dumps({"version": _VERSION, "tokens": [token._asdict() for token in after]}, indent=1).encode()
+            return _converted(after, Token._asdict).encode()
 
         self.storage.update(edit)
         return is_changed
 
 
-def _entries(document: Any) -> list[dict[str, Any]]:
-    if document["version"] != _VERSION:
-        raise ValueError(f"unsupported version {document['version']!r}, expected {_VERSION}")
-    entries: list[dict[str, Any]] = document["tokens"]
-    return entries
+def names_of(tokens: Iterable[Token]) -> str:
+    """List the names of tokens for a message."""
+    return ", ".join(token.name for token in tokens)
+
+
+def _converted(document: TokenDocument, convert: Callable[[Any], Any]) -> TokenDocument:
+    tokens, suspended = document
+    return TokenDocument([*map(convert, tokens)], None if suspended is None else [*map(convert, suspended)])
+
+
+def _names(document: TokenDocument) -> set[str]:
+    return {token.name for token in (*document.tokens, *(document.suspended or ()))}
+
+
+def _without(document: TokenDocument, names: set[str]) -> TokenDocument:
+    tokens, suspended = ([token for token in each or () if token.name not in names] for each in document)
+    return TokenDocument(tokens, suspended or None)
 
 
 def _token_of(entry: dict[str, Any]) -> Token:

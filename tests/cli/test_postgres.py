@@ -109,6 +109,12 @@ def test_password_is_never_printed(telha, jobs, postgres, postgres_schema):
         assert expected in result.stdout + result.stderr
 
 
+def test_recover_lists_the_tokens_that_a_backup_may_have_brought_back(telha, run, jobs):
+    assert telha("recover").stderr.endswith("; there are none now\n")
+    run("token", "create", "alice", "--all-scopes")
+    assert telha("recover").stderr.endswith("that were revoked: alice\n")
+
+
 def test_recover_rejects_earlier_leases_and_feed_positions(run, jobs):
     after = jobs.keep_changes()
     jobs.enqueue(ACME, "a")

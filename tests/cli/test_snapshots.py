@@ -39,6 +39,22 @@ def test_snapshot_and_restore(telha: Telha, source: Path, tmp_path: Path) -> Non
     assert telha("fsck", tmp_path / "r").exit_code == 0
 
 
+def test_restore_suspends_tokens_until_they_are_reinstated(telha: Telha, source: Path, tmp_path: Path) -> None:
+    for name in ("alice", "bob"):
+        telha("token", "create", name, "--all-scopes", "--path", source)
+    telha("snapshot", source, tmp_path / "s")
+    assert "after the snapshot: alice, bob; " in telha("restore", tmp_path / "s", tmp_path / "r").stderr
+    path = ("--path", tmp_path / "r")
+    assert "alice (suspended)" in telha("token", "list", *path).stdout
+    assert [telha("token", "reinstate", *names, *path).exit_code for names in ([], ["eve"], ["bob"])] == [2, 1, 0]
+    listed = json.loads(telha("token", "list", "--json", *path).stdout)
+    assert {key: [token["name"] for token in listed[key]] for key in listed} == {
+        "tokens": ["bob"],
+        "suspended": ["alice"],
+    }
+    assert telha("token", "reinstate", "--all", *path).stdout == "reinstated: alice\n"
+
+
 def test_snapshot_and_restore_json(telha: Telha, source: Path, tmp_path: Path) -> None:
     document = json.loads(telha("snapshot", source, tmp_path / "s", "--json").stdout)
     assert sorted(document) == ["directory", "seen_us", "size_bytes"]

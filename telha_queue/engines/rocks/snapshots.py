@@ -16,6 +16,8 @@ from pathlib import Path
 
 from telha_queue._internal._rocks import Store, crc32c, mark_copy
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.token_document import DAMAGE_ERRORS, TokenDocument
+from telha_queue._internal.token_document import FILE_NAME as TOKENS_NAME
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks.paths import (
     DIRECTORY_MODE,
@@ -30,10 +32,12 @@ from telha_queue.errors import CorruptionError, InvalidPath, StorageError, path_
 from telha_queue.reports import RestoreReport, SnapshotReport
 
 MARK_NAME = "telha.mark"
+NO_TOKENS_NAME = "telha.no-tokens"
+"""An empty file in the snapshot of a queue that has never had an access token."""
 _LABEL = re.compile(rb"(telha snapshot 1\nseen_us (0|[1-9][0-9]{0,18})\n)crc32c ([0-9a-f]{8})\n")
 _LABEL_BYTES = 100
 """Longer than any valid label."""
-_NOT_RESTORED = (SNAPSHOT_NAME, LOCK_NAME, "LOCK")
+_NOT_RESTORED = (SNAPSHOT_NAME, NO_TOKENS_NAME, LOCK_NAME, "LOCK")
 _FILE_MODE = 0o600
 _LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOTSUPP, errno.ENOSYS, errno.EACCES)
 
@@ -45,12 +49,30 @@ def take_snapshot(store: Store, directory: str | os.PathLike[str]) -> SnapshotRe
         sequence = store.copy_to(os.fsencode(staged))
         os.chmod(staged, DIRECTORY_MODE)
         seen_us = store.last_seen_us()  # read after the copy, so that nothing in the copy is later
-        label_file = Path(staged, SNAPSHOT_NAME)
-        label_file.touch(_FILE_MODE)
-        label_file.write_bytes(label(seen_us))
+        _write_file(staged, SNAPSHOT_NAME, label(seen_us))
+        _save_tokens(os.fsdecode(store.directory()), staged)
         _sync_all(staged)
         mark_copy(os.fsencode(staged), sequence)
     return SnapshotReport(Path(destination), seen_us, sum(file.stat().st_size for file in Path(destination).iterdir()))
+
+
+def _save_tokens(source: str, staged: str) -> None:
+    """Store the queue's access tokens as suspended, because any of them may be revoked after the snapshot."""
+    path = Path(source, TOKENS_NAME)
+    if not os.path.lexists(path):
+        _write_file(staged, NO_TOKENS_NAME, b"")
+        return
+    try:
+        tokens, suspended = TokenDocument.decode(path.read_bytes())
+    except (PermissionError, FileNotFoundError, *DAMAGE_ERRORS):  # unreadable tokens must not prevent a backup
+        tokens, suspended = [], None
+    _write_file(staged, TOKENS_NAME, TokenDocument([], [*(suspended or ()), *tokens]).encode())
+
+
+def _write_file(directory: str, name: str, data: bytes) -> None:
+    path = Path(directory, name)
+    path.touch(_FILE_MODE)
+    path.write_bytes(data)
 
 
 def label(seen_us: int) -> bytes:
@@ -70,6 +92,9 @@ def restore_snapshot(snapshot: str | os.PathLike[str], directory: str | os.PathL
         for file in files:
             if file.name not in _NOT_RESTORED:
                 _link_or_copy(file, os.path.join(staged, file.name))
+        if not any(file.name in (TOKENS_NAME, NO_TOKENS_NAME) for file in files):
+            # Snapshots of earlier releases do not say whether the queue had tokens, so assume that it did.
+            _write_file(staged, TOKENS_NAME, TokenDocument([], []).encode())
         try:
             report = RestoreReport(Path(destination), *_fence_leases(staged, now_us, seen_us))
         except StorageError as error:  # report the snapshot's path instead of the temporary one

@@ -1,0 +1,32 @@
+"""The JSON document that lists a queue's access tokens. `server/tokens.py` defines its entries."""
+
+from __future__ import annotations
+
+import json
+from typing import Any, NamedTuple
+
+FILE_NAME = "telha.tokens"
+DAMAGE_ERRORS = (ValueError, TypeError, KeyError, RecursionError)
+"""What decoding a damaged document raises."""
+_VERSION = 1
+
+
+class TokenDocument(NamedTuple):
+    """The entries of a document."""
+
+    tokens: list[Any]
+    suspended: list[Any] | None = None
+    """Tokens from a snapshot, which are not accepted. Empty if they are unknown, and None outside a restored queue."""
+
+    @classmethod
+    def decode(cls, data: bytes) -> TokenDocument:
+        """Parse a document. Raises one of `DAMAGE_ERRORS`."""
+        document = json.loads(data.decode())
+        if document["version"] != _VERSION:
+            raise ValueError(f"unsupported version {document['version']!r}, expected {_VERSION}")
+        return cls([*document["tokens"]], [*document["suspended"]] if "suspended" in document else None)
+
+    def encode(self) -> bytes:
+        """Serialize the document. Earlier releases ignore `suspended`, so they do not accept those tokens either."""
+        suspended = {} if self.suspended is None else {"suspended": self.suspended}
+        return json.dumps({"version": _VERSION, "tokens": self.tokens, **suspended}, indent=1).encode()
