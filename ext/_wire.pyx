@@ -3,9 +3,11 @@
 
 The bundled client and server use it to avoid per-job Python overhead; other clients use the equivalent messages in
 `jobs.proto`. Integers are little-endian. Input is untrusted, so every length is checked against the remaining bytes.
+Unpacking stops after `max_items`, because an item takes many times its packed size in memory.
 """
 
 from cpython.bytes cimport PyBytes_AS_STRING, PyBytes_FromStringAndSize, PyBytes_GET_SIZE
+from cpython.pyport cimport PY_SSIZE_T_MAX
 from cpython.ref cimport Py_INCREF
 from cpython.tuple cimport PyTuple_SET_ITEM
 from cpython.unicode cimport PyUnicode_DecodeUTF8
@@ -68,11 +70,11 @@ cdef inline bint _has_external_payload(Bytes record) noexcept:
     return <uint8_t>(kind.data + kind.size)[0] == NIL
 
 
-def unpack_jobs(bytes data not None, source, bint is_trusted=False):
+def unpack_jobs(bytes data not None, source, bint is_trusted=False, Py_ssize_t max_items=PY_SSIZE_T_MAX):
     """Reverse `pack_jobs`. Raises CorruptRecord; `is_trusted` defers that check to first access for unleased jobs."""
     cdef Input packed = _input_of(data)
     cdef list records = []
-    while packed.pos != packed.end:
+    while packed.pos != packed.end and len(records) < max_items:
         records.append(read_record(&packed, source, is_trusted))
     return records
 
@@ -93,7 +95,7 @@ def pack_tokens(tokens not None):
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
-def unpack_tokens(bytes data not None):
+def unpack_tokens(bytes data not None, Py_ssize_t max_items=PY_SSIZE_T_MAX):
     """Reverse `pack_tokens`."""
     cdef Input packed = _input_of(data)
     cdef list tokens = []
@@ -105,7 +107,7 @@ def unpack_tokens(bytes data not None):
     cdef uint32_t size
     cdef uint64_t generation
     last_worker.pos = last_worker.end = NULL
-    while packed.pos != packed.end:
+    while packed.pos != packed.end and len(tokens) < max_items:
         scope_key = read_bytes(&packed, SCOPE_BYTES)
         job_id = read_bytes(&packed, JOB_ID_BYTES)
         memcpy(&generation, read_bytes(&packed, sizeof(generation)), sizeof(generation))
@@ -138,7 +140,7 @@ def pack_new_jobs(jobs not None):
     return PyBytes_FromStringAndSize(out.data(), <Py_ssize_t>out.size())
 
 
-def unpack_new_jobs(bytes data not None, defaults not None):
+def unpack_new_jobs(bytes data not None, defaults not None, Py_ssize_t max_items=PY_SSIZE_T_MAX):
     """Unpack the output of `pack_new_jobs` into JobSpecs, which the caller must validate like any other input.
 
     `defaults` supplies the class of the results and the fields that are not packed.
@@ -152,7 +154,7 @@ def unpack_new_jobs(bytes data not None, defaults not None):
     cdef uint8_t kind_size, key_size
     cdef uint32_t payload_size
     last_kind.pos = last_kind.end = NULL
-    while packed.pos != packed.end:
+    while packed.pos != packed.end and len(specs) < max_items:
         sizes = read_bytes(&packed, 3)
         kind_size, key_size = <uint8_t>sizes[1], <uint8_t>sizes[2]
         payload_size = read_u32(&packed)

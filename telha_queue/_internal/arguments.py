@@ -325,7 +325,7 @@ def text_filter(label: str, text: str) -> str:
 
 def id_prefix(text: str) -> str:
     """Return the start of a job id as lowercase hexadecimal digits. Eight digits select about a minute of enqueues."""
-    digits = _text("id_prefix", text).strip().lower().replace("-", "")
+    digits = _text("id_prefix", text).strip().replace("-", "")[:33].lower()
     if not 8 <= len(digits) <= 32 or digits.strip("0123456789abcdef"):
         raise InvalidArgument(f"an id prefix must have 8 to 32 hexadecimal digits, not {short_repr(text)}")
     return digits

@@ -30,7 +30,7 @@ class Permission(StrEnum):
     WRITE = "write:work_item"
     """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
     ENQUEUE = "enqueue"
-    """Enqueue jobs."""
+    """Enqueue jobs. Replacing or coalescing an existing job also requires WRITE or LEASE."""
     LEASE = "lease"
     """Lease jobs, use those leases, and announce workers."""
     ADMIN = "admin"
@@ -72,6 +72,10 @@ class Declaration(Generic[P, R]):
     """Request fields that the derived handler passes by position, even if unset. Other fields become keywords."""
     preload: bool = False
     """Whether `AsyncQueue` fetches the returned job's payload and result."""
+    or_permission: Permission | None = None
+    """A permission that may replace `permission`."""
+    and_permission: Permission | None = None
+    """A permission that is required as well."""
 
     if TYPE_CHECKING:
         # Subclasses of Operations replace each declaration with a method. These overloads give it `method`'s signature.
@@ -88,8 +92,8 @@ class Operations:
     """The declarations. `Session` and `AsyncQueue` inherit from this class so that type checkers see their methods."""
 
     # Producing.
-    enqueue = Declaration(Queue.enqueue, Permission.ENQUEUE, Check.SCOPE, "Enqueue")
-    enqueue_many = Declaration(Queue.enqueue_many, Permission.ENQUEUE, Check.SCOPE, "EnqueueMany", ("scope", "jobs"))
+    enqueue = Declaration(Queue.enqueue, Permission.ENQUEUE, Check.CUSTOM, "Enqueue")
+    enqueue_many = Declaration(Queue.enqueue_many, Permission.ENQUEUE, Check.CUSTOM, "EnqueueMany", ("scope", "jobs"))
 
     # Leasing and waiting for jobs.
     lease_next = Declaration(Queue.lease_next, Permission.LEASE, Check.SCOPE_AND_WORKER)
@@ -119,7 +123,8 @@ class Operations:
     archive = Declaration(Queue.archive, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Archive", ("scope", "job_ids"))
     purge = Declaration(Queue.purge, Permission.WRITE, Check.SCOPE, "Purge", ("scope", "job_ids"))
     operate_many = Declaration(Queue.operate_many, Permission.WRITE, Check.CUSTOM, "OperateMany", ("action", "jobs"))
-    bulk = Declaration(Queue.bulk, Permission.WRITE, Check.CUSTOM)
+    # The report lists jobs, and a filter can probe their contents.
+    bulk = Declaration(Queue.bulk, Permission.WRITE, Check.CUSTOM, and_permission=Permission.READ)
     pause = Declaration(Queue.pause, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Pause")
     resume = Declaration(Queue.resume, Permission.WRITE, Check.SCOPE, "Resume", ("scope",))
 
@@ -147,7 +152,7 @@ class Operations:
     set_limit = Declaration(Queue.set_limit, Permission.ADMIN, Check.ALL_SCOPES, "SetLimit", ("name",))
     remove_limit = Declaration(Queue.remove_limit, Permission.ADMIN, Check.ALL_SCOPES, "RemoveLimit", ("name",))
     set_weight = Declaration(Queue.set_weight, Permission.ADMIN, Check.ALL_SCOPES, "SetWeight", ("scope", "weight"))
-    limits = Declaration(Queue.limits, None, Check.CUSTOM, "Limits")  # requires READ or LEASE
+    limits = Declaration(Queue.limits, Permission.READ, Check.CUSTOM, "Limits", or_permission=Permission.LEASE)
     limit_usage = Declaration(Queue.limit_usage, Permission.READ, Check.CUSTOM, "LimitUsage", ("name",))
     weights = Declaration(Queue.weights, Permission.READ, Check.CUSTOM, "Weights")
     why_waiting = Declaration(Queue.why_waiting, Permission.READ, Check.CUSTOM, "WhyWaiting")

@@ -4,12 +4,22 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Mapping
+from dataclasses import dataclass
 from typing import Any
 
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.worker.codecs import JSON
 
 PAYLOAD_FIELDS = ("payload", "payload_json", "payload_base64")
+
+
+@dataclass(frozen=True, slots=True)
+class EncodedJson:
+    """A field's value that the parser has already encoded with the JSON codec."""
+
+    data: bytes
+    error: str
+    """Why the codec rejected the value, or ""."""
 
 
 def payload_of(document: Mapping[str, Any]) -> bytes:
@@ -27,6 +37,10 @@ def payload_of(document: Mapping[str, Any]) -> bytes:
         except ValueError:
             raise InvalidArgument("payload_base64 is not valid base64") from None
     value = document[given[0]]
+    if isinstance(value, EncodedJson):
+        if value.error:
+            raise InvalidArgument(value.error)
+        return value.data
     if given == ["payload_json"] or not isinstance(value, str):
         return JSON.encode_result(value)
     try:

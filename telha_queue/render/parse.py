@@ -40,7 +40,9 @@ def scope_of(text: str) -> Scope:
         return Scope.tenant(*map(UUID, parts))
     if any(_UUID.fullmatch(part) or _LIKE_A_UUID.fullmatch(part) for part in parts):
         # Treating a mistyped UUID as a name would silently select a different scope.
-        raise InvalidScope(f"scope {text!r} looks like a UUID but is malformed; use system, UUID, UUID/UUID or a name")
+        raise InvalidScope(
+            f"scope {short_repr(text)} looks like a UUID but is malformed; use system, UUID, UUID/UUID or a name"
+        )
     return Scope.named(text)
 
 
@@ -50,7 +52,9 @@ def job_id_of(text: str) -> UUID:
     if bare.startswith("{") and bare.endswith("}"):
         bare = bare[1:-1]
     if not _UUID.fullmatch(bare):
-        raise InvalidArgument(f"{text!r} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab")
+        raise InvalidArgument(
+            f"{short_repr(text)} is not a job id; expected a UUID such as 01936f2e-7c1a-7abc-8def-0123456789ab"
+        )
     return UUID(bare)
 
 
@@ -77,7 +81,7 @@ def time_of(text: str, now_us: int) -> int:
 
     Returns microseconds since the epoch, or 0 for an earlier time. A number without a unit is ambiguous, and rejected.
     """
-    if re.fullmatch(r"[0-9].*[a-z]", text.strip()):  # parse_duration also accepts bare numbers, "inf" and "nan"
+    if re.fullmatch(r"[0-9].{0,200}[a-z]", text.strip()):  # parse_duration also accepts bare numbers, "inf" and "nan"
         with suppress(ValueError):
             return now_us - round(min(parse_duration(text) * 1_000_000, now_us))
     try:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from telha_queue._internal.operations import Permission
+from telha_queue._internal.operations import OPERATIONS, Permission
 from telha_queue.errors import InvalidArgument, PermissionDenied
 from telha_queue.scope import Scope
 
@@ -26,6 +26,28 @@ class Principal(NamedTuple):
     def has_permission(self, permission: Permission) -> bool:
         """Return whether the principal has the permission, regardless of scope."""
         return permission in self.permissions or Permission.ADMIN in self.permissions
+
+    @property
+    def may_read(self) -> bool:
+        """Whether replies may describe any job in the principal's scopes."""
+        return self.has_permission(Permission.READ)
+
+    def may(self, operation: str) -> bool:
+        """Return whether the principal has the permissions declared for an operation, regardless of scope."""
+        return self._missing_permission(operation) is None
+
+    def require_operation(self, operation: str) -> None:
+        """Raise PermissionDenied unless the principal has the permissions declared for an operation."""
+        self.require(self._missing_permission(operation))
+
+    def _missing_permission(self, operation: str) -> Permission | None:
+        declared = OPERATIONS[operation]
+        if declared.or_permission is not None and self.has_permission(declared.or_permission):
+            return None
+        for permission in (declared.permission, declared.and_permission):
+            if permission is not None and not self.has_permission(permission):
+                return permission
+        return None
 
     def can_access(self, scope: Scope | None) -> bool:
         """Return whether the principal can access the scope. None means all scopes."""

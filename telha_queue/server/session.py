@@ -1,6 +1,7 @@
 """Sessions: the queue behind one principal's permissions. All authorization happens here.
 
-`telha_queue/_internal/operations.py` declares the permission and the check for each operation.
+`telha_queue/_internal/operations.py` declares the permission and the check for each operation. `redaction.py` defines
+what a caller without the read permission sees of a reply.
 """
 
 from __future__ import annotations
@@ -8,7 +9,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache, wraps
-from typing import Any, Concatenate, ParamSpec
+from itertools import islice
+from typing import Any
 from uuid import UUID
 
 from telha_queue import Outcomes
@@ -18,8 +20,15 @@ from telha_queue._internal.operations import OPERATIONS, Check, Operations
 from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
-from telha_queue.errors import JobNotFound, Unauthenticated, UnsupportedByEngine
-from telha_queue.job import Exact, Failure, JobRecord, KindArgument, Lease
+from telha_queue.errors import (
+    JobError,
+    JobNotFound,
+    LeaseConflict,
+    Unauthenticated,
+    UniqueConflict,
+    UnsupportedByEngine,
+)
+from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.reports import Changes, Pause, SnapshotReport, WorkerInfo, WorkerSchedule
@@ -27,12 +36,12 @@ from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.search import JobFilter, SearchPage
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.address import Exposure
+from telha_queue.server.producing import NewJobs
+from telha_queue.server.redaction import redacted, without_holder
 from telha_queue.server.snapshots import Snapshots
-from telha_queue.server.throughput import ThroughputCounter
+from telha_queue.server.throughput import ThroughputCounter, Totals
 from telha_queue.server.tokens import Tokens
 from telha_queue.transaction import Transaction
-
-P = ParamSpec("P")
 
 # Inside Session, the `list` operation shadows the builtin.
 Jobs = list[JobRecord]
@@ -65,57 +74,77 @@ def _bind_lease(principal: Principal, lease: JobRecord | Lease | LeaseToken) -> 
     return Lease(scope, lease.job_id, worker_id, lease.lease_generation)
 
 
-def _authorized(name: str, method: Callable[Concatenate[Any, P], Any]) -> Callable[Concatenate[Any, P], Any]:
-    """Wrap `method` in the permission and the check declared for the operation `name`.
+def _authorized(name: str, method: Callable[..., Any]) -> Callable[..., Any]:
+    """Wrap `method` in the permissions and the check declared for the operation `name`.
 
-    The wrapper authorizes `self.principal`, then calls `method` on `self._target`, or on `self` for Check.CUSTOM.
+    The wrapper authorizes `self.principal`, then calls `method` on `self._target`, or on `self` for Check.CUSTOM. For a
+    principal that may not read, it redacts the jobs and errors that come back.
     """
     operation = OPERATIONS[name]
-    permission, is_custom = operation.permission, operation.check is Check.CUSTOM
-    call: Callable[..., Any] = method
+    is_custom, restrict = operation.check is Check.CUSTOM, _CHECKS[operation.check]
+    # A lease entitles its holder to the job. `NewJobs` redacts what an enqueue returns.
+    redact = without_holder if operation.permission in (Permission.LEASE, Permission.ENQUEUE) else redacted
 
-    def check_scope(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
-        self.principal.check(permission, scope)
-        return call(self._target, scope, *args, **kwargs)
+    @wraps(method)
+    def authorized(self: Session, *args: Any, **kwargs: Any) -> Any:
+        principal, target = self.principal, self if is_custom else self._target
+        principal.require_operation(name)
+        if restrict is not None:
+            args = restrict(principal, kwargs, *args)
+        if principal.may_read:
+            return method(target, *args, **kwargs)
+        try:
+            result = method(target, *args, **kwargs)
+        except LeaseConflict as conflict:
+            raise without_holder(conflict) from None
+        return [*map(redact, result)] if type(result) is list else redact(result)
 
-    def check_scope_and_worker(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
-        self.principal.check(permission, scope)
-        kwargs["worker_id"] = self.principal.worker_id(str(kwargs["worker_id"]))
-        return call(self._target, scope, *args, **kwargs)
+    return authorized
 
-    def check_scope_and_actor(self: Session, scope: Scope | None, *args: Any, **kwargs: Any) -> Any:
-        self.principal.check(permission, scope)
-        kwargs["actor"] = self.principal.actor(kwargs.get("actor"))
-        return call(self._target, scope, *args, **kwargs)
 
-    def check_lease(self: Session, lease: Lease, *args: Any, **kwargs: Any) -> Any:
-        self.principal.require(permission)
-        return call(self._target, _bind_lease(self.principal, lease), *args, **kwargs)
+# Each check raises PermissionDenied, or returns the positional arguments to use. It may change the keywords in place.
 
-    def check_leases(self: Session, leases: Iterable[Lease], *args: Any, **kwargs: Any) -> Any:
-        self.principal.require(permission)
-        bound = [*leases] if self.principal is OWNER else [_bind_lease(self.principal, lease) for lease in leases]
-        return call(self._target, bound, *args, **kwargs)
+Arguments = tuple[Any, ...]
 
-    def check_all_scopes(self: Session, *args: Any, **kwargs: Any) -> Any:
-        self.principal.check(permission, None)
-        return call(self._target, *args, **kwargs)
 
-    def check_permission(self: Session, *args: Any, **kwargs: Any) -> Any:
-        self.principal.require(permission)
-        return call(self if is_custom else self._target, *args, **kwargs)
+def _check_scope(principal: Principal, kwargs: dict[str, Any], scope: Scope | None, *args: Any) -> Arguments:
+    principal.require_scope(scope)
+    return scope, *args
 
-    wrappers: dict[Check, Callable[..., Any]] = {
-        Check.SCOPE: check_scope,
-        Check.SCOPE_AND_WORKER: check_scope_and_worker,
-        Check.SCOPE_AND_ACTOR: check_scope_and_actor,
-        Check.LEASE: check_lease,
-        Check.LEASES: check_leases,
-        Check.ALL_SCOPES: check_all_scopes,
-        Check.CUSTOM: check_permission,
-        Check.NONE: check_permission,
-    }
-    return wraps(method)(wrappers[operation.check])
+
+def _check_scope_and_worker(principal: Principal, kwargs: dict[str, Any], *args: Any) -> Arguments:
+    kwargs["worker_id"] = principal.worker_id(str(kwargs["worker_id"]))
+    return _check_scope(principal, kwargs, *args)
+
+
+def _check_scope_and_actor(principal: Principal, kwargs: dict[str, Any], *args: Any) -> Arguments:
+    kwargs["actor"] = principal.actor(kwargs.get("actor"))
+    return _check_scope(principal, kwargs, *args)
+
+
+def _check_lease(principal: Principal, kwargs: dict[str, Any], lease: Lease, *args: Any) -> Arguments:
+    return _bind_lease(principal, lease), *args
+
+
+def _check_leases(principal: Principal, kwargs: dict[str, Any], leases: Iterable[Lease], *args: Any) -> Arguments:
+    return [*leases] if principal is OWNER else [_bind_lease(principal, lease) for lease in leases], *args
+
+
+def _check_all_scopes(principal: Principal, kwargs: dict[str, Any], *args: Any) -> Arguments:
+    principal.require_scope(None)
+    return args
+
+
+_CHECKS: dict[Check, Callable[..., Arguments] | None] = {
+    Check.SCOPE: _check_scope,
+    Check.SCOPE_AND_WORKER: _check_scope_and_worker,
+    Check.SCOPE_AND_ACTOR: _check_scope_and_actor,
+    Check.LEASE: _check_lease,
+    Check.LEASES: _check_leases,
+    Check.ALL_SCOPES: _check_all_scopes,
+    Check.CUSTOM: None,
+    Check.NONE: None,
+}
 
 
 def _with_operations(cls: type[Session]) -> type[Session]:
@@ -141,7 +170,7 @@ class Session(Operations):
         wakeups: WakeupQueue | None = None,
     ) -> None:
         self.principal = principal
-        self.throughput = throughput
+        self._throughput = throughput
         self._target = queue
         self._snapshots = snapshots
         self._wakeups = WakeupQueue(queue) if wakeups is None else wakeups
@@ -158,6 +187,28 @@ class Session(Operations):
 
     # Operations declared with Check.CUSTOM. The permission has been verified; these methods restrict the scope.
     # Some deliberately take other arguments than `Queue` does, hence the ignored override errors.
+
+    def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> JobRecord:
+        """Enqueue a job, with the restrictions of `NewJobs`."""
+        self.principal.require_scope(scope)
+        jobs = NewJobs(self.principal, [JobSpec(kind, payload, **options)])
+        try:
+            stored = self._target.enqueue(scope, **jobs.specs[0]._asdict())
+        except UniqueConflict as conflict:
+            raise jobs.error(conflict) from None
+        reply: JobRecord = jobs.replies([stored])[0]
+        return reply
+
+    def enqueue_many(  # type: ignore[override]
+        self, scope: Scope, jobs: Iterable[JobSpec], *, atomic: bool = False
+    ) -> Outcomes:
+        """Enqueue jobs, with the restrictions of `NewJobs`."""
+        self.principal.require_scope(scope)
+        batch = NewJobs(self.principal, jobs)
+        try:
+            return batch.replies(self._target.enqueue_many(scope, batch.specs, atomic=atomic))
+        except UniqueConflict as conflict:
+            raise batch.error(conflict) from None
 
     def ready_ticket(self, scope: Scope | None) -> int:
         """Return a 52-bit ticket for `wait_ready`. Take it before polling for jobs."""
@@ -247,8 +298,6 @@ class Session(Operations):
 
     def limits(self) -> Limits:
         """Return the limits that can apply to the caller's scopes. Workers need them to decide whether to prefetch."""
-        if not self.principal.has_permission(Permission.LEASE):
-            self.principal.require(Permission.READ)
         limits = self._target.limits()
         return [limit for limit in limits if limit.scope is None or self.principal.can_access(limit.scope)]
 
@@ -344,16 +393,26 @@ class Session(Operations):
 
     # Methods that do not map to one `Queue` call. They have no declaration, so each does its own authorization.
 
-    def scope_of_job(self, job_id: UUID, permission: Permission) -> Scope:
-        """Return a job's scope for use with an operation that requires `permission`. Raises like `find`."""
-        self.principal.require(permission)
+    def scope_of_job(self, job_id: UUID) -> Scope:
+        """Return a job's scope, which a caller needs to change the job. Raises like `find`."""
+        self.principal.require(Permission.WRITE)
         return self._find(job_id).scope
 
     @contextmanager
     def transaction(self) -> Iterator[SessionTransaction]:
         """Collect operations, authorizing each one, and commit them atomically when the block exits."""
-        with self._target.transaction() as transaction:
-            yield SessionTransaction(transaction, self.principal)
+        target = self._target.transaction()
+        transaction = SessionTransaction(target, self.principal)
+        try:
+            with target:
+                yield transaction
+        except (LeaseConflict, UniqueConflict) as conflict:
+            raise transaction._visible_error(conflict) from None
+
+    def throughput(self, scope: Scope | None) -> Totals:
+        """Return the numbers of completed jobs and failed attempts. None requires all scopes."""
+        self.principal.check(Permission.READ, scope)
+        return self._throughput.totals(scope)
 
     def data_get(self, family: str, key: bytes) -> bytes | None:
         """Read a row of application data. It belongs to no scope, so this requires all scopes."""
@@ -388,20 +447,41 @@ class Session(Operations):
         raise JobNotFound(job_id)
 
 
+def _buffered(name: str) -> Callable[..., None]:
+    """Return the `SessionTransaction` method for an operation on one existing job."""
+    authorized = _authorized(name, getattr(Transaction, name))
+
+    @wraps(authorized)
+    def buffer(self: SessionTransaction, *args: Any, **kwargs: Any) -> None:
+        authorized(self, *args, **kwargs)
+        self._steps.append(OPERATIONS[name].permission)
+
+    return buffer
+
+
 class SessionTransaction:
     """A `Transaction` for one principal. Adding a forbidden operation raises PermissionDenied, and nothing commits."""
 
     def __init__(self, transaction: Transaction, principal: Principal) -> None:
         self.principal = principal
         self._target = transaction
+        self._steps: list[NewJobs | Permission | None] = []
+        """For each call, in order: its new jobs, or the permission with which it changes one job."""
 
-    enqueue_many = _authorized("enqueue_many", Transaction.enqueue_many)
-    complete = _authorized("complete", Transaction.complete)
-    fail = _authorized("fail", Transaction.fail)
-    release = _authorized("release", Transaction.release)
-    checkpoint = _authorized("checkpoint", Transaction.checkpoint)
-    retry = _authorized("retry", Transaction.retry)
-    cancel = _authorized("cancel", Transaction.cancel)
+    complete = _buffered("complete")
+    fail = _buffered("fail")
+    release = _buffered("release")
+    checkpoint = _buffered("checkpoint")
+    retry = _buffered("retry")
+    cancel = _buffered("cancel")
+
+    def enqueue_many(self, scope: Scope, jobs: Iterable[JobSpec]) -> None:
+        """Enqueue jobs, with the restrictions of `NewJobs`."""
+        self.principal.require_operation("enqueue_many")
+        self.principal.require_scope(scope)
+        batch = NewJobs(self.principal, jobs)
+        self._target.enqueue_many(scope, batch.specs)
+        self._steps.append(batch)
 
     def put(self, family: str, key: bytes, value: bytes | None) -> None:
         """Write a row of application data, or delete it if `value` is None. Requires all scopes."""
@@ -414,7 +494,20 @@ class SessionTransaction:
     @property
     def jobs(self) -> Jobs:
         """The affected jobs, after the commit."""
-        return self._target.jobs
+        if self.principal.may_read:
+            return self._target.jobs
+        jobs = iter(self._target.jobs)
+        visible: Jobs = []
+        for step in self._steps:
+            if isinstance(step, NewJobs):
+                visible += step.replies([*islice(jobs, len(step.specs))])
+            else:
+                visible.append(next(jobs) if step is Permission.LEASE else redacted(next(jobs)))
+        return visible
+
+    def _visible_error(self, error: JobError) -> JobError:
+        new_jobs = (job for step in self._steps if isinstance(step, NewJobs) for job in step.requested)
+        return NewJobs(self.principal, new_jobs).error(error if self.principal.may_read else without_holder(error))
 
 
 class SessionFactory:

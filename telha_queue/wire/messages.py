@@ -43,6 +43,7 @@ class Call(NamedTuple):
     decode_reply: Callable[[bytes], Any]
     reply_type: str
     is_idempotent: bool
+    request_descriptor: Any
 
 
 def _call(method: Any) -> Call:
@@ -57,6 +58,7 @@ def _call(method: Any) -> Call:
         reply.FromString,
         method.output_type.name,
         method.GetOptions().idempotency_level != descriptor_pb2.MethodOptions.IDEMPOTENCY_UNKNOWN,
+        method.input_type,
     )
 
 

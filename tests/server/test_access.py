@@ -1,85 +1,22 @@
-"""Authorization of every `Session` operation, by permission and by scope."""
+"""Scopes, lease ownership, actors and key conflicts in `Session`. test_permissions.py has the table of operations."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 from uuid import uuid4
 
 import pytest
 
 from telha_queue._internal._facade import LeaseToken
-from telha_queue.bulk import JobFilter
-from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, PermissionDenied
-from telha_queue.job import Failure, JobRecord, JobSpec, Lease
+from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, PermissionDenied, UniqueConflict
+from telha_queue.job import JobRecord, JobSpec, JobState, Lease, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.server.access import OWNER, Permission, Principal
 from telha_queue.server.session import Session
 from telha_queue.server.throughput import ThroughputCounter
-from tests.server.test_access_queue_wide import QUEUE_WIDE_MEMBERS
-
-ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
-Operation = Callable[[Session, JobRecord], Any]
-
-OPERATIONS: dict[str, tuple[Permission, Operation]] = {
-    "enqueue": (Permission.ENQUEUE, lambda session, job: session.enqueue(job.scope, "x")),
-    "enqueue_many": (Permission.ENQUEUE, lambda session, job: session.enqueue_many(job.scope, [JobSpec("x")])),
-    "lease_next": (Permission.LEASE, lambda session, job: session.lease_next(job.scope, worker_id="w")),
-    "lease_many": (Permission.LEASE, lambda session, job: session.lease_many(job.scope, 2, worker_id="w")),
-    "complete_and_lease": (Permission.LEASE, lambda session, job: session.complete_and_lease(job)),
-    "extend": (Permission.LEASE, lambda session, job: session.extend(job)),
-    "extend_many": (Permission.LEASE, lambda session, job: session.extend_many([job])),
-    "extend_any": (Permission.LEASE, lambda session, job: session.extend_any(job.job_id, "w", job.lease_generation)),
-    "checkpoint": (Permission.LEASE, lambda session, job: session.checkpoint(job, b"")),
-    "progress": (Permission.LEASE, lambda session, job: session.progress(job, 0.5)),
-    "stats": (Permission.LEASE, lambda session, job: session.stats(job, "x")),
-    "complete": (Permission.LEASE, lambda session, job: session.complete(job)),
-    "complete_many": (Permission.LEASE, lambda session, job: session.complete_many([job])),
-    "fail": (Permission.LEASE, lambda session, job: session.fail(job, "x")),
-    "fail_many": (Permission.LEASE, lambda session, job: session.fail_many([Failure(job, "x")])),
-    "release": (Permission.LEASE, lambda session, job: session.release(job)),
-    "get": (Permission.READ, lambda session, job: session.get(job.scope, job.job_id)),
-    "find": (Permission.READ, lambda session, job: session.find(job.job_id)),
-    "wait": (Permission.READ, lambda session, job: session.wait(job.scope, job.job_id, 0)),
-    "list": (Permission.READ, lambda session, job: session.list(job.scope)),
-    "search": (Permission.READ, lambda session, job: session.search(JobFilter(job.scope))),
-    "get_by_idempotency_key": (Permission.READ, lambda session, job: session.get_by_idempotency_key(job.scope, "key")),
-    "dependents": (Permission.READ, lambda session, job: session.dependents(job.scope, job.job_id)),
-    "counts": (Permission.READ, lambda session, job: session.counts(job.scope)),
-    "counts_by_kind": (Permission.READ, lambda session, job: session.counts_by_kind(job.scope)),
-    "oldest_ready": (Permission.READ, lambda session, job: session.oldest_ready(job.scope)),
-    "ready_count": (Permission.READ, lambda session, job: session.ready_count(job.scope)),
-    "ready_counts_by_kind": (Permission.READ, lambda session, job: session.ready_counts_by_kind(job.scope)),
-    "why_waiting": (Permission.READ, lambda session, job: session.why_waiting(job)),
-    "limit_usage": (Permission.READ, lambda session, job: session.limit_usage("x")),
-    "weights": (Permission.READ, lambda session, job: session.weights()),
-    "withdraw_worker": (Permission.LEASE, lambda session, job: session.withdraw_worker("w", 1)),
-    "scopes": (Permission.READ, lambda session, job: session.scopes()),
-    "paused": (Permission.READ, lambda session, job: session.paused()),
-    "scope_of_job": (Permission.WRITE, lambda session, job: session.scope_of_job(job.job_id, Permission.WRITE)),
-    "retry": (Permission.WRITE, lambda session, job: session.retry(job.scope, job.job_id)),
-    "cancel": (Permission.WRITE, lambda session, job: session.cancel(job.scope, job.job_id)),
-    "reschedule": (Permission.WRITE, lambda session, job: session.reschedule(job.scope, job.job_id, priority=1)),
-    "operate_many": (Permission.WRITE, lambda session, job: session.operate_many("cancel", [job])),
-    "bulk": (Permission.WRITE, lambda session, job: session.bulk("cancel", JobFilter(job.scope))),
-    "archive": (Permission.WRITE, lambda session, job: session.archive(job.scope, [job.job_id])),
-    "purge": (Permission.WRITE, lambda session, job: session.purge(job.scope, [job.job_id])),
-    "pause": (Permission.WRITE, lambda session, job: session.pause(job.scope)),
-    "resume": (Permission.WRITE, lambda session, job: session.resume(job.scope)),
-}
-UNRESTRICTED = {"now_us", "principal", "throughput"}
-"""`Session` members that require no permission."""
-LEASE_OPERATIONS = (
-    *("complete_and_lease", "extend", "extend_many", "extend_any", "checkpoint", "progress", "stats"),
-    *("complete", "complete_many", "fail", "fail_many", "release"),
-)
-BY_ID = ("find", "extend_any", "scope_of_job")
-FILTERED = ("scopes", "paused", "limit_usage", "weights", "withdraw_worker")
-
-
-def session_of(queue: Queue, scopes: Any, *permissions: Permission) -> Session:
-    return Session(queue, Principal("bob", scopes, frozenset(permissions)), ThroughputCounter())
+from tests.server.conftest import ACME, GLOBEX
+from tests.server.test_permissions import LEASE_CALLS, session_of, transact
 
 
 @pytest.fixture
@@ -89,33 +26,6 @@ def leased_job(queue: Queue) -> JobRecord:
     lease = session_of(queue, None, Permission.LEASE).lease_next(ACME, worker_id="w")
     assert lease is not None
     return lease
-
-
-def test_every_session_member_is_covered() -> None:
-    attributes = {name for name in dir(session_of(None, None)) if not name.startswith("_")}  # type: ignore[arg-type]
-    assert attributes == OPERATIONS.keys() | UNRESTRICTED | QUEUE_WIDE_MEMBERS
-
-
-@pytest.mark.parametrize("operation", OPERATIONS)
-def test_operation_requires_exactly_its_permission(
-    queue: Queue, leased_job: JobRecord, assert_rejected: Any, operation: str
-) -> None:
-    permission, call = OPERATIONS[operation]
-    others = [each for each in Permission if each not in (permission, Permission.ADMIN)]
-    with assert_rejected(queue, PermissionDenied, case=operation):
-        call(session_of(queue, None, *others), leased_job)
-    if operation not in ("retry", "reschedule", "wait"):  # These fail on a leased job for any caller.
-        call(session_of(queue, frozenset({ACME}), permission), leased_job)
-
-
-@pytest.mark.parametrize("operation", [operation for operation in OPERATIONS if operation not in FILTERED])
-def test_operation_rejects_foreign_scope(
-    queue: Queue, leased_job: JobRecord, assert_rejected: Any, operation: str
-) -> None:
-    call = OPERATIONS[operation][1]
-    foreign = session_of(queue, frozenset({GLOBEX}), *(each for each in Permission if each is not Permission.ADMIN))
-    with assert_rejected(queue, JobNotFound if operation in BY_ID else PermissionDenied, case=operation):
-        call(foreign, leased_job)
 
 
 def test_foreign_and_unknown_jobs_are_indistinguishable(queue: Queue, leased_job: JobRecord) -> None:
@@ -156,10 +66,10 @@ def test_lease_is_bound_to_its_token(queue: Queue, leased_job: JobRecord, assert
     handle = Lease(ACME, leased_job.job_id, "w", leased_job.lease_generation)
     packed = LeaseToken(ACME.key, leased_job.job_id.bytes, "w", leased_job.lease_generation)
     eve = Session(queue, Principal("eve", frozenset({ACME}), frozenset({Permission.LEASE})), ThroughputCounter())
-    for operation in LEASE_OPERATIONS:
+    for operation, call in LEASE_CALLS.items():
         for lease in (leased_job, handle):
             with assert_rejected(queue, LeaseConflict, case=operation):
-                raise_first_error(OPERATIONS[operation][1](eve, lease))  # type: ignore[arg-type]
+                raise_first_error(call(eve, lease))
     with assert_rejected(queue, LeaseConflict):
         raise_first_error(eve.complete_many([packed]))  # type: ignore[list-item]
     bob = session_of(queue, None, Permission.LEASE)
@@ -196,9 +106,63 @@ def test_scope_defaults_to_only_accessible_scope() -> None:
 
 
 def test_token_name_is_recorded_as_actor(queue: Queue, leased_job: JobRecord) -> None:
-    bob = session_of(queue, frozenset({ACME}), Permission.WRITE)
+    bob = session_of(queue, frozenset({ACME}), Permission.READ, Permission.WRITE)
     assert bob.cancel(ACME, leased_job.job_id, "why", actor="eve").events[-1].detail == "by bob: why"
     assert (
         Session(queue, OWNER, ThroughputCounter()).retry(ACME, leased_job.job_id, actor="eve").events[-1].detail
         == "by eve"
     )
+
+
+def test_transaction_records_token_name_as_actor(queue: Queue) -> None:
+    job = queue.enqueue(ACME, "x")
+    with session_of(queue, None, Permission.READ, Permission.WRITE).transaction() as txn:
+        txn.cancel(ACME, job.job_id, "a typo", actor="alice")
+        txn.retry(ACME, job.job_id)
+    assert [event.detail for event in txn.jobs[-1].events[-2:]] == ["by bob: a typo", "by bob"]
+
+
+@pytest.mark.parametrize("action", ["replace", "coalesce"])
+def test_producer_cannot_change_the_holder_of_a_unique_key(queue, assert_rejected, action):
+    producer = session_of(queue, None, Permission.ENQUEUE, Permission.READ)
+    spec = JobSpec("mail", b"new", unique=Unique("key", on_conflict=action))
+    assert producer.enqueue(ACME, **spec._replace(payload=b"old")._asdict()).is_new  # the key is free
+    for call in (
+        lambda: producer.enqueue(ACME, **spec._asdict()),
+        lambda: raise_first_error(producer.enqueue_many(ACME, [spec])),
+        lambda: producer.enqueue_many(ACME, [JobSpec("other"), spec], atomic=True),
+        lambda: transact(producer, "enqueue_many", ACME, [JobSpec("other"), spec]),
+    ):
+        with assert_rejected(queue, PermissionDenied) as caught:
+            call()
+        assert "needs the permission write:work_item or lease" in str(caught.value)
+    outcomes = producer.enqueue_many(ACME, [spec, spec._replace(unique=Unique("key", on_conflict="raise"))])
+    assert [type(outcome) for outcome in outcomes] == [PermissionDenied, UniqueConflict]
+    for permission in (Permission.WRITE, Permission.LEASE):
+        payload = permission.encode()
+        session_of(queue, None, Permission.ENQUEUE, permission).enqueue(
+            ACME, **spec._replace(payload=payload)._asdict()
+        )
+        assert [job.payload for job in queue.list(state=JobState.PENDING)] == [payload]
+
+
+def test_restricted_batch_keeps_its_dependencies(queue):
+    first = JobSpec("a", unique=Unique("key", on_conflict="replace"))
+    second = JobSpec("b", depends_on=[first])
+    specs = [first, second, JobSpec("c", depends_on=[second])]
+    a, b, c = session_of(queue, None, Permission.ENQUEUE).enqueue_many(ACME, specs, atomic=True)
+    assert (b.depends_on, c.depends_on) == ((a.job_id,), (b.job_id,))
+
+
+def test_repeated_enqueue_returns_only_what_the_producer_sent(queue, clock):
+    producer = session_of(queue, None, Permission.ENQUEUE)
+    options = {"idempotency_key": "key", "priority": 7, "unique": Unique("unique")}
+    first = producer.enqueue(ACME, "mail", b"x" * 5000, **options)
+    clock.advance(1)
+    done = queue.complete(queue.lease_next(ACME, worker_id="w"), result=b"r")
+    again = producer.enqueue(ACME, "mail", b"x" * 5000, **options)
+    for name in ("job_id", "scope", "kind", "payload", "idempotency_key", "unique_key", "priority", "created_at"):
+        assert getattr(again, name) == getattr(first, name)
+    assert (again.is_new, again.state, again.ended_at) == (False, JobState.COMPLETED, done.ended_at)
+    with pytest.raises(PermissionDenied):
+        _ = again.result

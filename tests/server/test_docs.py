@@ -65,6 +65,8 @@ def test_route_table_and_permissions(http_client: HttpClientFactory, make_token:
         caller = http_client(make_token(request.replace("/", " "), permissions=others))
         method, path = request.format(job_id=uuid4()).split()
         body = BODIES.get(path.rpartition("/")[2], {"kind": "x"}) if method == "POST" else None
+        if path in ("/v1/bulk/retry", "/v1/bulk/cancel", "/v1/bulk/archive"):
+            body = {"all": True}
         response = caller.request(method, path, json=body, params={"name": "x"} if path.endswith("usage") else None)
         assert (response.status_code, response.json()["error"]) == (403, "PermissionDenied"), request
 

@@ -15,6 +15,7 @@ from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, StorageError
 from telha_queue.server.access import OWNER
 from telha_queue.server.address import Exposure
+from telha_queue.server.grpc.bounds import check_bounds
 from telha_queue.server.grpc.caller import Caller
 from telha_queue.server.grpc.handlers import HANDLERS
 from telha_queue.server.grpc.lease_stream import LeaseSupplier, lease_stream
@@ -139,6 +140,7 @@ def internal_error(call: Call) -> JobError:
 def decode_request(call: Call, data: bytes) -> Any:
     """Decode a request. Failures are not logged, because a client could flood the log with them."""
     try:
+        check_bounds(call.request_descriptor, data)
         return call.decode_request(data)
     except DecodeError:
         raise InvalidArgument(f"cannot decode the request for {call.name}") from None

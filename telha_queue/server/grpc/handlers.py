@@ -16,7 +16,6 @@ from telha_queue.job import JobRecord, JobState, KindArgument
 from telha_queue.reports import FsckReport, Pause, SnapshotReport
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter
-from telha_queue.server.access import Permission
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
 from telha_queue.wire import messages
@@ -211,7 +210,7 @@ def _announce_worker(caller: Caller, request: Any) -> Any:
 
 def _wait(caller: Caller, request: Any) -> Any:
     (scope, job_id, wait_secs), _ = caller.arguments(request, "scope", "job_id", "wait_secs")
-    job_scope = caller.session.scope_of_job(job_id, Permission.READ) if scope is None else scope
+    job_scope = caller.session.find(job_id).scope if scope is None else scope
     for secs in caller.wait_slices(wait_secs):
         try:
             return job_message(
@@ -235,7 +234,7 @@ def _known_scope(caller: Caller, request: Any) -> Any:
 
 
 def _scope_of_job(caller: Caller, request: Any) -> Any:
-    return scope_message(caller.session.scope_of_job(job_id_of(request.job_id), Permission.WRITE))
+    return scope_message(caller.session.scope_of_job(job_id_of(request.job_id)))
 
 
 def _changes(caller: Caller, request: Any) -> Any:

@@ -24,7 +24,7 @@ from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_listener import LocalListener
-from telha_queue.server.grpc.service import JobsService
+from telha_queue.server.grpc.service import JobsService, PublicRequestLimit
 from telha_queue.server.grpc.wait_limiter import WaitLimiter
 from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
@@ -61,6 +61,7 @@ class GrpcListener:
         self._server = grpc.server(
             self._pool,
             handlers=[JobsService(self._dispatcher, WaitLimiter(settings.max_connections))],
+            interceptors=[PublicRequestLimit()],
             options=[
                 ("grpc.max_receive_message_length", settings.max_message_bytes),
                 ("grpc.max_send_message_length", -1),

@@ -7,11 +7,13 @@ import threading
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext, suppress
 from functools import partial
+from typing import Any
 
 from google.protobuf.message import DecodeError
 
-from telha_queue.errors import InvalidArgument, JobError, TooBusy
+from telha_queue.errors import InvalidArgument, JobError, TooBusy, short_repr
 from telha_queue.server.denial_log import DENIAL_LOG
+from telha_queue.server.grpc.bounds import check_bounds
 from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, ServerStopping
 from telha_queue.server.grpc.dispatcher import Dispatcher, decode_request, internal_error
 from telha_queue.server.grpc.lease_stream import LeaseSupplier
@@ -44,10 +46,9 @@ class LocalConnection:
 
     def _serve_one(self) -> bool:
         try:
-            message = self.frames.receive()
-            if message is None:
+            call = self._receive()
+            if call is None:
                 return False
-            call = messages.LocalCall.FromString(message)
             if self._stream is not None:
                 self._stream.on_request(call.request)
                 return True
@@ -64,10 +65,18 @@ class LocalConnection:
             return False
         return True
 
+    def _receive(self) -> Any:
+        """Return the next `LocalCall`, or None. Its request stays encoded until the caller is authenticated."""
+        message = self.frames.receive()
+        if message is None:
+            return None
+        check_bounds(messages.LocalCall.DESCRIPTOR, message)
+        return messages.LocalCall.FromString(message)
+
     def _execute(self, name: str, request: bytes, metadata: dict[str, str]) -> None:
         call = CALLS.get(name)
         if call is None:
-            raise InvalidArgument(f"unknown call {name!r}")
+            raise InvalidArgument(f"unknown call {short_repr(name)}")
         session = self._dispatcher.authenticate(metadata)
         if name == "Flush" or session.config.durability == "sync":  # let concurrent calls share the fsync
             self._detach()

@@ -12,6 +12,7 @@ from typing import Any
 from telha_queue._internal._wire import unpack_jobs, unpack_new_jobs, unpack_tokens
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
+from telha_queue.server.grpc.bounds import MAX_LIST_ITEMS
 from telha_queue.wire.jobs import spec_of, specs_of
 from telha_queue.wire.limits import rate_of
 from telha_queue.wire.values import job_id_of, kinds_of, lease_of, scope_of, secs_of
@@ -76,10 +77,10 @@ _OPTIONAL_MESSAGES = ("scope", "kinds")
 """Messages that default to None, meaning all. An operation that needs a scope rejects None itself."""
 _SPEC_TEMPLATE = JobSpec("")
 _PACKED: dict[str, tuple[str, Callable[[bytes], Any]]] = {
-    "EnqueueManyRequest": ("jobs", lambda packed: unpack_new_jobs(packed, _SPEC_TEMPLATE)),
-    "CompleteManyRequest": ("leases", unpack_tokens),
-    "OperateManyRequest": ("jobs", lambda packed: unpack_jobs(packed, None)),
-    "ExtendManyRequest": ("leases", unpack_tokens),
+    "EnqueueManyRequest": ("jobs", lambda packed: unpack_new_jobs(packed, _SPEC_TEMPLATE, MAX_LIST_ITEMS)),
+    "CompleteManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
+    "OperateManyRequest": ("jobs", lambda packed: unpack_jobs(packed, None, False, MAX_LIST_ITEMS)),
+    "ExtendManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
 }
 _DECODERS: dict[str, Callable[[Any], Any]] = {
     "scope": scope_of,

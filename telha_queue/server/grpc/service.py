@@ -5,7 +5,7 @@ An unauthenticated call is rejected before its request is read.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import partial
 from typing import Any, Never
 
@@ -21,6 +21,7 @@ from telha_queue.wire.messages import CALLS, SERVICE, Call
 from telha_queue.wire.status_codes import code_of, details_of, utf8_safe
 
 _PREFIX = f"/{SERVICE}/"
+_MAX_PUBLIC_BYTES = 16 * 1024
 
 
 class JobsService(grpc.GenericRpcHandler):
@@ -59,6 +60,20 @@ class JobsService(grpc.GenericRpcHandler):
                 yield from self._dispatcher.stream(call, session, metadata, data)
         except JobError as error:
             _abort(error, context)
+
+
+class PublicRequestLimit(grpc.ServerInterceptor):
+    """Rejects large requests to the health and reflection services, which need no token, before they are parsed."""
+
+    def intercept_service(self, continuation: Callable[[Any], Any], details: Any) -> Any:
+        """Return the call's handler. grpcio fails a call whose deserializer returns None."""
+        handler = continuation(details)
+        if handler is None or details.method.startswith(_PREFIX):
+            return handler
+        decode = handler.request_deserializer
+        return handler._replace(
+            request_deserializer=lambda data: decode(data) if len(data) <= _MAX_PUBLIC_BYTES else None
+        )
 
 
 def _abort(error: JobError, context: Any) -> Never:

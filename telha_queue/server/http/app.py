@@ -7,7 +7,7 @@ from contextlib import AsyncExitStack, asynccontextmanager
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
-from fastapi import Depends, FastAPI
+from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from starlette.exceptions import HTTPException
 from starlette.requests import Request
@@ -18,7 +18,7 @@ from telha_queue import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
 from telha_queue.server.http import bulk, enqueue, health, limits, queue, work_items, workers
-from telha_queue.server.http.auth import Authenticator, check_route_parameters
+from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
 from telha_queue.server.http.models import violations_text
@@ -49,7 +49,7 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
     for module in (work_items, enqueue, bulk, queue, limits, workers):
-        app.include_router(module.router, dependencies=[Depends(check_route_parameters)])
+        app.include_router(module.router)
     app.include_router(health.router)
     app.router.routes.append(Route("/openapi.json", _openapi))
     if mcp_endpoint is not None:

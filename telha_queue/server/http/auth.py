@@ -16,6 +16,7 @@ from telha_queue.wire.headers import token_of
 
 COOKIE = "telha_token"
 """Cookie that replaces the Authorization header after a dashboard sign-in."""
+_SESSION = "telha.session"
 
 
 class Authenticator:
@@ -38,6 +39,12 @@ class Authenticator:
         token = token_of(request.headers)
         return self.sessions.open(request.cookies.get(COOKIE) if token is None else token, self._exposure)
 
+    async def session_async(self, request: Request) -> Session:
+        """Like `session`, but does not block the event loop while a database is unreachable."""
+        if self.sessions.tokens.storage.is_networked:
+            return await run_in_threadpool(self.session, request)
+        return self.session(request)  # Too cheap for the thread pool.
+
 
 def session_of(request: Request) -> Session:
     """Authenticate a request with its application's `Authenticator`."""
@@ -46,10 +53,11 @@ def session_of(request: Request) -> Session:
 
 
 async def authenticate(request: Request) -> Session:
-    """Like `session_of`, but does not block the event loop while a database is unreachable."""
-    if request.app.state.auth.sessions.tokens.storage.is_networked:
-        return await run_in_threadpool(session_of, request)
-    return session_of(request)  # Too cheap for the thread pool, where FastAPI runs synchronous dependencies.
+    """Like `session_of`, but once per request and without blocking the event loop."""
+    if _SESSION not in request.scope:
+        request.scope[_SESSION] = await request.app.state.auth.session_async(request)
+    session: Session = request.scope[_SESSION]
+    return session
 
 
 CurrentSession = Annotated[Session, Depends(authenticate)]
@@ -63,11 +71,3 @@ def check_parameters(names: Iterable[str], allowed: Collection[str]) -> None:
             raise InvalidArgument(
                 f"unknown query parameter {short_repr(name)}; allowed: {', '.join(allowed) or 'none'}"
             )
-
-
-async def check_route_parameters(request: Request, session: CurrentSession) -> None:
-    """Validate an API route's query parameters. Depends on `session` so that authentication runs first."""
-    allowed: list[str] = []
-    for field in request.scope["route"].dependant.query_params:
-        allowed += getattr(field.field_info.annotation, "model_fields", [field.alias])  # a model stands for its fields
-    check_parameters(request.query_params, allowed)

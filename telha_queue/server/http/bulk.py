@@ -10,15 +10,15 @@ from starlette.responses import JSONResponse
 
 from telha_queue.errors import InvalidArgument
 from telha_queue.render import describe, scopes
-from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import Filter, KindPrefix
+from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.previews import MAX_JOBS, batch_of
 from telha_queue.server.session import Session
 
-router = APIRouter(prefix="/v1/bulk", tags=["bulk actions"], responses=openapi_errors())
+router = APIRouter(route_class=ApiRoute, prefix="/v1/bulk", tags=["bulk actions"], responses=openapi_errors())
 
 
 class BulkFilter(Filter, models.RequestBody):
@@ -62,8 +62,6 @@ def bulk_archive(session: CurrentSession, body: BulkRequest) -> JSONResponse:
 
 
 def _run(session: Session, action: str, body: BulkRequest) -> JSONResponse:
-    session.principal.require(Permission.READ)  # The report contains jobs, and a filter can probe their contents.
-    session.principal.require(Permission.WRITE)
     if not body.all and not body.filter.model_dump(exclude_defaults=True):
         raise InvalidArgument(f'the filter is empty; set one of its fields, or pass "all": true to {action} every job')
     batch = batch_of(session, body.preview, body.after)

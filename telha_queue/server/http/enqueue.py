@@ -15,15 +15,15 @@ from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.render import describe, parse
 from telha_queue.scope import Scope
-from telha_queue.server.access import Permission
 from telha_queue.server.denial_log import DENIAL_LOG
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors, status_of
 from telha_queue.server.http.filters import scope_of
+from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
 
-router = APIRouter(prefix="/v1", tags=["work items"])
+router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["work items"])
 
 Items = Annotated[
     list[Annotated[models.NewWorkItem | Any, Field(union_mode="left_to_right")]],
@@ -56,7 +56,7 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
 
     A rejected item does not affect the others, and the status is 200 nevertheless: check `failed`.
     """
-    session.principal.require(Permission.ENQUEUE)
+    session.principal.require_operation("enqueue_many")  # Otherwise each item would be refused, with status 200.
     outcomes: dict[int, Outcome] = {}
     by_scope: dict[Scope, Batch] = {}
     for index, item in enumerate(items):
@@ -64,7 +64,8 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
             body = _validated(item)
             scope, spec = _target_scope(session, body), _spec_of(body)
         except JobError as error:
-            outcomes[index] = error
+            error.__context__ = None  # It can be a ValidationError with a thousand entries.
+            outcomes[index] = error.with_traceback(None)
         else:
             by_scope.setdefault(scope, {})[index] = spec
     for scope, specs in by_scope.items():

@@ -54,7 +54,7 @@ class Filter(BaseModel):
         fields = {name: getattr(self, name) for name in ("group", "archived", *SEARCH_FIELDS)}
         for name in ("since", "until"):
             if isinstance(fields[name], str) and re.fullmatch(r"[0-9]{1,19}", fields[name].strip()):
-                fields[name] = int(fields[name])
+                fields[name] = int(fields[name].strip())  # int() strips fewer characters
         return parse.job_filter(now_us, self.status or self.state, scope=scope, kinds=kinds, **fields)
 
 

@@ -90,7 +90,7 @@ class QueueCollector:
             "Attempts finished since this server started or, on PostgreSQL, in all processes.",
             labels=["ending"],
         )
-        for outcome, count in session.throughput.totals(None)._asdict().items():
+        for outcome, count in session.throughput(None)._asdict().items():
             attempts.add_metric([outcome], count)
         yield attempts
         if (xmin_age := session.xmin_age()) is not None:

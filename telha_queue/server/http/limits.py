@@ -13,8 +13,9 @@ from telha_queue.render import limits, parse
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
+from telha_queue.server.http.route import ApiRoute
 
-router = APIRouter(prefix="/v1", tags=["limits"], responses=openapi_errors())
+router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["limits"], responses=openapi_errors())
 
 
 @router.get("/limits", response_model=models.Limits)

@@ -21,8 +21,6 @@ from telha_queue.server.session import SessionFactory
 from telha_queue.server.settings import ServerSettings
 from telha_queue.server.sockets import listen
 
-MAX_HEADER_BYTES = 64 * 1024
-
 
 class HttpListener:
     """Serves the application at one address."""
@@ -54,7 +52,6 @@ class HttpListener:
                 proxy_headers=False,
                 server_header=False,
                 backlog=BACKLOG,
-                h11_max_incomplete_event_size=MAX_HEADER_BYTES,
                 timeout_keep_alive=max(1, round(settings.idle_secs)),
                 ssl_context_factory=tls,
             )

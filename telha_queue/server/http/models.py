@@ -8,8 +8,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, ConfigDict, Field, ValidatorFunctionWrapHandler, field_validator
 
+from telha_queue._internal.payload_fields import EncodedJson
 from telha_queue.config import (
     MAX_ATTEMPTS,
     MAX_GROUP_BYTES,
@@ -25,13 +26,16 @@ from telha_queue.server.http.errors import Refusal
 State = Literal["pending", "leased", "completed", "dead"]
 Status = Literal["runnable", "running", "done", "failed"]
 AnyStatus = Literal["runnable", "running", "done", "failed", "pending", "leased", "completed", "dead"]
+_MAX_LOCATION_CHARS = 100
 _TIME = "Microseconds since the Unix epoch."
 _TIME_OR_ISO = "ISO 8601 (UTC by default), or microseconds since the Unix epoch."
 
 
 def violations_text(details: Sequence[Mapping[str, Any]]) -> str:
     """Describe the first of pydantic's validation errors without echoing the input, which may be large or secret."""
-    return "; ".join(f"{'.'.join(map(str, detail['loc']))}: {detail['msg']}" for detail in details[:5])
+    return "; ".join(
+        f"{'.'.join(map(str, detail['loc']))[:_MAX_LOCATION_CHARS]}: {detail['msg']}" for detail in details[:5]
+    )
 
 
 class Event(BaseModel):
@@ -166,6 +170,11 @@ class NewWorkItem(RequestBody):
     dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
     source: Any = Field(None, description="Ignored. `telha jobs export` describes the original job here.")
+
+    @field_validator("payload", mode="wrap")
+    @classmethod
+    def _accept_encoded(cls, value: Any, validate: ValidatorFunctionWrapHandler) -> Any:
+        return value if isinstance(value, EncodedJson) else validate(value)
 
 
 class Stored(WorkItem):

@@ -1,4 +1,4 @@
-"""uvicorn's HTTP/1 protocol with a connection limit and timeouts for slow clients.
+"""uvicorn's HTTP/1 protocol with limits on connections and headers, and timeouts for slow clients.
 
 Without the timeouts, clients that send very slowly or never read could occupy every connection.
 """
@@ -6,9 +6,27 @@ Without the timeouts, clients that send very slowly or never read could occupy e
 from __future__ import annotations
 
 import asyncio
+import re
 from typing import Any
 
+import h11
 from uvicorn.protocols.http.h11_impl import H11Protocol
+
+MAX_HEADER_BYTES = 64 * 1024
+MAX_HEADER_LINES = 256
+_END_OF_HEADERS = re.compile(rb"\n\r?\n")
+
+
+class _BoundedConnection(h11.Connection):
+    """Checks the request headers before parsing them. h11 limits their size only while they are incomplete."""
+
+    def next_event(self) -> Any:
+        if self.their_state is h11.IDLE:
+            data, _ = self.trailing_data
+            end = _END_OF_HEADERS.search(data)
+            if end and (end.start() > MAX_HEADER_BYTES or data.count(b"\n", 0, end.start()) > MAX_HEADER_LINES):
+                raise h11.RemoteProtocolError("the request headers are too large")
+        return super().next_event()
 
 
 def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float) -> type[asyncio.Protocol]:
@@ -19,6 +37,7 @@ def bounded_protocol(max_connections: int, header_secs: float, idle_secs: float)
         _read_timer: asyncio.TimerHandle | None = None
 
         def connection_made(self, transport: Any) -> None:
+            self.conn = _BoundedConnection(h11.SERVER, MAX_HEADER_BYTES)
             super().connection_made(transport)
             if len(self.connections) > max_connections:
                 transport.abort()

@@ -8,13 +8,13 @@ from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
 from telha_queue.render import counts, pauses
-from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KindPrefix, scope_of
+from telha_queue.server.http.route import ApiRoute
 
-router = APIRouter(prefix="/v1", tags=["queue"])
+router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"])
 
 KindPrefixes = Annotated[list[KindPrefix], Query(description="Kind prefix; may be repeated.")]
 ScopeName = Annotated[
@@ -64,7 +64,7 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
     """
     scope = scope_of(session, body.scope)
     session.pause(scope, body.kind, actor=session.principal.name)
-    visible = session.paused() if session.principal.has_permission(Permission.READ) else []
+    visible = session.paused() if session.principal.may("paused") else []
     warning = pauses.unmatched_warning(session, scope, body.kind)
     document = {"paused": [pauses.as_json_of(pause) for pause in visible]}
     return JSONResponse(document if warning is None else {**document, "warning": warning})

@@ -1,4 +1,4 @@
-"""ASGI middleware that checks Host, Origin, body size and body timeout before routing.
+"""ASGI middleware that checks Host, Origin, query and body size, and body timeout before routing.
 
 Any web page can make a browser call a loopback address, and with DNS rebinding it can also read the response. Host must
 therefore name this server, and Origin, if present, must match Host.
@@ -26,6 +26,8 @@ PROBES = ("/healthz", "/readyz")
 """Exempt from the Host and Origin checks: orchestrators use arbitrary names, and the responses are not sensitive."""
 MAX_UNAUTHENTICATED_BYTES = 16 * 1024
 """Body limit for unauthenticated requests; enough for the sign-in form."""
+MAX_FIELDS = 256
+"""Fields in a query string or a form. The longest valid one lists 64 kinds."""
 _HTTP2_PREFACE_METHOD = "PRI"
 """The HTTP/2 connection preface parses as an HTTP/1 request with this method."""
 _HEADERS = ((b"x-content-type-options", b"nosniff"), (b"referrer-policy", b"same-origin"))
@@ -67,13 +69,14 @@ class RequestGuard:
         try:
             if self._checks_host and scope["path"] not in PROBES:
                 self._check_host_and_origin(request)
+            check_field_count("query string", scope["query_string"])
             body = await self._read_body(request, upload)
         except PayloadTooLarge as error:
             await self._reject_upload(error, upload, _with_default_headers(send))
         except JobError as error:
             await job_error_response(error)(scope, receive, _with_default_headers(send))
         else:
-            await self._app(public_scope(request), _replay_body(body, receive), _with_default_headers(send))
+            await self._app(public_scope(request), replay_body(body, receive), _with_default_headers(send))
 
     def _grpc_hint(self) -> str:
         """Direct a gRPC client to the right address. Socket paths are not disclosed over the network."""
@@ -95,7 +98,7 @@ class RequestGuard:
         length = request.headers.get("content-length", "0")
         if length == "0" and "transfer-encoding" not in request.headers:
             return b""
-        limit_bytes = self._limit_bytes(request)
+        limit_bytes = await self._limit_bytes(request)
         size_bytes = int(length) if length.isdigit() else 0
         body = bytearray()
         try:
@@ -120,12 +123,18 @@ class RequestGuard:
                     await upload.read()
         await send({"type": "http.response.body"})
 
-    def _limit_bytes(self, request: Request) -> int:
+    async def _limit_bytes(self, request: Request) -> int:
         try:
-            self._auth.session(request)
+            await self._auth.session_async(request)
         except Unauthenticated:
             return min(self._max_bytes, MAX_UNAUTHENTICATED_BYTES)
         return self._max_bytes
+
+
+def check_field_count(label: str, encoded: bytes) -> None:
+    """Raise InvalidArgument if URL-encoded data has too many fields. A parsed field takes about 200 bytes."""
+    if encoded.count(b"&") >= MAX_FIELDS:
+        raise InvalidArgument(f"the {label} has more than {MAX_FIELDS} fields")
 
 
 class _Upload:
@@ -141,7 +150,7 @@ class _Upload:
         return bytes(message.get("body", b""))
 
 
-def _replay_body(body: bytes, receive: Receive) -> Receive:
+def replay_body(body: bytes, receive: Receive) -> Receive:
     """Return a `receive` callable that yields the buffered body, then the client's disconnect message."""
     buffer: list[Message] = [{"type": "http.request", "body": body, "more_body": False}]
 

@@ -15,14 +15,14 @@ from telha_queue.queue import MAX_LIST
 from telha_queue.render import describe, parse, waiting
 from telha_queue.render.paging import JobPage
 from telha_queue.scope import Scope
-from telha_queue.server.access import Permission
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KindPrefix, Listing, key_of, keyed_page
+from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
 
-router = APIRouter(prefix="/v1/work-items", tags=["work items"])
+router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items", tags=["work items"])
 
 JobId = Annotated[str, Path(description="A job's UUID, bare or as `work_item:UUID`.")]
 _OCTET_STREAM = "application/octet-stream"
@@ -113,7 +113,7 @@ def reschedule(session: CurrentSession, job_id: JobId, body: models.Rescheduling
 def _locate_job(session: Session, job_id: str) -> tuple[Scope, UUID]:
     """Return a job's scope and id. Raises JobNotFound for unknown and inaccessible jobs alike."""
     uuid = parse.job_id_of(job_id)
-    return session.scope_of_job(uuid, Permission.WRITE), uuid
+    return session.scope_of_job(uuid), uuid
 
 
 def _job_response(job: JobRecord) -> JSONResponse:

@@ -14,8 +14,9 @@ from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
 from telha_queue.server.http.models import KindFilter
 from telha_queue.server.http.queue import ScopeName
+from telha_queue.server.http.route import ApiRoute
 
-router = APIRouter(prefix="/v1", tags=["workers"], responses=openapi_errors())
+router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["workers"], responses=openapi_errors())
 
 
 class Worker(BaseModel):

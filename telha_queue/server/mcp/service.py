@@ -19,8 +19,12 @@ from starlette.types import Receive, Scope, Send
 
 from telha_queue import __version__
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, Unauthenticated
+from telha_queue.server.access import Permission
+from telha_queue.server.http import json_body
 from telha_queue.server.http.auth import authenticate, session_of
+from telha_queue.server.http.json_body import Role
 from telha_queue.server.http.models import violations_text
+from telha_queue.server.http.request_guard import replay_body
 from telha_queue.server.mcp.tools import INSTRUCTIONS, Tool, allowed_tools
 from telha_queue.server.session import Session
 
@@ -68,9 +72,11 @@ class McpEndpoint:
         return self._sessions.run()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Handle a request. Raises Unauthenticated before parsing the body."""
-        await authenticate(Request(scope))
-        await self._sessions.handle_request(scope, receive, send)
+        """Handle a request. Raises Unauthenticated before parsing the body, and InvalidArgument."""
+        request = Request(scope, receive)
+        await authenticate(request)
+        body = await anyio.to_thread.run_sync(_bounded_message, await request.body())
+        await self._sessions.handle_request(scope, replay_body(body, receive), send)
 
 
 async def serve_pipe(session: Session) -> None:
@@ -78,6 +84,17 @@ async def serve_pipe(session: Session) -> None:
     service = make_service(lambda context: session)
     async with stdio_server() as (incoming, outgoing):
         await service.run(incoming, outgoing, service.create_initialization_options())
+
+
+def _bounded_message(body: bytes) -> bytes:
+    """Return a message that the SDK can parse in little memory. A client's icons can be large, and are not needed."""
+    try:
+        message = json_body.parse(body, lambda path: Role.IGNORED if path[-1] == "icons" else Role.FIELD)
+    except InvalidArgument:
+        raise
+    except ValueError:
+        return b""  # The SDK responds with JSON-RPC's parse error.
+    return json.dumps([] if isinstance(message, list) else message).encode()  # It rejects any batch.
 
 
 def _http_session(context: Context) -> Session:
@@ -104,6 +121,6 @@ def _tool_definition(name: str, tool: Tool) -> types.Tool:
         description=tool.description,
         input_schema=tool.input_model.model_json_schema(),
         annotations=types.ToolAnnotations(
-            read_only_hint=tool.permission.value.startswith("read"), destructive_hint=False, open_world_hint=False
+            read_only_hint=tool.permission is Permission.READ, destructive_hint=False, open_world_hint=False
         ),
     )

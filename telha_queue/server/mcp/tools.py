@@ -12,6 +12,7 @@ from uuid import UUID
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from telha_queue._internal.operations import OPERATIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
 from telha_queue.job import JobRecord
@@ -97,8 +98,14 @@ class Tool(NamedTuple):
 
     description: str
     input_model: type[BaseModel]
-    permission: Permission
+    operation: str
+    """The `Session` method whose permission decides whether the tool is offered."""
     run: Callable[[Session, Any], dict[str, Any]]
+
+    @property
+    def permission(self) -> Permission | None:
+        """The permission that the tool requires."""
+        return OPERATIONS[self.operation].permission
 
 
 def list_work_items(session: Session, args: ListWorkItems) -> dict[str, Any]:
@@ -151,7 +158,7 @@ def count_work_items(session: Session, args: Counts) -> dict[str, Any]:
 def retry_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
     """Requeue a dead job and return it."""
     job_id = args.uuid()
-    return _job_fields(session.retry(session.scope_of_job(job_id, Permission.WRITE), job_id), _SUMMARY_FIELDS)
+    return _job_fields(session.retry(session.scope_of_job(job_id), job_id), _SUMMARY_FIELDS)
 
 
 TOOLS = {
@@ -161,13 +168,13 @@ TOOLS = {
         f"page. A search examines at most {MAX_SCANNED_JOBS:,} jobs per call and reports the number as scanned, so a "
         "page can be empty although has_more is true.",
         ListWorkItems,
-        Permission.READ,
+        "list",
         list_work_items,
     ),
     "show_work_item": Tool(
         "Show one job with its payload, recent events and the reasons why it is waiting.",
         OneWorkItem,
-        Permission.READ,
+        "find",
         show_work_item,
     ),
     "counts": Tool(
@@ -175,14 +182,14 @@ TOOLS = {
         "start now. wait_us is the wait time of the oldest ready job, in microseconds. Scopes and pauses come "
         f"{MAX_ITEMS} at a time: while has_more is true, pass next as after.",
         Counts,
-        Permission.READ,
+        "counts",
         count_work_items,
     ),
     "retry_work_item": Tool(
         "Requeue a failed job and reset its attempt count. Fix the cause first. Success means that the job is queued, "
         "not that it has completed.",
         OneWorkItem,
-        Permission.WRITE,
+        "retry",
         retry_work_item,
     ),
 }
@@ -193,7 +200,7 @@ def allowed_tools(principal: Principal) -> dict[str, Tool]:
     return {
         name: tool
         for name, tool in TOOLS.items()
-        if principal.has_permission(tool.permission) and (tool.permission is Permission.READ or principal is not OWNER)
+        if principal.may(tool.operation) and (tool.permission is Permission.READ or principal is not OWNER)
     }
 
 

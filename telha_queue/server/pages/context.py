@@ -13,7 +13,6 @@ from telha_queue.job import JobRecord
 from telha_queue.render import parse, scopes
 from telha_queue.render.describe import PAST_TENSES
 from telha_queue.scope import Scope
-from telha_queue.server.access import Permission
 from telha_queue.server.pages.history import Histories
 from telha_queue.server.session import Session
 
@@ -93,7 +92,7 @@ class PageContext:
     @property
     def may_write(self) -> bool:
         """Whether to show controls that modify the queue."""
-        return self.session.principal.has_permission(Permission.WRITE)
+        return self.session.principal.may("retry")
 
     def link(self, path: str, /, **params: object) -> str:
         """Build a URL that preserves the selected scope. Pass `scope=None` to select all scopes."""

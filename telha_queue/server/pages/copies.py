@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import base64
 import hashlib
-import json
 import re
 import secrets
 from typing import NamedTuple
@@ -12,9 +11,9 @@ from typing import NamedTuple
 from telha_queue.config import MAX_HEADERS
 from telha_queue.errors import InvalidArgument, JobError, short_repr
 from telha_queue.job import UNTIL, JobRecord, Unique
-from telha_queue.server.access import Permission
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages.context import Page, PageContext, Redirect
+from telha_queue.server.pages.filters import pieces
 from telha_queue.server.pages.jobs import requested_job
 
 MAX_EDITABLE_BYTES = 256 * 1024
@@ -35,7 +34,7 @@ class EditablePayload(NamedTuple):
 
 def copy_form(ctx: PageContext) -> Page:
     """Show the form, filled in from the original job."""
-    ctx.session.principal.require(Permission.ENQUEUE)
+    ctx.session.principal.require_operation("enqueue")  # Do not offer a form that cannot be submitted.
     job = requested_job(ctx)
     return _form(job, _fields_of(job))
 
@@ -45,7 +44,9 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
     job = requested_job(ctx)
     original = _fields_of(job)
     fields = {name: ctx.param(name, value) for name, value in original.items()}
-    values = {name: value if value == original[name] else value.strip() for name, value in fields.items()}
+    values = {
+        name: value if name == "payload" or value == original[name] else value.strip() for name, value in fields.items()
+    }
     try:
         priority = ctx.integer("priority")
         copy = ctx.session.enqueue(
@@ -60,6 +61,8 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
             group=values["group"] or None,
         )
     except JobError as error:
+        if sum(map(fields["payload"].count, "&<>'\"")) > MAX_EDITABLE_BYTES:
+            raise  # HTML escaping would make the form five times as large as the request.
         return _form(job, fields, str(error))._replace(status=status_of(error))
     return Redirect(ctx.job_link(copy))
 
@@ -71,8 +74,10 @@ def _form(job: JobRecord, fields: dict[str, str], error: str = "") -> Page:
 
 def _idempotency_key(form_id: str, fields: dict[str, str]) -> str | None:
     """Return a key that is the same if one form is submitted twice, unless it was edited in between."""
-    digest = hashlib.sha256(json.dumps([form_id, fields]).encode()).hexdigest()
-    return f"copy:{digest[:32]}" if form_id else None
+    digest = hashlib.sha256()
+    for text in (form_id, *fields.values()):
+        digest.update(hashlib.sha256(text.encode(errors="replace")).digest())
+    return f"copy:{digest.hexdigest()[:32]}" if form_id else None
 
 
 def _header_rows(job: JobRecord) -> int:
@@ -107,13 +112,13 @@ def _editable(job: JobRecord) -> EditablePayload | None:
 
 
 def _edited_payload(job: JobRecord, submitted: str) -> bytes:
-    shown, text = _editable(job), _LINE_END.sub("\n", submitted)
-    if shown is None or text == shown.text:
+    shown, text = _editable(job), submitted.encode().replace(b"\r\n", b"\n").replace(b"\r", b"\n")
+    if shown is None or text == shown.text.encode():
         return job.payload
     if not shown.is_base64:
-        return text.replace("\n", shown.line_end).encode()
+        return text.replace(b"\n", shown.line_end.encode())
     try:
-        return base64.b64decode("".join(text.split()), validate=True)
+        return base64.b64decode("".join("".join(piece.split()) for piece in pieces(submitted)), validate=True)
     except ValueError as error:
         raise InvalidArgument(f"the payload is not valid Base64: {error}") from None
 

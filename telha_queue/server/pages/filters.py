@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from markupsafe import Markup
@@ -12,6 +12,8 @@ from telha_queue.job import listed_at
 from telha_queue.render import kinds, limits, pauses, schedules, scopes, waiting, workers
 from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
+
+_PIECE_CHARS = 4096
 
 
 def number(count: float) -> str:
@@ -41,10 +43,16 @@ def utc(at_us: int) -> str:
     return f"{text[:10]} {text[11:19]} UTC" if text.endswith("Z") else text
 
 
+def pieces(text: str) -> Iterator[str]:
+    """Split a long text, so that escaping it needs little memory at a time."""
+    return (text[start : start + _PIECE_CHARS] for start in range(0, len(text), _PIECE_CHARS))
+
+
 FILTERS: dict[str, Callable[..., Any]] = {
     "number": number,
     "plural": plural,
     "lines": lines,
+    "pieces": pieces,
     "printable": printable,
     "isolated": isolated,
     "clipped": clipped,

@@ -65,7 +65,7 @@ class Histories:
     def _sample_scope(self, scope: Scope | None) -> None:
         now_us = self._session.now_us()
         ready_at_us = self._session.oldest_ready(scope)
-        totals = self._session.throughput.totals(scope)
+        totals = self._session.throughput(scope)
         sample = Sample(now_us, totals.completed, totals.failed, 0)
         if ready_at_us is not None:
             is_small = self._session.counts(scope)[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS

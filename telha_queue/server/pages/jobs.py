@@ -7,7 +7,6 @@ from uuid import UUID
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import describe, parse, waiting
-from telha_queue.server.access import Permission
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
@@ -45,7 +44,7 @@ def show(ctx: PageContext) -> Page:
             "may_cancel": ctx.may_write and job.state in (JobState.PENDING, JobState.LEASED),
             "may_reschedule": may_reschedule,
             "may_run_now": may_reschedule and (job.not_before or 0) > now_us,
-            "may_copy": ctx.session.principal.has_permission(Permission.ENQUEUE),
+            "may_copy": ctx.session.principal.may("enqueue"),
         },
     )
 

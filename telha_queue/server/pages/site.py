@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import io
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
@@ -21,7 +22,6 @@ from telha_queue import __version__
 from telha_queue.errors import JobError, Unauthenticated
 from telha_queue.job import JobState
 from telha_queue.search import MAX_SCANNED_JOBS
-from telha_queue.server.access import Permission
 from telha_queue.server.address import Exposure
 from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
@@ -31,7 +31,7 @@ from telha_queue.server.pages import bulk, copies, dead, filter_form, jobs, limi
 from telha_queue.server.pages.causes import RECENT_US
 from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.filters import FILTERS
-from telha_queue.server.pages.forms import CsrfTokens, read_params
+from telha_queue.server.pages.forms import CsrfTokens, params_of
 from telha_queue.server.pages.history import INTERVAL_SECS, Histories
 from telha_queue.server.pages.live import events
 from telha_queue.server.pages.query import FIELDS, LABELS, PERIODS
@@ -154,18 +154,19 @@ class Site:
         self, page: Callable[[PageContext], ViewResult], *names: str
     ) -> Callable[[Request], Awaitable[Response]]:
         async def endpoint(request: Request) -> Response:
-            return await run_in_threadpool(self._respond, request, await read_params(request), page, names)
+            return await run_in_threadpool(self._respond, request, await request.body(), page, names)
 
         return endpoint
 
     def _respond(
         self,
         request: Request,
-        params: Mapping[str, str],
+        body: bytes,
         page: Callable[[PageContext], ViewResult],
         names: Sequence[str],
     ) -> Response:
         try:
+            params = params_of(request, body)
             if request.method == "POST":
                 self._csrf.check(request, params)
             ctx = self._context(request, params)
@@ -189,7 +190,7 @@ class Site:
 
     def _render(self, request: Request, page: Page, ctx: PageContext | None = None) -> HTMLResponse:
         """Render a page, adding the variables that base.html needs."""
-        may_read = ctx is not None and ctx.session.principal.has_permission(Permission.READ)
+        may_read = ctx is not None and ctx.session.principal.may("counts")
         common: dict[str, Any] = {
             "ctx": ctx,
             "prefix": prefix_of(request),
@@ -200,16 +201,17 @@ class Site:
             "dead_jobs": ctx.session.counts(ctx.scope)[JobState.DEAD] if ctx and may_read else 0,
             "now_us": ctx.session.now_us() if ctx else 0,
         }
-        text = _TEMPLATES.get_template(page.template).render(common | dict(page.variables))
+        html = io.BytesIO()  # As one str, a page with a single emoji would take four bytes per character.
+        html.writelines(map(str.encode, _TEMPLATES.get_template(page.template).generate(common | dict(page.variables))))
         challenge = {"WWW-Authenticate": "Bearer"} if page.status == 401 else {}
-        return HTMLResponse(text, page.status, HEADERS | challenge)
+        return HTMLResponse(html.getvalue(), page.status, HEADERS | challenge)
 
     async def _not_found(self, request: Request) -> Response:
         error = f"There is no page at {route_path(request)}"
         return self._render(request, Page("error.html", {"title": "Page not found", "error": error}, 404))
 
     async def _live(self, request: Request) -> Response:
-        params = await read_params(request)
+        params = params_of(request, await request.body())
         try:
             await run_in_threadpool(session_of, request)
         except JobError:
@@ -219,7 +221,7 @@ class Site:
 
     async def _login(self, request: Request) -> Response:
         """Show the sign-in form, or verify a token and store it in an HttpOnly, SameSite cookie."""
-        params = await read_params(request)
+        params = params_of(request, await request.body())
         next_url = local_url(params.get("next", ""), "/")
         error = ""
         if request.method == "POST":
@@ -239,7 +241,7 @@ class Site:
         return self._render(request, Page("login.html", {"next": next_url, "error": error}, 401 if error else 200))
 
     async def _logout(self, request: Request) -> Response:
-        self._csrf.check(request, await read_params(request))
+        self._csrf.check(request, params_of(request, await request.body()))
         response = RedirectResponse(f"{prefix_of(request)}/", 303, HEADERS)
         response.delete_cookie(COOKIE, path=prefix_of(request) or "/", httponly=True, samesite="lax")
         return response
