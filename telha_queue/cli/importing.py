@@ -327,7 +327,7 @@ def _describe(job: _Job, error: JobError) -> str:
     if error.job_id not in job.dependencies:
         return f"depends_on: no job {error.job_id} in scope {label}"
     return (
-        f"the job waits for job {error.job_id}, which was not imported and is not in scope {label}; "
+        f"the job waits for job {error.job_id}, which was not imported into scope {label} and does not exist there; "
         "import both together, or remove source.waits_for to run it without waiting"
     )
 
