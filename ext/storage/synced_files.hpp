@@ -103,7 +103,8 @@ struct FileName {
 // Invariant: the mark never lists data that a power failure could lose or that RocksDB has deleted. A file therefore
 // counts only up to its length at the start of its last successful fsync, and a WAL only once its directory entry is
 // durable. The mark is fsynced after each MANIFEST fsync (before RocksDB acts on the new contents), before a WAL is
-// created or deleted, and periodically by SyncThread. In between, each commit's fsync updates it in the page cache.
+// created or deleted, after the first commit to a kSyncedWal, and periodically by SyncThread. In between, each commit's
+// fsync updates it in the page cache.
 class SyncedFiles {
  public:
   // The error from opening CURRENT for reading. RocksDB tries that first, and misreports a failure as InvalidArgument.
@@ -279,7 +280,7 @@ class SyncedFiles {
       }
     }
     if (mark == last_mark_ && file_.is_synced()) return rocksdb::Status::OK();
-    const int error = file_.write(mark, target);
+    const int error = file_.write(mark, adds_synced_wal(mark) ? MarkTarget::kDisk : target);
     if (error != 0) return status_of(error);
     last_mark_ = std::move(mark);
     return rocksdb::Status::OK();
@@ -299,6 +300,16 @@ class SyncedFiles {
     std::shared_ptr<TrackedFile> tracked;
     bool is_from_last_open;  // loaded from the sync mark and not written to since
   };
+
+  // OpenCheck examines only the WALs that the mark lists, so a power failure must not undo the listing of a WAL that
+  // holds acknowledged writes. Requires `write_mutex_`.
+  bool adds_synced_wal(const SyncMark& mark) const noexcept {
+    return std::any_of(mark.files.begin(), mark.files.end(), [&](const MarkedFile& file) {
+      const auto is_same = [&](const MarkedFile& listed) { return listed.number == file.number; };
+      return file.kind == FileKind::kSyncedWal &&
+             std::none_of(last_mark_.files.begin(), last_mark_.files.end(), is_same);
+    });
+  }
 
   std::map<std::string, std::shared_ptr<TrackedFile>> unsynced_wals() noexcept {
     std::map<std::string, std::shared_ptr<TrackedFile>> unsynced;

@@ -35,7 +35,7 @@ struct WalCheck {
 
   // The first `synced_bytes` must be intact. Later damage is normally tolerated as a torn write. In a kSyncedWal only
   // the batches of the last fsync can be torn, and all but the first of them are flagged. Damage followed by the valid
-  // start of an unflagged batch is therefore corruption at any offset.
+  // start of an unflagged batch is therefore corruption at any offset, even if it hides where that batch starts.
   static WalCheck of(const std::string& path, uint64_t synced_bytes, FileKind kind) noexcept {
     WalCheck check;
     const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
@@ -56,7 +56,9 @@ struct WalCheck {
 
  private:
   static constexpr size_t kBlockBytes = 32 * 1024;
-  static constexpr size_t kHeaderBytes = 7;
+  static constexpr size_t kLengthOffset = 4, kTypeOffset = 6, kHeaderBytes = 7;
+  static constexpr size_t kBatchHeaderBytes = 12;
+  static constexpr uint8_t kFullType = 1, kFirstType = 2, kMiddleType = 3, kLastType = 4;
 
   enum class ParseResult { kRecord, kBatch, kEnd, kDamage };
 
@@ -84,10 +86,50 @@ struct WalCheck {
         } else if (!has_unsynced_damage_) {
           valid_bytes = start + std::min(next, length);
         }
-        offset = next;
+        offset = result == ParseResult::kDamage ? skip_damage({block.data(), length}, start, offset) : next;
       }
     }
     if (size < synced_bytes) is_valid = false;
+  }
+
+  // Returns where to continue after a damaged record in the block that begins at file offset `start`.
+  //
+  // The body of a torn record may contain a payload that resembles a record. It is therefore searched only if the
+  // header is implausible, or if the checksum shows that the record ends earlier than its length field says.
+  size_t skip_damage(const Bytes& block, uint64_t start, size_t damaged) const noexcept {
+    const size_t declared_end = plausible_end(block, start, damaged);
+    for (size_t offset = damaged + 1; offset < block.size; ++offset) {
+      if (offset == declared_end) return offset;
+      const size_t end = plausible_end(block, start, offset);
+      if (end == 0 || end > block.size || !has_checksum(block.data, offset, end)) continue;
+      if (declared_end == 0 || (offset >= damaged + kHeaderBytes && has_checksum(block.data, damaged, offset))) {
+        return offset;
+      }
+    }
+    return kBlockBytes;
+  }
+
+  // Returns the declared end of the record at `offset`, or 0 if RocksDB cannot have written its header there after the
+  // verified prefix. Ignores the checksum.
+  size_t plausible_end(const Bytes& block, uint64_t start, size_t offset) const noexcept {
+    const size_t body_offset = offset + kHeaderBytes;
+    if (body_offset > block.size) return 0;
+    const auto type = static_cast<uint8_t>(block.data[offset + kTypeOffset]);
+    const size_t end = body_offset + load_little_endian<uint16_t>(block.data + offset + kLengthOffset);
+    if (type < kFullType || type > kLastType || end > kBlockBytes) return 0;
+    if ((type == kFirstType || type == kMiddleType) && end != kBlockBytes) return 0;
+    if (type == kMiddleType || type == kLastType) return offset == 0 ? end : 0;
+    if (std::min(end, block.size) < body_offset + kBatchHeaderBytes) return type == kFirstType ? end : 0;
+    // Each row since the verified prefix took one sequence number and more than one byte.
+    const uint64_t sequence = load_little_endian<uint64_t>(block.data + body_offset);
+    const uint64_t max_rows = start + offset - valid_bytes;
+    return last_sequence == 0 || (sequence > last_sequence && sequence - last_sequence - 1 <= max_rows) ? end : 0;
+  }
+
+  // Whether the record at `offset` has a valid checksum if it ends at `end`. The checksum omits the length field.
+  static bool has_checksum(const char* block, size_t offset, size_t end) noexcept {
+    const uint32_t crc = crc32c(block + offset + kTypeOffset, end - offset - kTypeOffset);
+    return ((crc >> 15) | (crc << 17)) + 0xA282EAD8u == load_little_endian<uint32_t>(block + offset);
   }
 
   bool read_fully(int fd, char* out, size_t length, uint64_t offset) noexcept {
@@ -112,19 +154,17 @@ struct WalCheck {
     *declared_end = offset + kHeaderBytes;
     if (*declared_end > length) return ParseResult::kDamage;
     const char* header = block + offset;
-    const auto type = static_cast<uint8_t>(header[6]);
-    const size_t bytes = load_little_endian<uint16_t>(header + 4);
+    const auto type = static_cast<uint8_t>(header[kTypeOffset]);
+    const size_t bytes = load_little_endian<uint16_t>(header + kLengthOffset);
     const bool is_recycled = type >= 5 && type <= 8;  // these headers also hold the WAL number
     const size_t body_offset = offset + kHeaderBytes + (is_recycled ? 4 : 0);
     *declared_end = 0;
     if (type == 0 || body_offset + bytes > kBlockBytes) return ParseResult::kDamage;
     *declared_end = *next = body_offset + bytes;
-    if (*next > length) return ParseResult::kDamage;
-    const uint32_t crc = crc32c(header + 6, *next - offset - 6);
-    if (((crc >> 15) | (crc << 17)) + 0xA282EAD8u != load_little_endian<uint32_t>(header)) return ParseResult::kDamage;
+    if (*next > length || !has_checksum(block, offset, *next)) return ParseResult::kDamage;
     const bool is_first = type == 1 || type == 2 || type == 5 || type == 6;
     const bool is_last = type == 1 || type == 4 || type == 5 || type == 8;
-    if (is_first && !has_unsynced_damage_ && bytes >= 12) {
+    if (is_first && !has_unsynced_damage_ && bytes >= kBatchHeaderBytes) {
       const uint64_t first = load_little_endian<uint64_t>(block + body_offset);
       const uint64_t rows = load_little_endian<uint32_t>(block + body_offset + 8);
       if (rows > 0) last_sequence = first + rows - 1;
@@ -135,7 +175,7 @@ struct WalCheck {
   // Looks for the flag, an empty LogData entry after the 12-byte batch header. A block boundary may split them.
   ParseResult read_batch_head(const Bytes& body, bool is_first, bool is_last) noexcept {
     constexpr std::string_view kFlag{"\3\0", 2};
-    constexpr size_t kHeadBytes = 12 + kFlag.size();
+    constexpr size_t kHeadBytes = kBatchHeaderBytes + kFlag.size();
     if (!is_first && !is_in_batch_head_) return ParseResult::kRecord;
     if (is_first) batch_head_.clear();
     batch_head_.append(body.data, std::min(body.size, kHeadBytes - batch_head_.size()));

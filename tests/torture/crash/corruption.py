@@ -2,6 +2,9 @@
 
 The queue must be intact or report the corruption, either as a whole or row by row. Silently missing or altered jobs,
 inconsistent rows, crashes and hangs are failures.
+
+One store has the outdated sync mark that a power cut leaves. Its WAL gets a flipped bit, or a zeroed header or sector,
+anywhere before the last write, which could not be told from a torn one.
 """
 
 from __future__ import annotations
@@ -14,16 +17,19 @@ from uuid import UUID
 
 from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope
 from tests.torture import children
+from tests.torture.crash.disk_model import SECTOR_BYTES
 from tests.torture.crash.inspector import Inspection, Inspector
 from tests.torture.crash.live_copy import copy_live_directory
+from tests.torture.crash.wal_records import HEADER_BYTES, batch_offsets
 from tests.torture.harness import Harness, Request, Result, total
 
 EXPECTED_ERRORS = ("CorruptionError", "CorruptRecord", "UnsupportedVersion", "StorageError", "InvalidPath")
 METHODS = ("flip", "cut", "delete")
 WEIGHTS = (12, 6, 1)
 JOBS = 240
-STORES = ("log", "tables", "both", "crashed")
-"""Where the jobs are stored: in the WAL, in SST files, half in each, or in the WAL of a crashed `sync` queue."""
+STORES = ("log", "tables", "both", "crashed", "stale")
+"""Where the jobs are stored: in the WAL, in SST files, half in each, or in the WAL of a `sync` queue after a crash or a
+power cut."""
 
 
 def run(request: Request) -> Result:
@@ -48,7 +54,7 @@ class _Sweep:
         self._ids.write_text("".join(f"{UUID(bytes=job_id)}\n" for job_id in self._jobs))
 
     def run(self, count: int) -> Result:
-        files = sorted(path.name for path in self._store.iterdir())
+        files = sorted(path.name for path in self._store.glob("*.log" if self._kind == "stale" else "*"))
         results = []
         for number in range(count):
             rng = self._request.rng(self._kind, number)
@@ -57,7 +63,7 @@ class _Sweep:
 
     def _check_image(self, name: str, rng: Random) -> Result:
         shutil.copytree(self._store, self._image)
-        label = _corrupt(self._image / name, rng)
+        label = (_corrupt_before_last_write if self._kind == "stale" else _corrupt)(self._image / name, rng)
         if self._request.keep is not None:
             children.remove(self._before)
             shutil.copytree(self._image, self._before)
@@ -110,6 +116,24 @@ def _corrupt(path: Path, rng: Random) -> str:
     if method == "cut":
         path.write_bytes(data[:offset])
         return f"{path.name} truncated to {offset} of {len(data)} bytes"
+    return _flip(path, data, offset, rng)
+
+
+def _corrupt_before_last_write(wal: Path, rng: Random) -> str:
+    """Corrupt a write, often one of the last, and return a description of the change."""
+    data = bytearray(wal.read_bytes())
+    *earlier, last = batch_offsets(data)
+    offset = rng.choice(earlier[-rng.choice((4, len(earlier))) :])
+    size = rng.choice((0, HEADER_BYTES, SECTOR_BYTES))
+    if size == 0:
+        return _flip(wal, data, offset + rng.randrange(HEADER_BYTES), rng)
+    end = min(offset + size, last)
+    data[offset:end] = bytes(end - offset)
+    wal.write_bytes(data)
+    return f"{wal.name} bytes {offset} to {end} zeroed"
+
+
+def _flip(path: Path, data: bytearray, offset: int, rng: Random) -> str:
     bit = rng.randrange(8)
     data[offset] ^= 1 << bit
     path.write_bytes(data)
@@ -119,7 +143,7 @@ def _corrupt(path: Path, rng: Random) -> str:
 def _create_store(path: Path, kind: str) -> list[JobRecord]:
     """Create a store with jobs in every state. Small memtables put them in SST files, large ones in the WAL."""
     buffers = {"tables": [64 << 10] * 2, "both": [64 << 10, 64 << 20]}.get(kind, [64 << 20])
-    is_crashed = kind == "crashed"
+    is_crashed = kind in ("crashed", "stale")
     source = path.with_suffix(".live") if is_crashed else path
     scope = Scope.named("acme")
     for session, memtable_bytes in enumerate(buffers):
@@ -133,9 +157,13 @@ def _create_store(path: Path, kind: str) -> list[JobRecord]:
                 queue.complete_many(leases[:3])
                 queue.fail(leases[3], "broken")
                 queue.checkpoint(leases[4], b"half way")
+                if n == 0:
+                    early_mark = (source / "telha.mark").read_bytes()
             jobs = [*queue.list(limit=1000)]  # reopening to list them would flush the WAL
             if is_crashed:
                 copy_live_directory(source, path)
+    if kind == "stale":
+        (path / "telha.mark").write_bytes(early_mark)
     return jobs
 
 
