@@ -191,6 +191,8 @@ class Session(Operations):
     def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> JobRecord:
         """Enqueue a job, with the restrictions of `NewJobs`."""
         self.principal.require_scope(scope)
+        if options.get("unique") is None and options.get("idempotency_key") is None:  # it can reach no other job
+            return self._target.enqueue(scope, kind, payload, **options)
         jobs = NewJobs(self.principal, [JobSpec(kind, payload, **options)])
         try:
             stored = self._target.enqueue(scope, **jobs.specs[0]._asdict())
