@@ -75,7 +75,7 @@ class ChannelPool(PoolBase):
             if not transport.greeting.shared_socket or transport.is_closed or time.monotonic() >= deadline:
                 raise StorageError(_OUTCOME_UNKNOWN)
             transport.sleep(transport.wake_count, _RESEND_PAUSE_US)
-            transport.refresh_handshake()  # the last greeting may have come from a server that was stopping
+            transport.refresh_handshake(deadline)  # the last greeting may have come from a server that was stopping
         connection.channel = channel
         return channel
 

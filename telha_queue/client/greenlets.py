@@ -104,9 +104,16 @@ class Lock:
     def __init__(self) -> None:
         self._lock = asyncio.Lock()
 
-    def acquire(self, blocking: bool = True) -> bool:
-        """Acquire the lock. Returns False if it is held and `blocking` is false."""
-        return (blocking or not self._lock.locked()) and wait(self._lock.acquire())
+    def acquire(self, blocking: bool = True, timeout: float | None = None) -> bool:
+        """Acquire the lock. Returns False if it is held and `blocking` is false, or after `timeout` seconds."""
+        return (blocking or not self._lock.locked()) and wait(self._acquire(timeout))
+
+    async def _acquire(self, timeout: float | None) -> bool:
+        try:
+            async with asyncio.timeout(timeout):
+                return await self._lock.acquire()
+        except TimeoutError:
+            return False
 
     def release(self) -> None:
         """Release the lock."""

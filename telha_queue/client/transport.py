@@ -306,31 +306,38 @@ class Transport:
     def await_server(self, reconnect_count: int, reason: str | None) -> None:
         """Log a broken connection and repeat the handshake, as described for `reconnect`."""
         self.require_open()
-        with self._handshake_lock:
+        started_at = time.monotonic()  # the time spent behind other threads counts as waiting for the server
+        if not self._handshake_lock.acquire(timeout=min(max(self.timeout_secs, 0), threading.TIMEOUT_MAX)):
+            if self.reconnect_count != reconnect_count:
+                return
+            raise self._unreachable(reason)
+        try:
             if self.reconnect_count != reconnect_count:  # another thread has already reconnected
                 return
             _log.warning("lost the connection to %s, reconnecting: %s", self._address.target, reason)
-            started_at = time.monotonic()
-            self._handshake = self._greet()
+            self._handshake = self._greet(started_at + self.timeout_secs)
             self.reconnect_count += 1
             _log.warning("reconnected to %s after %.1f s", self._address.target, time.monotonic() - started_at)
+        finally:
+            self._handshake_lock.release()
 
     def refresh_if_stale(self) -> None:
         """Repeat the handshake periodically, because clocks drift and the server may have restarted."""
         if time.monotonic_ns() - self._handshake.at_ns > _HANDSHAKE_INTERVAL_NS:
             self.refresh_handshake()
 
-    def refresh_handshake(self) -> None:
+    def refresh_handshake(self, deadline: float | None = None) -> None:
         """Repeat the handshake. Raises ServerUnreachable."""
         if self._handshake_lock.acquire(blocking=False):  # otherwise another thread is doing it
             try:
-                self._handshake = self._greet()
+                self._handshake = self._greet(deadline)
             finally:
                 self._handshake_lock.release()
 
-    def _greet(self) -> _Handshake:
-        """Call Greet, retrying until the server replies or the timeout expires."""
-        deadline = time.monotonic() + self.timeout_secs
+    def _greet(self, deadline: float | None = None) -> _Handshake:
+        """Call Greet, retrying until the server replies or a monotonic `deadline`, by default the timeout, passes."""
+        if deadline is None:
+            deadline = time.monotonic() + self.timeout_secs
         while True:
             self._resolve_socket_path()
             remaining_secs = max(deadline - time.monotonic(), 0)
@@ -351,11 +358,14 @@ class Transport:
                 if rejection is not None:
                     raise rejection from None
                 if time.monotonic() >= deadline or error.code() not in _CONNECTION_ERRORS:
-                    diagnosis = self._run_blocking(self._address.diagnose)
-                    reason = error.details() if diagnosis is None else diagnosis.reason
-                    raise ServerUnreachable(f"cannot connect to {self._address.target}: {reason}") from None
+                    raise self._unreachable(error.details()) from None
             finally:
                 greeting.cancel()
+
+    def _unreachable(self, details: str | None) -> ServerUnreachable:
+        diagnosis = self._run_blocking(self._address.diagnose)
+        reason = details if diagnosis is None else diagnosis.reason
+        return ServerUnreachable(f"cannot connect to {self._address.target}: {reason}")
 
     @staticmethod
     def _run_blocking(function: Callable[[], Any]) -> Any:
