@@ -12,13 +12,13 @@ from cpython.long cimport PyLong_AsLongLongAndOverflow
 from cpython.ref cimport Py_INCREF
 from cpython.tuple cimport PyTuple_New, PyTuple_SET_ITEM
 from cpython.unicode cimport PyUnicode_DecodeUTF8
-from libc.errno cimport EAGAIN, EINTR, errno
+from libc.errno cimport EAGAIN, EBADF, EINTR, EPIPE, errno
 from libc.stdint cimport INT32_MAX, SIZE_MAX, UINT32_MAX, int64_t, uint32_t, uint64_t, uint8_t
 from libc.string cimport memcpy
 from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
-from python.sockets cimport POLLIN, POLLOUT, poll, pollfd, receive_some, send_some
+from python.sockets cimport POLLIN, POLLOUT, FileId, file_id, poll, pollfd, receive_some, send_some
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from telha_queue._internal._codec cimport JobRecord
@@ -55,6 +55,7 @@ cdef class Channel:
     cdef public int poll_ms
     cdef public size_t max_request_bytes
     cdef object _fileno
+    cdef FileId _file
     cdef string _request
     cdef string _reply  # its size is the capacity for reading
     cdef object __weakref__
@@ -63,6 +64,7 @@ cdef class Channel:
         timeout_secs = sock.gettimeout()
         self.sock = sock
         self._fileno = sock.fileno
+        self._file = file_id(sock.fileno())
         self.wait = wait
         self.poll_ms = -1 if timeout_secs is None else int(min(1000 * timeout_secs, INT32_MAX))
         self.max_request_bytes = MAX_REQUEST_BYTES
@@ -115,11 +117,21 @@ cdef class Channel:
             raise ConnectionError("the connection is closed")
         return descriptor
 
+    cdef int _verified_descriptor(self, int error) except -1:
+        """For a transfer. The application may have closed the descriptor and opened a file with its number."""
+        cdef int descriptor = self._descriptor()
+        if not file_id(descriptor) == self._file:
+            self.sock.detach()
+            raise ConnectionError(error, "this process has closed the connection's descriptor")
+        return descriptor
+
     cdef int _send(self) except -1:
         cdef size_t sent = 0
         cdef Py_ssize_t count
+        cdef int descriptor
         while True:
-            count = send_some(self._descriptor(), self._request.data() + sent, self._request.size() - sent)
+            descriptor = self._verified_descriptor(EPIPE)  # which tells the pool that the call has not run
+            count = send_some(descriptor, self._request.data() + sent, self._request.size() - sent)
             sent += _transferred(count)
             if sent == self._request.size():
                 return 0
@@ -134,7 +146,7 @@ cdef class Channel:
                 self._reply.resize(max(2 * size, <size_t>FIRST_READ_BYTES))
             # A blocking recv would also be woken, in vain, when the owner reads the request.
             self._wait_for(POLLIN)
-            count = receive_some(self._descriptor(), &self._reply[size], self._reply.size() - size)
+            count = receive_some(self._verified_descriptor(EBADF), &self._reply[size], self._reply.size() - size)
             size += _transferred(count)
             expected = frame_bytes(self._reply.data(), size)
         return size
@@ -157,7 +169,7 @@ cdef class Channel:
             elif self.wait is None:
                 raise TimeoutError(f"the owner did not respond within {timeout_ms} ms")
             else:
-                self.wait(request.fd, events == POLLOUT)
+                self.wait(self._verified_descriptor(EBADF), events == POLLOUT)
 
 
 cdef inline size_t _transferred(Py_ssize_t count) except? 0:

@@ -63,15 +63,17 @@ cdef class _Connection:
             del self._c
 
 
-def socket_renewer(string socket_path, string directory, vector[string] command, vector[string] environment, anchor):
-    """Return a renewer for one Keeper that calls the owner at `socket_path`.
+def socket_renewer(string name, vector[string] paths, vector[string] command, vector[string] environment, anchor):
+    """Return a renewer for one Keeper that calls the owner at the socket `name` in the directory that has `paths`.
 
     While no owner listens, it runs `command` with the directory as a further argument. It keeps `anchor` alive, on
     which the paths may depend.
     """
     cdef _Connection connection = _Connection.__new__(_Connection)
     cdef Renewer renewer = Renewer.__new__(Renewer)
-    connection._c = new SocketRenewer(socket_path, directory, command, environment)
+    if paths.empty():
+        raise ValueError("paths must not be empty")
+    connection._c = new SocketRenewer(name, paths, command, environment)
     connection._anchor = anchor
     renewer.owner, renewer.core = connection, connection._c.callbacks()
     return renewer

@@ -14,13 +14,14 @@ from libcpp.string cimport string
 from posix.time cimport timespec
 
 from python.packed cimport is_plain
-from python.sockets cimport POLLIN, monotonic_ns, pollfd, ppoll, receive_some, send_some
+from python.sockets cimport POLLIN, POLLOUT, monotonic_ns, poll, pollfd, ppoll, receive_some, send_some
 from telha_queue._internal._channel cimport (
     MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame,
 )
 from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 import select
+from collections import deque
 
 from telha_queue._internal._facade import new_job
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
@@ -37,11 +38,15 @@ cdef extern from "<sys/epoll.h>" nogil:
 cdef enum:
     MAX_EVENTS = 64
     KEPT_BYTES = 32 << 10  # the most memory that an idle connection keeps
+    SMALL_BYTES = 256 << 10  # a frame up to this size, about that of a socket's kernel buffer, never waits for room
+    MIN_ROOM_BYTES = 16 << 20  # reserved for a reply whose size is not yet known
+    PRESSED_POLL_MS = 50
     MAX_GATHER_NS = 1_000_000
     REPLIES_PER_BURST = 4  # only the first reply of a burst has to wake an idle CPU, which is expensive
 
 cdef enum State:
     READING
+    QUEUED  # its request waits for room in a budget
     RUNNING
     WRITING
     CLOSED
@@ -58,10 +63,11 @@ cdef class Route:
     cdef readonly str name
     cdef tuple checks
     cdef object function
-    cdef bint is_inline
+    cdef bint is_inline, has_large_reply
 
-    def __init__(self, str name not None, tuple checks not None, function, bint is_inline):
-        self.name, self.checks, self.function, self.is_inline = name, checks, function, is_inline
+    def __init__(self, str name not None, tuple checks not None, function, bint is_inline, bint has_large_reply=False):
+        self.name, self.checks, self.function = name, checks, function
+        self.is_inline, self.has_large_reply = is_inline, has_large_reply
 
 
 @cython.final
@@ -73,6 +79,8 @@ cdef class Connection:
     cdef State state
     cdef string buffer
     cdef size_t sent
+    cdef _Budget budget  # in which it has or awaits room, or None
+    cdef size_t room_bytes
     cdef int64_t progress_ns  # when part of a frame was last transferred
     cdef readonly Route route  # of the call that another thread is running, or None
 
@@ -83,11 +91,41 @@ cdef class Connection:
 
 
 @cython.final
+@cython.internal
+cdef class _Budget:
+    """A limit on the total size of large frames, and the calls that wait for room."""
+
+    cdef size_t limit_bytes, used_bytes
+    cdef object queued
+
+    def __init__(self, size_t limit_bytes):
+        self.limit_bytes, self.queued = limit_bytes, deque()
+
+    cdef bint has_room_for(self, Connection connection) noexcept:
+        return self.used_bytes == 0 or self.used_bytes + _needed_bytes(connection) <= self.limit_bytes
+
+    cdef bint can_admit(self) except -1:
+        return len(self.queued) > 0 and self.has_room_for(self.queued[0])
+
+    cdef bint is_exhausted(self) except -1:
+        return self.used_bytes > self.limit_bytes or (len(self.queued) > 0 and not self.can_admit())
+
+    cdef void set_room(self, Connection connection, size_t room_bytes) noexcept:
+        self.used_bytes = self.used_bytes - connection.room_bytes + room_bytes
+        connection.budget, connection.room_bytes = self if room_bytes else None, room_bytes
+
+
+@cython.final
 cdef class Loop:
     """Serves connections on one thread. Only `execute` may be called from other threads.
 
     `offload(connection, route, args, call_id)` must arrange for `execute` and then `reply`. `on_close(connection)`
     reports a disconnection. `on_error(method, error)` returns the JobError to send for an unexpected exception.
+
+    Three budgets of `budget_bytes` each limit the memory for large requests, for the large replies of inline calls
+    and for those of other calls, so that one kind never waits for another. A call reserves its room once, before it is
+    read or run, and keeps it until its reply is sent. While a budget is exhausted, calls queue in order, and a client
+    that has transferred nothing of its frame for `pressed_stall_secs` is disconnected.
     """
 
     cdef readonly object poller
@@ -97,15 +135,23 @@ cdef class Loop:
     cdef dict _connections
     cdef list _other_ready
     cdef list _held  # connections whose replies wait for the fsync or for the rest of their burst
+    cdef _Budget _requests, _inline_replies, _other_replies
+    cdef tuple _budgets
+    cdef int64_t _pressed_stall_ns
     cdef bint _syncs
     cdef Py_ssize_t _group_size
     cdef int64_t _fsync_ns  # moving average
     cdef char[READ_BYTES] _scratch
 
-    def __init__(self, queue, dict routes not None, offload, on_close, on_error):
+    def __init__(
+        self, queue, dict routes not None, offload, on_close, on_error, size_t budget_bytes, double pressed_stall_secs
+    ):
         self._queue, self._now_us, self._routes = queue, queue._now_us, routes
         self._offload, self._on_close, self._on_error = offload, on_close, on_error
         self._connections, self._held = {}, []
+        self._budgets = _Budget(budget_bytes), _Budget(budget_bytes), _Budget(budget_bytes)
+        self._requests, self._inline_replies, self._other_replies = self._budgets
+        self._pressed_stall_ns = <int64_t>(pressed_stall_secs * 1e9)
         self._syncs = queue.config.durability == "sync" and hasattr(queue._engine, "defer_sync")
         self.poller = select.epoll()
         self._poller = self.poller.fileno()
@@ -121,6 +167,10 @@ cdef class Loop:
     cpdef drop(self, Connection connection):
         """Close a connection. Idempotent."""
         if connection.state != CLOSED:
+            if connection.state == QUEUED:
+                connection.budget.queued.remove(connection)
+            if connection.route is None:  # otherwise its arguments stay in memory until `reply`
+                _free_room(connection)
             connection.state = CLOSED
             recycle(&connection.buffer, 0)
             del self._connections[connection.descriptor]
@@ -133,15 +183,23 @@ cdef class Loop:
         cdef Connection connection
         cdef int64_t limit_ns = monotonic_ns() - <int64_t>(secs * 1e9)
         for connection in list(self._connections.values()):
-            if not connection.buffer.empty() and connection.progress_ns <= limit_ns:
+            if _is_stalled(connection, limit_ns):
                 self.drop(connection)
 
     def run(self, int timeout_ms):
         """Serve until the timeout, or until other descriptors in `poller` are ready. Returns those descriptors."""
         cdef int64_t deadline_ns = monotonic_ns() + <int64_t>timeout_ms * 1_000_000
+        cdef _Budget budget
         self._other_ready = []
         while True:
+            for budget in self._budgets:
+                if budget.can_admit():
+                    timeout_ms = 0
+                elif budget.is_exhausted():
+                    timeout_ms = min(timeout_ms, <int>PRESSED_POLL_MS)
             self._serve_ready(timeout_ms)
+            for budget in self._budgets:
+                self._make_room(budget)
             if self._syncs and self._held:
                 self._sync()
             self._send_held()
@@ -213,16 +271,28 @@ cdef class Loop:
 
     cdef _read(self, Connection connection):
         cdef Py_ssize_t count = receive_some(connection.descriptor, self._scratch, READ_BYTES)
-        cdef size_t size, expected
-        cdef str method
-        cdef tuple args, call_id
         if count <= 0:
             return None if count == -EAGAIN else self.drop(connection)
         try:
-            size = connection.buffer.append(self._scratch, <size_t>count).size()
-            expected = frame_bytes(connection.buffer.data(), size)
+            connection.buffer.append(self._scratch, <size_t>count)
+        except MemoryError:
+            return self.drop(connection)
+        self._advance(connection)
+
+    cdef _advance(self, Connection connection):
+        """Run the buffered request if it is complete and has room."""
+        cdef size_t size = connection.buffer.size()
+        cdef size_t expected = frame_bytes(connection.buffer.data(), size)
+        cdef Route route
+        cdef str method
+        cdef tuple args, call_id
+        try:
             if size > expected or MAX_REQUEST_BYTES < expected < SIZE_MAX:
                 raise ValueError("invalid frame size")
+            if SMALL_BYTES < expected < SIZE_MAX:
+                if not self._reserve(connection, self._requests):
+                    return
+                connection.buffer.reserve(expected)  # growing by steps would need twice the memory
             if size < expected:
                 connection.progress_ns = monotonic_ns()
                 return
@@ -231,12 +301,12 @@ cdef class Loop:
                 raise ValueError("invalid request")
         except Exception:  # includes MemoryError
             return self.drop(connection)
+        route = self._routes.get(method)
+        if route is not None and route.has_large_reply:
+            if not self._reserve(connection, self._inline_replies if route.is_inline else self._other_replies):
+                return
         recycle(&connection.buffer, KEPT_BYTES)
         connection.state = RUNNING
-        self._dispatch(connection, method, args, call_id)
-
-    cdef _dispatch(self, Connection connection, str method, tuple args, tuple call_id):
-        cdef Route route = self._routes.get(method)
         if route is None:
             message = f"the queue's owner has no method {short_repr(method)}; restart it with this version"
             self.reply(connection, (False, UnsupportedByEngine(message)))
@@ -250,6 +320,33 @@ cdef class Loop:
             self._encode(connection, self.execute(route, args, call_id))
             if not self._syncs and len(self._held) >= REPLIES_PER_BURST:
                 self._send_held()
+
+    cdef bint _reserve(self, Connection connection, _Budget budget) except -1:
+        """Give a call its room, unless it has some, or queue it and return False."""
+        if connection.budget is None:
+            connection.budget = budget
+            if budget.queued or not budget.has_room_for(connection):
+                connection.state = QUEUED
+                budget.queued.append(connection)
+                self.poller.modify(connection.descriptor, 0)  # a disconnection is still reported
+                return False
+            budget.set_room(connection, _needed_bytes(connection))
+        return True
+
+    cdef _make_room(self, _Budget budget):
+        """Disconnect stalled clients while a budget is exhausted, and resume the queued calls that fit."""
+        cdef Connection connection
+        cdef int64_t limit_ns = monotonic_ns() - self._pressed_stall_ns
+        if budget.is_exhausted():
+            for connection in list(self._connections.values()):
+                if connection.budget is budget and budget.is_exhausted() and _is_stalled(connection, limit_ns):
+                    self.drop(connection)
+        while budget.can_admit():
+            connection = budget.queued.popleft()
+            connection.state = READING
+            budget.set_room(connection, _needed_bytes(connection))
+            self.poller.modify(connection.descriptor, EPOLLIN)
+            self._advance(connection)
 
     cdef _send_held(self):
         held, self._held = self._held, []
@@ -286,6 +383,8 @@ cdef class Loop:
                     ppoll(&request, 1, &timeout, NULL)  # epoll_wait counts whole milliseconds
 
     cdef _encode(self, Connection connection, tuple outcome):
+        cdef _Budget budget = self._inline_replies if connection.budget is None else connection.budget
+        _free_room(connection)
         if connection.state == CLOSED:
             return
         connection.sent = 0
@@ -293,6 +392,8 @@ cdef class Loop:
             write_frame(&connection.buffer, outcome)
         except Exception as error:
             write_frame(&connection.buffer, (False, self._on_error("encoding a reply", error)))
+        if connection.buffer.size() > SMALL_BYTES:
+            budget.set_room(connection, connection.buffer.size())
 
     cdef _write(self, Connection connection):
         cdef size_t remaining = connection.buffer.size() - connection.sent
@@ -302,6 +403,7 @@ cdef class Loop:
         count = send_some(connection.descriptor, connection.buffer.data() + connection.sent, remaining)
         if count == <Py_ssize_t>remaining:
             recycle(&connection.buffer, KEPT_BYTES)
+            _free_room(connection)
             if connection.state == WRITING:
                 self.poller.modify(connection.descriptor, EPOLLIN)
             connection.state = READING
@@ -313,6 +415,24 @@ cdef class Loop:
             connection.state = WRITING
         else:
             self.drop(connection)
+
+
+cdef void _free_room(Connection connection) noexcept:
+    if connection.budget is not None:
+        connection.budget.set_room(connection, 0)
+
+
+cdef size_t _needed_bytes(Connection connection) noexcept:
+    return max(frame_bytes(connection.buffer.data(), connection.buffer.size()), <size_t>MIN_ROOM_BYTES)
+
+
+cdef bint _is_stalled(Connection connection, int64_t limit_ns) noexcept:
+    """Return whether a frame has not progressed since `limit_ns`, and the client rather than the loop is behind."""
+    cdef pollfd request
+    if connection.state not in (READING, WRITING) or connection.buffer.empty() or connection.progress_ns > limit_ns:
+        return False
+    request.fd, request.events = connection.descriptor, <short>(POLLIN if connection.state == READING else POLLOUT)
+    return poll(&request, 1, 0) == 0
 
 
 cdef bint _is_call_id(tuple call_id) except -1:

@@ -23,16 +23,16 @@ class OwnerStarter {
  public:
   using Strings = std::vector<std::string>;
 
-  // The directory's current real path is appended to `command`. An empty command starts nothing.
-  OwnerStarter(std::string directory, Strings command, Strings environment) noexcept
-      : directory_(std::move(directory)), command_(std::move(command)), environment_(std::move(environment)) {}
+  // The queue directory's current real path is appended to `command`. An empty command starts nothing.
+  OwnerStarter(Strings command, Strings environment) noexcept
+      : command_(std::move(command)), environment_(std::move(environment)) {}
 
   // Call whenever no owner listens. The first delay leaves time for a handover, or for another client to start one.
-  void on_missing(int64_t monotonic_us) noexcept {
+  void on_missing(const std::string& directory, int64_t monotonic_us) noexcept {
     if (is_running()) return;
     if (delay_us_ != 0) {
       if (monotonic_us < start_at_us_) return;
-      spawn();
+      spawn(directory);
     }
     delay_us_ = std::clamp(2 * delay_us_, kMinDelayUs, kMaxDelayUs);
     start_at_us_ = monotonic_us + delay_us_;
@@ -57,9 +57,9 @@ class OwnerStarter {
     return pid_ != 0;
   }
 
-  void spawn() noexcept {
+  void spawn(const std::string& directory) noexcept {
     char path[PATH_MAX];
-    if (command_.empty() || ::realpath(directory_.c_str(), path) == nullptr) return;
+    if (command_.empty() || ::realpath(directory.c_str(), path) == nullptr) return;
     std::vector<char*> arguments, variables;
     for (std::string& argument : command_) arguments.push_back(argument.data());
     for (std::string& variable : environment_) variables.push_back(variable.data());
@@ -74,7 +74,6 @@ class OwnerStarter {
     ::posix_spawn_file_actions_destroy(&actions);
   }
 
-  const std::string directory_;
   Strings command_, environment_;
   pid_t pid_ = 0;
   int64_t delay_us_ = 0;  // zero until an owner is found missing

@@ -1,11 +1,13 @@
 // The Renewer of a shared queue: calls the owner process over its own connection, without the GIL.
 #pragma once
 
+#include <fcntl.h>
 #include <poll.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdint>
 #include <span>
@@ -13,6 +15,7 @@
 #include <string_view>
 #include <utility>
 
+#include "keeper/file_id.hpp"
 #include "keeper/keeper.hpp"
 #include "keeper/owner_starter.hpp"
 #include "keeper/packed_renewals.hpp"
@@ -24,12 +27,13 @@ namespace telha {
 // lost connection. ext/_channel.pyx defines the frames.
 class SocketRenewer {
  public:
-  SocketRenewer(const std::string& socket_path, const std::string& directory, OwnerStarter::Strings command,
+  // `paths` lead to the queue directory now; there must be at least one. A connection uses the first that still does.
+  SocketRenewer(std::string socket_name, OwnerStarter::Strings paths, OwnerStarter::Strings command,
                 OwnerStarter::Strings environment) noexcept
-      : starter_(directory, std::move(command), std::move(environment)) {
-    address_.sun_family = AF_UNIX;
-    socket_path.copy(address_.sun_path, sizeof address_.sun_path - 1);
-  }
+      : socket_name_(std::move(socket_name)),
+        paths_(std::move(paths)),
+        directory_id_(path_id(paths_.front().c_str())),
+        starter_(std::move(command), std::move(environment)) {}
   SocketRenewer(const SocketRenewer&) = delete;
   SocketRenewer& operator=(const SocketRenewer&) = delete;
 
@@ -61,7 +65,7 @@ class SocketRenewer {
     // A connection outlives a timeout, so that a slow owner still receives requests. Its greeting, or the reply that
     // came too late, is discarded here.
     const int64_t deadline_us = Hold::monotonic_us() + kPatienceUs;
-    if ((fd_ < 0 && !connect()) || !transfer(deadline_us)) return;
+    if ((!is_connected() && !connect()) || !transfer(deadline_us)) return;
     starter_.stop();
 
     const std::string request = pack_renewals(renewals);
@@ -80,18 +84,35 @@ class SocketRenewer {
   }
 
   bool connect() noexcept {
+    const auto is_current = [this](const std::string& path) { return path_id(path.c_str()) == directory_id_; };
+    const auto directory = std::find_if(paths_.begin(), paths_.end(), is_current);
+    if (directory == paths_.end()) return false;
     fd_ = ::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (fd_ < 0) return false;
-    if (::connect(fd_, reinterpret_cast<const sockaddr*>(&address_), sizeof address_) == 0) return true;
-    const bool is_missing = errno == ENOENT || errno == ECONNREFUSED;
+    socket_id_ = file_id(fd_);
+    const int error = connect_in(*directory);
+    if (error == 0) return true;
     disconnect();
-    if (is_missing) starter_.on_missing(Hold::monotonic_us());
+    if (error == ENOENT || error == ECONNREFUSED) starter_.on_missing(*directory, Hold::monotonic_us());
     return false;
+  }
+
+  // Returns 0 or an errno.
+  int connect_in(const std::string& directory) noexcept {
+    sockaddr_un address{.sun_family = AF_UNIX, .sun_path = {}};
+    std::string path = directory + '/' + socket_name_;
+    const int alias = path.size() < sizeof address.sun_path ? -1 : ::open(directory.c_str(), O_PATH | O_CLOEXEC);
+    if (alias >= 0) path = "/proc/self/fd/" + std::to_string(alias) + '/' + socket_name_;
+    path.copy(address.sun_path, sizeof address.sun_path - 1);
+    const int error = ::connect(fd_, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? 0 : errno;
+    if (alias >= 0) ::close(alias);
+    return error;
   }
 
   // Sends `unsent_` and reads until `received_` holds a frame. Returns false on a timeout or a lost connection.
   bool transfer(int64_t deadline_us) noexcept {
     while (received_.size() < kHeaderBytes || received_.size() - kHeaderBytes < load<uint32_t>(received_.data())) {
+      if (!is_connected()) return false;
       char chunk[4096];
       const bool is_sending = !unsent_.empty();
       const ssize_t count =
@@ -113,18 +134,32 @@ class SocketRenewer {
     return true;
   }
 
+  // Forgets a descriptor that the program has closed.
+  bool is_connected() noexcept {
+    if (fd_ >= 0 && file_id(fd_) != socket_id_) forget();
+    return fd_ >= 0;
+  }
+
   void disconnect() noexcept {
-    if (fd_ < 0) return;
+    if (!is_connected()) return;
     ::shutdown(fd_, SHUT_RDWR);  // a forked child may hold a copy of the descriptor
-    ::close(std::exchange(fd_, -1));
+    ::close(fd_);
+    forget();
+  }
+
+  void forget() noexcept {
+    fd_ = -1;
     unsent_.clear();
     received_.clear();
   }
 
   const pid_t pid_ = ::getpid();
+  const std::string socket_name_;
+  const OwnerStarter::Strings paths_;
+  const FileId directory_id_;
   OwnerStarter starter_;
-  sockaddr_un address_{};
   int fd_ = -1;
+  FileId socket_id_;
   std::string unsent_, received_;
 };
 

@@ -12,6 +12,6 @@ cdef extern from "keeper/packed_renewals.hpp" namespace "telha" nogil:
 
 cdef extern from "keeper/socket_renewer.hpp" namespace "telha" nogil:
     cdef cppclass SocketRenewer:
-        SocketRenewer(string socket_path, string directory, vector[string] command, vector[string] environment) noexcept
+        SocketRenewer(string name, vector[string] paths, vector[string] command, vector[string] environment) noexcept
         bint is_forked() noexcept
         Renewer callbacks() noexcept

@@ -22,6 +22,11 @@ cdef extern from "<poll.h>" nogil:
     int poll(pollfd* requests, size_t count, int timeout_ms)
     int ppoll(pollfd* requests, size_t count, const timespec* timeout, const sigset_t* signals)
 
+cdef extern from "keeper/file_id.hpp" namespace "telha" nogil:
+    cdef cppclass FileId:
+        bint operator==(const FileId&) noexcept
+    FileId file_id(int descriptor) noexcept
+
 
 cdef inline Py_ssize_t send_some(int descriptor, const char* data, size_t size) noexcept:
     """Return the number of bytes sent, or a negated errno."""

@@ -11,7 +11,7 @@ class Renewer:
     def renew_packed(self, request: bytes, now_us: int) -> bytes: ...
 
 def socket_renewer(
-    socket_path: bytes, directory: bytes, command: list[bytes], environment: list[bytes], anchor: object
+    name: bytes, paths: list[bytes], command: list[bytes], environment: list[bytes], anchor: object
 ) -> Renewer: ...
 
 @final

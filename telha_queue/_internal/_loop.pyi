@@ -20,6 +20,7 @@ class Route:
         checks: tuple[Callable[[Any], object] | None, ...],
         function: Callable[..., object] | None,
         is_inline: bool,
+        has_large_reply: bool = False,
     ) -> None: ...
     @property
     def name(self) -> str: ...
@@ -40,6 +41,8 @@ class Loop:
         offload: Callable[..., None],
         on_close: Callable[[Connection], None],
         on_error: Callable[[str, Exception], JobError],
+        budget_bytes: int,
+        pressed_stall_secs: float,
     ) -> None: ...
     @property
     def poller(self) -> select.epoll: ...

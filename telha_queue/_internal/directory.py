@@ -3,29 +3,58 @@
 from __future__ import annotations
 
 import os
-import weakref
 
-from telha_queue.errors import path_error
+from telha_queue._internal.descriptors import Descriptor
+from telha_queue._internal.process import reserve_standard_descriptors
+from telha_queue.errors import InvalidPath, path_error
+
+_DESCRIPTORS = "/proc/self/fd"
+_FLAGS = os.O_PATH | os.O_DIRECTORY | os.O_CLOEXEC
 
 
 class DirectoryHandle:
-    """Keeps a directory open for the lifetime of the object. Raises InvalidPath if it does not exist."""
+    """Keeps a directory open for the lifetime of the object. Raises InvalidPath if it does not exist.
+
+    If the application closes the descriptor, the next use opens the same directory again or raises InvalidPath.
+    """
 
     def __init__(self, directory: str | os.PathLike[str]) -> None:
         self.path = os.path.abspath(directory)
         """The original path, for messages."""
         try:
-            descriptor = os.open(self.path, os.O_PATH | os.O_DIRECTORY | os.O_CLOEXEC)
+            self._descriptor = Descriptor(os.open(self.path, _FLAGS))
         except OSError as error:
             raise path_error(self.path, error.errno) from None
-        weakref.finalize(self, os.close, descriptor).atexit = False  # exit handlers may still use the directory
-        proc_path = f"/proc/self/fd/{descriptor}"
-        self._stable_path = proc_path if os.path.isdir(proc_path) else self.path  # /proc may not be mounted
+        self._status = os.fstat(self._descriptor.fileno())
+        self._real_path = os.path.realpath(self.path)
+        self._has_proc = os.path.isdir(_DESCRIPTORS)
+        self._reopened: list[Descriptor] = []
 
     def join(self, name: str) -> str:
         """Return a path to a file in the directory. The path is valid only in this process."""
-        return os.path.join(self._stable_path, name)
+        if not self._has_proc:
+            return os.path.join(self.path, name)
+        if (number := self._descriptor.fileno()) < 0:
+            number = self._reopen()
+        return os.path.join(_DESCRIPTORS, str(number), name)
 
     def current_path(self) -> str:
         """Return the directory's present path, which is valid in other processes too."""
-        return os.path.realpath(self._stable_path)
+        return os.path.realpath(self.join(""))
+
+    def _reopen(self) -> int:
+        reserve_standard_descriptors()
+        try:
+            descriptor = Descriptor(os.open(self._real_path, _FLAGS))
+        except (FileNotFoundError, NotADirectoryError):
+            descriptor = None
+        except OSError as error:
+            raise path_error(self.path, error.errno) from None
+        if descriptor is None or not os.path.samestat(os.fstat(descriptor.fileno()), self._status):
+            raise InvalidPath(
+                f"{self.path}: this process has closed the queue's descriptors, and the directory is no longer at "
+                "that path; open the queue after becoming a daemon"
+            )
+        self._reopened.append(descriptor)  # threads may reopen at once, and each uses its own number
+        self._descriptor = descriptor
+        return descriptor.fileno()

@@ -10,11 +10,11 @@ import errno
 import os
 import socket
 import stat
-import weakref
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from urllib.parse import quote
 
+from telha_queue._internal.descriptors import Descriptor, unix_socket
 from telha_queue._internal.directory import DirectoryHandle
 
 BACKLOG = 128
@@ -41,7 +41,7 @@ def grpc_target(path: str) -> str:
 def connect(path: str, timeout_secs: float | None) -> socket.socket:
     """Return a connected socket with the given timeout. Raises OSError."""
     short = ShortPath(path)
-    sock = socket.socket(socket.AF_UNIX)
+    sock = unix_socket()
     try:
         sock.settimeout(timeout_secs)
         sock.connect(short.resolve())
@@ -71,19 +71,18 @@ class ShortPath:
         _require_addressable(path)
         self.address = path
         self._directory, name = os.path.split(path)
-        self._descriptor: int | None = None
+        self._descriptor: Descriptor | None = None
         # gRPC splits an address at commas, even escaped ones.
         if not _fits(path) or ("," in self._directory and _has_alias(path)):
-            self._descriptor = os.eventfd(0)  # only reserves the number
-            weakref.finalize(self, os.close, self._descriptor).atexit = False  # exit handlers may still connect
-            self.address = f"{_DESCRIPTORS}/{self._descriptor}/{name}"
+            self._descriptor = Descriptor(os.open("/", os.O_PATH))  # only reserves the number
+            self.address = f"{_DESCRIPTORS}/{self._descriptor.fileno()}/{name}"
 
     def resolve(self) -> str:
         """Point the address at the directory that now has the path, and return it. Raises OSError."""
         if self._descriptor is not None:
             current = os.open(self._directory, os.O_PATH | os.O_DIRECTORY)
             try:
-                os.dup2(current, self._descriptor, inheritable=False)
+                self._descriptor.replace(current)
             finally:
                 os.close(current)
         return self.address

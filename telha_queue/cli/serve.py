@@ -11,9 +11,9 @@ import click
 
 from telha_queue.cli import arguments
 from telha_queue.cli.connection import database_url, explain_open_errors, open_queue, require_path, server_at
-from telha_queue.cli.exits import LOCKED, CommandError
+from telha_queue.cli.exits import LOCKED, CommandError, code_of, print_error
 from telha_queue.cli.options import configure_logging, create_option, log_option, storage_option
-from telha_queue.errors import StoreLocked
+from telha_queue.errors import InvalidPath, StoreLocked
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -88,7 +88,11 @@ def serve(path: str | None, create: bool, log_format: str, grpc_addresses: tuple
                 is_http = settings.http is not None and position == len(server.listeners)
                 protocols = "HTTP and the dashboard" if is_http else "telha_queue.connect and gRPC"
                 click.echo(f"serving {protocols} at {listener.address}", err=True)
-            server.wait()
+            try:
+                server.wait()
+            except InvalidPath as error:
+                print_error(str(error))
+                os._exit(code_of(error))  # closing the queue would create files in a directory that is being removed
 
 
 def _open(path: str, create: bool) -> Queue:

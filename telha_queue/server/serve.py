@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+import threading
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, suppress
@@ -12,11 +13,12 @@ from importlib import import_module
 from queue import Empty, SimpleQueue
 from typing import Protocol, Self
 
+from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.extras import install_command
 from telha_queue._internal.green import green_library, reject_green_threads
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import is_dead_socket
-from telha_queue.errors import ConfigError
+from telha_queue.errors import ConfigError, InvalidPath
 from telha_queue.queue import Queue
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.session import SessionFactory
@@ -24,12 +26,16 @@ from telha_queue.server.settings import ServerSettings, message_limit_bytes
 from telha_queue.server.snapshots import Snapshots
 from telha_queue.server.sockets import connection_limit
 from telha_queue.server.tokens import Tokens
+from telha_queue.shared.election import require_files
 from telha_queue.shared.protocol import SOCKET_NAME
 from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
 
 _log = logging.getLogger("telha_queue.server")
 _SIGNAL_POLL_SECS = 1
+_DIRECTORY_POLL_SECS = 0.1
+
+_log = logging.getLogger("telha_queue.server")
 
 
 class Listener(Protocol):
@@ -49,7 +55,8 @@ class Listener(Protocol):
 class Server:
     """Serves a queue: `with Server(queue, path) as server: server.wait()`. The caller still has to close the queue.
 
-    If the queue was opened exclusively, the server also admits processes that open it with `shared=True`.
+    If the queue was opened exclusively, the server also admits processes that open it with `shared=True`. If its
+    directory is deleted, the server stops serving at once.
     """
 
     def __init__(
@@ -65,15 +72,19 @@ class Server:
         self._settings = _with_effective_limits(settings if settings is not None else ServerSettings(), queue)
         self._stop_requests: SimpleQueue[None] = SimpleQueue()  # reentrant, so safe to use from a signal handler
         self._exit_stack = ExitStack()
+        self._deletion: InvalidPath | None = None
         self.listeners = _create_listeners(queue, None if directory is None else os.fspath(directory), self._settings)
         self.doors = self.listeners  # the name in release 0.1.0
         """The listeners: one per gRPC address, followed by the HTTP listener."""
 
     def wait(self) -> None:
-        """Block until `stop` is called."""
-        while True:
+        """Block until `stop` is called. Raises InvalidPath if the queue's directory is deleted."""
+        while self._deletion is None:
             with suppress(Empty):  # wake periodically to handle signals delivered to other threads
-                return self._stop_requests.get(timeout=_SIGNAL_POLL_SECS)
+                self._stop_requests.get(timeout=_SIGNAL_POLL_SECS)
+                break
+        if self._deletion is not None:
+            raise self._deletion
 
     def stop(self) -> None:
         """Make `wait` return. Safe to call from any thread or a signal handler."""
@@ -88,19 +99,43 @@ class Server:
             if directory is not None:  # closed last, so that shared clients keep working while the listeners drain
                 service = Service(self._queue, directory, role="server", max_connections=self._settings.max_connections)
                 service.open()
-                stack.callback(service.close, self._settings.grace_secs)
+                stack.callback(lambda: service.close(self._grace_secs()))
                 for listener in self.listeners:
                     if announce := getattr(listener, "announce", None):
                         announce(os.path.join(directory, SOCKET_NAME), service.instance)
-            stack.callback(_close, opened, self._settings.grace_secs)
+            stack.callback(lambda: _close(opened, self._grace_secs()))
             for listener in self.listeners:
                 listener.open()
                 opened.append(listener)
+            serving = stack.pop_all()
+            stack.push(serving)
+            if (path := _owned_directory(self._queue)) is not None:
+                closing = threading.Event()
+                arguments = DirectoryHandle(os.path.realpath(path)), closing, serving
+                watcher = threading.Thread(target=self._watch, args=arguments, name="telha-directory", daemon=True)
+                watcher.start()
+                stack.callback(watcher.join)
+                stack.callback(closing.set)
             self._exit_stack = stack.pop_all()
         return self
 
     def __exit__(self, *error: object) -> None:
         self._exit_stack.close()
+
+    def _watch(self, directory: DirectoryHandle, closing: threading.Event, serving: ExitStack) -> None:
+        while not closing.wait(_DIRECTORY_POLL_SECS):
+            try:
+                with suppress(OSError):  # the store reports a failing disk
+                    require_files(directory)
+            except InvalidPath as error:
+                _log.error("stopping: %s", error)
+                self._deletion = error
+                self.stop()
+                serving.close()  # here, because the application need not be in `wait`
+                return
+
+    def _grace_secs(self) -> float:
+        return self._settings.grace_secs if self._deletion is None else 0
 
 
 def import_listeners(settings: ServerSettings) -> None:
@@ -113,12 +148,17 @@ def import_listeners(settings: ServerSettings) -> None:
             import_module("telha_queue.server.mcp.service")
 
 
+def _owned_directory(queue: Queue) -> str | None:
+    """Return the directory of a queue that is open exclusively in this process, or None."""
+    directory = getattr(queue._engine, "directory", None)
+    return os.fsdecode(directory()) if callable(directory) else None
+
+
 def _directory_to_share(queue: Queue) -> str | None:
     """Return the directory in which to admit shared clients, or None if this process does not own one."""
-    directory = getattr(queue._engine, "directory", None)
-    if not callable(directory) or green_library():  # the native event loop would block every green thread
+    path = _owned_directory(queue)
+    if path is None or green_library():  # the native event loop would block every green thread
         return None
-    path = os.fsdecode(directory())
     socket = os.path.join(path, SOCKET_NAME)
     if os.path.exists(socket) and not is_dead_socket(socket):  # another Server already shares this queue
         return None

@@ -14,16 +14,20 @@ import os
 import selectors
 import socket
 import struct
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from typing import NamedTuple, Self
-from weakref import WeakSet, finalize
+from weakref import WeakSet
 
+from telha_queue._internal.descriptors import Descriptor
 from telha_queue._internal.directory import DirectoryHandle
+from telha_queue._internal.green import green_library
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.engines.rocks.paths import LOCK_NAME, prepare_directory, sync, validate_path
 from telha_queue.errors import InvalidPath, PermissionDenied, ServerUnreachable, path_error
+from telha_queue.shared.holders import find_holders
 from telha_queue.shared.settings import Settings
 
 FILE_NAME = "telha.shared"
@@ -34,6 +38,8 @@ _FLOCK = struct.Struct("hhqqi0q")  # struct flock: type, whence, start, length, 
 _MIN_POLL_SECS = 0.002
 _MAX_POLL_SECS = 0.1
 _WARNING_SECS = 10.0
+_HEARTBEAT_SECS = 1.0
+_MAX_PAUSE_SECS = 1.0
 
 log = logging.getLogger("telha_queue.shared")
 
@@ -42,7 +48,7 @@ class Lock(enum.IntEnum):
     """The offset of each lock."""
 
     MUTEX = 0
-    """Required to use the record and to take any other lock but BUSY."""
+    """Required to use the record and to take any other lock but BUSY and HEARTBEAT."""
     CLIENTS = 1
     """Shared by all open clients that are not passive, connected or not."""
     OWNER = 2
@@ -52,11 +58,13 @@ class Lock(enum.IntEnum):
     STOP = 4
     """Asks the background owner to exit."""
     BUSY = 5
-    """The store is being opened, closed or used by a command, none of which has a time limit."""
+    """The store is being opened, closed or used by a command. These have no time limit while the holder runs."""
     PASSIVE = 6
     """Shared by clients that only keep the owner from exiting, such as monitoring commands."""
     SETTINGS = 7
     """Shared by clients that do not let a later client change any setting."""
+    HEARTBEAT = 8
+    """The holder of BUSY updates the file's modification time while it runs. Earlier releases do not."""
 
 
 _SHARED_LOCKS = (Lock.CLIENTS, Lock.PASSIVE, Lock.SETTINGS)
@@ -79,20 +87,16 @@ class ElectionFile:
     """One open description of the file, and thus one set of locks. A forked child drops its copy. Raises OSError."""
 
     def __init__(self, descriptor: int) -> None:
-        self._descriptor = descriptor
-        self._finalizer = finalize(self, os.close, descriptor)
-        self._finalizer.atexit = False  # exit handlers may still use the queue
+        self._descriptor = Descriptor(descriptor)
         self._pid = os.getpid()  # a fork from C, as in uWSGI, runs no fork handler
+        self._heartbeat: _Heartbeat | None = None
         _open_files.add(self)
 
     @classmethod
     def open(cls, directory: DirectoryHandle, *, create: bool = True) -> Self:
         """Open the file of a queue. Raises InvalidPath if the queue has been deleted."""
         reserve_standard_descriptors()
-        try:
-            queue = os.stat(directory.join(LOCK_NAME))
-        except FileNotFoundError:
-            raise InvalidPath(f"{directory.path}: the queue was deleted while it was open; open it again") from None
+        queue = _stat_queue_file(directory, LOCK_NAME)
         flags = os.O_RDWR | os.O_NOFOLLOW
         if create:
             with suppress(FileExistsError):
@@ -104,8 +108,8 @@ class ElectionFile:
         return cls(os.open(directory.join(FILE_NAME), flags))
 
     def fileno(self) -> int:
-        """Return the descriptor, or -1 after `close`."""
-        return self._descriptor if self._finalizer.alive else -1
+        """Return the descriptor, or -1 once it is closed."""
+        return self._descriptor.fileno()
 
     def is_current(self) -> bool:
         """Return False if the file has been closed, deleted or inherited."""
@@ -123,10 +127,27 @@ class ElectionFile:
 
     def lock(self, lock: Lock, poller: Poller) -> None:
         while not self.try_lock(lock):
-            poller.pause()
+            poller.pause(lock=lock)
 
     def unlock(self, lock: Lock) -> None:
         self._fcntl(fcntl.F_OFD_SETLK, fcntl.F_UNLCK, lock)
+
+    def begin_busy(self, *, needs_cpu: bool = False) -> None:
+        """Take `Lock.BUSY`, so that others wait for as long as this process runs. Ended by `end_busy` or `close`.
+
+        With `needs_cpu`, the calling thread must run. A command may be blocked on its output, as under a pager.
+        """
+        self.end_busy()
+        if not green_library():  # a green thread cannot run while the store opens
+            with suppress(RuntimeError):  # the thread limit
+                self._heartbeat = _Heartbeat(self, needs_cpu)
+                self.try_lock(Lock.HEARTBEAT)
+        self.try_lock(Lock.BUSY)
+
+    def end_busy(self) -> None:
+        self._stop_heartbeat()
+        self.unlock(Lock.BUSY)
+        self.unlock(Lock.HEARTBEAT)
 
     def is_locked(self, lock: Lock) -> bool:
         """Return whether another description holds the lock."""
@@ -154,13 +175,12 @@ class ElectionFile:
 
     def close(self, *, unlocks: bool = True) -> None:
         """Close the file. Without `unlocks`, the locks stay with other processes that have the descriptor."""
-        if self._finalizer.detach() is None:
-            return
+        self._stop_heartbeat()
         if unlocks and self._pid == os.getpid():  # a child that was just forked may still have a copy
-            with suppress(OSError):
-                fcntl.fcntl(self._descriptor, fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
+            with suppress(OSError, ValueError):  # already closed
+                fcntl.fcntl(self.fileno(), fcntl.F_OFD_SETLK, _FLOCK.pack(fcntl.F_UNLCK, os.SEEK_SET, 0, 0, 0))
         with suppress(OSError):
-            os.close(self._descriptor)
+            self._descriptor.close()
 
     def __enter__(self) -> Self:
         return self
@@ -168,8 +188,35 @@ class ElectionFile:
     def __exit__(self, *error: object) -> None:
         self.close()
 
+    def _stop_heartbeat(self) -> None:
+        heartbeat, self._heartbeat = self._heartbeat, None
+        if heartbeat is not None and self._pid == os.getpid():
+            heartbeat.stop()
+
     def _fcntl(self, command: int, kind: int, lock: Lock) -> int:
         return int(_FLOCK.unpack(fcntl.fcntl(self.fileno(), command, _FLOCK.pack(kind, os.SEEK_SET, lock, 1, 0)))[0])
+
+
+class _Heartbeat:
+    """Updates the modification time of the election file. Raises RuntimeError if its thread cannot start."""
+
+    def __init__(self, file: ElectionFile, needs_cpu: bool) -> None:
+        clock = time.pthread_getcpuclockid(threading.get_ident()) if needs_cpu else time.CLOCK_MONOTONIC
+        self._stopped = threading.Event()
+        self._thread = threading.Thread(target=self._run, args=(file, clock), name="telha-heartbeat", daemon=True)
+        self._thread.start()
+
+    def stop(self) -> None:
+        self._stopped.set()
+        self._thread.join()
+
+    def _run(self, file: ElectionFile, clock: int) -> None:
+        last_ns = 0
+        while not self._stopped.wait(_HEARTBEAT_SECS):
+            with suppress(OSError):
+                if (now_ns := time.clock_gettime_ns(clock)) != last_ns:
+                    last_ns = now_ns
+                    os.utime(file.fileno())
 
 
 class Poller:
@@ -180,27 +227,30 @@ class Poller:
         self._check = check
         self._has_warned = False
         self._directory = directory
-        self._start_time = time.monotonic()
-        self._deadline = self._start_time + TIMEOUT_SECS
+        self._start_time = self._pause_time = time.monotonic()
+        self._silent_secs = 0.0
+        self._modified_ns = 0
 
-    def pause(self, sock: socket.socket | None = None) -> bool:
-        """Sleep briefly, or until `sock` is readable, and return whether it is.
+    def pause(self, sock: socket.socket | None = None, lock: Lock = Lock.OWNER) -> bool:
+        """Sleep briefly, or until `sock` is readable, and return whether it is. The wait is for the holder of `lock`.
 
-        Raises ServerUnreachable after `TIMEOUT_SECS` in which the owner was not `Lock.BUSY`.
+        Raises ServerUnreachable after `TIMEOUT_SECS` in which no holder of `Lock.BUSY` was running.
         """
         self._check()
         now = time.monotonic()
+        self._silent_secs += min(now - self._pause_time, _MAX_PAUSE_SECS)  # this process may have been suspended
+        self._pause_time = now
         with ElectionFile.open(self._directory) as file:
-            if file.is_locked(Lock.BUSY):
-                self._deadline = now + TIMEOUT_SECS
-        if now > self._deadline:
-            raise ServerUnreachable(
-                f"the owner of {self._directory.path} has not responded for {TIMEOUT_SECS:g} s; "
-                f"check whether the process named in {LOCK_NAME} is stopped, and read {LOG_NAME}"
-            )
-        if now - self._start_time > _WARNING_SECS and not self._has_warned:
-            self._has_warned = True
-            log.warning("still waiting for the process named in %s", os.path.join(self._directory.path, LOCK_NAME))
+            if file.is_locked(Lock.BUSY) and self._is_busy_holder_running(file):
+                self._silent_secs = 0
+            if self._silent_secs > TIMEOUT_SECS:
+                raise ServerUnreachable(
+                    f"{self._directory.path} is held by {self._name_holder(file, lock)}, which has not responded for "
+                    f"{TIMEOUT_SECS:g} s; resume or end it, and read {LOG_NAME}"
+                )
+            if now - self._start_time > _WARNING_SECS and not self._has_warned:
+                self._has_warned = True
+                log.warning("still waiting for %s, which holds %s", self._name_holder(file, lock), self._directory.path)
         pause_secs = min(_MIN_POLL_SECS + (now - self._start_time) / 8, _MAX_POLL_SECS)
         if sock is None:
             time.sleep(pause_secs)
@@ -208,6 +258,22 @@ class Poller:
         with selectors.DefaultSelector() as selector:
             selector.register(sock, selectors.EVENT_READ)
             return bool(selector.select(pause_secs))
+
+    def _is_busy_holder_running(self, file: ElectionFile) -> bool:
+        if file.is_locked(Lock.HEARTBEAT):  # also detects a frozen control group, or a holder in another container
+            previous_ns, self._modified_ns = self._modified_ns, os.fstat(file.fileno()).st_mtime_ns
+            return previous_ns != self._modified_ns
+        if self._silent_secs <= TIMEOUT_SECS:  # reading /proc is slow
+            return False
+        return not any(holder.is_suspended for holder in find_holders(self._directory.join(FILE_NAME), Lock.BUSY))
+
+    def _name_holder(self, file: ElectionFile, awaited: Lock) -> str:
+        lock = next(filter(file.is_locked, (Lock.BUSY, awaited, Lock.MUTEX)), None)
+        if lock is None:  # a server that is embedded in an application holds no lock here
+            return f"the process named in {LOCK_NAME}"
+        holders = find_holders(self._directory.join(FILE_NAME), lock)
+        suspended = [holder for holder in holders if holder.is_suspended]
+        return " and ".join(map(str, suspended or holders)) or "a process in another container or of another user"
 
 
 def stop_background_owner(file: ElectionFile, poller: Poller) -> None:
@@ -230,6 +296,19 @@ def open_directory(path: str | os.PathLike[str], create: bool) -> DirectoryHandl
         if not os.path.lexists(directory.join(FILE_NAME)):
             sync(directory.join(""))
     return directory
+
+
+def require_files(directory: DirectoryHandle) -> None:
+    """Raise InvalidPath if an open queue has been deleted. Writes to its unlinked files would still succeed."""
+    for name in (LOCK_NAME, "CURRENT"):
+        _stat_queue_file(directory, name)
+
+
+def _stat_queue_file(directory: DirectoryHandle, name: str) -> os.stat_result:
+    try:
+        return os.stat(directory.join(name))
+    except FileNotFoundError:
+        raise InvalidPath(f"{directory.path}: the queue was deleted while it was open; open it again") from None
 
 
 def require_user(path: str, uid: int) -> None:

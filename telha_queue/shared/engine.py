@@ -13,8 +13,7 @@ from telha_queue._internal._pool import forwarder
 from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, kind_pairs
-from telha_queue.engines.rocks.paths import validate_path
-from telha_queue.errors import JobError, path_error
+from telha_queue.errors import JobError
 from telha_queue.job import JobState
 from telha_queue.reports import SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
@@ -22,6 +21,7 @@ from telha_queue.shared.launch import Launcher
 from telha_queue.shared.pool import ConnectionPool
 from telha_queue.shared.protocol import METHODS, PROPERTIES
 from telha_queue.shared.renewal import owner_renewer
+from telha_queue.shared.snapshots import snapshot_through_owner
 
 _MAX_CACHED_SCOPES = 1024
 _NAME_UUID_VERSION = 5
@@ -114,13 +114,7 @@ class SharedEngine:
             self._pool.call("wake")
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
-        path = validate_path(directory)
-        try:
-            path = os.path.abspath(path)  # the owner has another working directory
-        except OSError as error:
-            raise path_error(path, error.errno) from None
-        report: SnapshotReport = self._pool.call("snapshot", (path,))
-        return report
+        return snapshot_through_owner(self._pool.call, self.launcher.directory.current_path(), directory)
 
     def renewer(self) -> Renewer:
         return owner_renewer(self.launcher.directory)

@@ -25,13 +25,14 @@ from telha_queue.errors import (
     StoreClosed,
     StoreLocked,
 )
-from telha_queue.shared import election, spawn
+from telha_queue.shared import election, inheritance, spawn
 from telha_queue.shared.election import ElectionFile, Lock, Poller, Record, path_errors
 from telha_queue.shared.protocol import SOCKET_NAME, Channel, decode, encode, greet
 from telha_queue.shared.settings import Settings, conflicts, stated_settings, to_config, to_settings
 
 REPORT_MARK = b"\0report\0"
 """Separates a starting owner's report from anything that the interpreter printed before it."""
+_OWNER_MODULE = "telha_queue.shared.owner"
 _GREETING_SECS = 5.0
 _LOCKED_RETRY_SECS = 0.5
 _MAX_CRASHES = 5
@@ -92,6 +93,7 @@ class Launcher:
         self._creates = create
         self._recovers = recovers
         self._registration: ElectionFile | None = None  # holds `_locks`
+        self._owner_instance = b""
         self._has_connected = False
         self._is_closed = False
 
@@ -102,6 +104,7 @@ class Launcher:
         StoreClosed after `close`, and the errors of an exclusive open.
         """
         poller, crashes, start_time = Poller(self.directory, self._require_open), 0, time.monotonic()
+        may_replace = True
         with path_errors(self.directory.path):
             while True:
                 try:
@@ -109,7 +112,12 @@ class Launcher:
                     if self._registration is None or not self._registration.is_current():
                         self._run_off_main_thread(self._register, poller)
                     if channel := _dial(self.directory, poller, new_socket, wait):
-                        return self._accept(channel, poller)
+                        if not (may_replace and self._would_be_better_owner(channel)):
+                            return self._accept(channel, poller)
+                        channel.close()
+                        may_replace = False
+                        self._run_off_main_thread(self._replace_owner, poller)
+                        continue
                     if self._run_off_main_thread(self._start_owner, poller):
                         continue
                 except StoreLocked:  # an established client waits for an exclusive opener that came between two owners
@@ -211,6 +219,7 @@ class Launcher:
         except BaseException:
             channel.close()
             raise
+        self._owner_instance = channel.greeting.instance
         self._has_connected = True
         self._creates = self._recovers = False  # a restart must never hide lost data
         return channel
@@ -222,10 +231,24 @@ class Launcher:
             if not file.is_locked(Lock.OWNER) and (record := file.read()):
                 file.write(record._replace(settings=to_settings(self.config), had_owner=True))
 
-    def _start_owner(self, poller: Poller) -> bool:
+    def _would_be_better_owner(self, channel: Channel) -> bool:
+        """Return whether the owner has inherited limits or a low priority that this client does not have."""
+        greeting = channel.greeting
+        is_new = greeting.instance != self._owner_instance
+        return is_new and Lock.CLIENTS in self._locks and inheritance.is_less_restricted_than(greeting.allowances)
+
+    def _replace_owner(self, poller: Poller) -> None:
+        """Stop the background owner and start the next one. Does nothing while another process has the mutex."""
+        with ElectionFile.open(self.directory) as file, suppress(ConfigError):  # no interpreter to run an owner
+            spawn.python_command(_OWNER_MODULE)
+            if file.try_lock(Lock.MUTEX) and file.is_locked(Lock.OWNER) and not file.is_locked(Lock.SERVER):
+                election.stop_background_owner(file, poller)
+                self._start_owner(poller, file)
+
+    def _start_owner(self, poller: Poller, file: ElectionFile | None = None) -> bool:
         """Start an owner and wait until it listens. Returns False if another process has won the election."""
         with ExitStack() as stack:
-            file = stack.enter_context(ElectionFile.open(self.directory))
+            file = stack.enter_context(file or ElectionFile.open(self.directory))
             if file.is_locked(Lock.OWNER) or not file.try_lock(Lock.MUTEX) or not file.try_lock(Lock.OWNER):
                 return False
             record = file.read() or Record(to_settings(self.config), self._stated, os.geteuid(), "", True)
@@ -235,7 +258,7 @@ class Launcher:
             ours, theirs = map(stack.enter_context, socket.socketpair())
             path = self.directory.current_path()
             try:
-                parent = spawn.start_detached("telha_queue.shared.owner", path, file.fileno(), theirs.fileno())
+                parent = spawn.start_detached(_OWNER_MODULE, path, file.fileno(), theirs.fileno())
             finally:
                 file.close(unlocks=False)  # the owner keeps the lock, even if this process dies
             stack.callback(spawn.wait, parent)
@@ -288,17 +311,20 @@ def is_in_use(path: str | os.PathLike[str]) -> bool:
 def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = False) -> Iterator[None]:
     """Stop a background owner that has no clients, and let none start during the block. Otherwise do nothing.
 
-    Passive clients count only with `spares_passive`.
+    Passive clients count only with `spares_passive`. Raises ServerUnreachable if a holder of a lock does not respond.
     """
     with ExitStack() as stack:
-        with suppress(OSError, JobError):  # the caller's open reports what is wrong
+        try:
             directory = DirectoryHandle(path)
             file, poller = stack.enter_context(ElectionFile.open(directory, create=False)), Poller(directory)
             while not (has_mutex := file.try_lock(Lock.MUTEX)) and file.is_locked(Lock.OWNER) and not file.is_in_use():
-                poller.pause()
+                poller.pause(lock=Lock.MUTEX)
             if has_mutex and not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
                 election.stop_background_owner(file, poller)
-                file.try_lock(Lock.BUSY)
+                file.begin_busy()
+        except (OSError, JobError) as error:  # the caller's open reports what else is wrong
+            if isinstance(error, ServerUnreachable):
+                raise
         yield
 
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import faulthandler
 import logging
+import math
 import os
-import resource
 import signal
 import socket
 import sys
@@ -17,11 +17,11 @@ from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import close_queues_before_stores
 from telha_queue.config import QueueConfig
 from telha_queue.engines.rocks import RocksEngine
-from telha_queue.errors import ConfigError, JobError, StoreClosed, StoreLocked
+from telha_queue.errors import ConfigError, InvalidPath, JobError, StoreClosed, StoreLocked
 from telha_queue.job import ReapReport
 from telha_queue.queue import Queue
 from telha_queue.reaper import Reaper
-from telha_queue.shared import election
+from telha_queue.shared import election, inheritance
 from telha_queue.shared.election import LOG_NAME, ElectionFile, Lock, Poller, Record, path_errors
 from telha_queue.shared.launch import REPORT_MARK
 from telha_queue.shared.protocol import SOCKET_NAME, decode, encode
@@ -34,8 +34,13 @@ LINGER_SECS = 1.0
 """How long the background owner outlives its last client, so that consecutive commands can reuse it."""
 RENEWAL_SECS = 2.0
 """How long a new owner delays its first reaper pass. Lease holders could not renew while there was no owner."""
+STOP_SECS = 2.0
+"""How long the background owner keeps serving after a stop signal, for clients that were signalled with it."""
+EXIT_SECS = 3.0
+"""How long it then has to finish its calls and close the store. Clients resend what it leaves unanswered."""
 MAX_LOG_BYTES = 1024 * 1024
 _POLL_SECS = 0.05
+_GROUP_POLL_SECS = 1.0
 _LOCKED_RETRIES = 3
 _DRAIN_SECS = 30.0
 _STOP_SIGNALS = {signal.SIGTERM, signal.SIGINT}
@@ -58,9 +63,9 @@ class _OwnedQueue(Queue):
         self._reap_time = 0.0
         self._closing = threading.Event()
         close_queues_before_stores()
-        file.try_lock(Lock.BUSY)
+        file.begin_busy()
         super().__init__(_open_engine(path, config, create, recovers), config)
-        file.unlock(Lock.BUSY)
+        file.end_busy()
 
     def delay_reaping(self) -> None:
         """Give lease holders `RENEWAL_SECS` to reconnect and renew."""
@@ -103,7 +108,7 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
         while not file.try_lock(Lock.SERVER):
             # Raises StoreLocked with the other server's pid, unless that server is just exiting.
             RocksEngine.open(path, to_config(stated), create=False).close()
-            poller.pause()
+            poller.pause(lock=Lock.SERVER)
         old = file.read() if file.is_locked(Lock.CLIENTS) else None
         required = {} if old is None else old.stated
         if old is not None:
@@ -142,13 +147,13 @@ def borrow(path: str | os.PathLike[str], *, create: bool = False) -> Queue | Non
             return None
         election.stop_background_owner(file, poller)
         queue = _OwnedQueue(path, config, file, create)
-        file.try_lock(Lock.BUSY)
+        file.begin_busy(needs_cpu=True)
         queue.after_close.push(stack.pop_all())
     return queue
 
 
 class BackgroundOwner:
-    """Serves a queue until it is idle, deleted or wanted by another owner. `file` holds `Lock.OWNER`."""
+    """Serves a queue until it is idle, deleted, signalled or wanted by another owner. `file` holds `Lock.OWNER`."""
 
     def __init__(self, queue: _OwnedQueue, directory: DirectoryHandle, file: ElectionFile) -> None:
         self._queue = queue
@@ -157,7 +162,9 @@ class BackgroundOwner:
         self._service = Service(queue, directory.path)
         self._reaper: Reaper | None = None
         self._linger_secs = LINGER_SECS
-        self._used_time = time.monotonic()
+        self._used_time = self._group_time = time.monotonic()
+        self._stop_time = math.inf
+        self._group = inheritance.ControlGroup()
 
     def open(self) -> None:
         """Start serving. A reaper pass that is due runs first, so that the first client finds the reclaimed jobs."""
@@ -172,22 +179,34 @@ class BackgroundOwner:
             self._update_reaper()
             _rotate_log(self._directory)
             if signal.sigtimedwait(_STOP_SIGNALS, _POLL_SECS) is not None:
-                # A service manager signals all processes at once, and draining workers still need the queue.
-                log.info("received a stop signal; exiting after the last client")
                 self._linger_secs = 0
+                self._stop_time = min(self._stop_time, time.monotonic() + STOP_SECS)
         log.info("exiting: %s", reason)
         if self._is_deleted():  # closing would create files in a directory that is being removed
             return
-        self._file.try_lock(Lock.BUSY)
+        self._file.begin_busy()
+        threading.Thread(target=self._enforce_stop_time, name="telha-stop", daemon=True).start()
         with self._queue:
             self._service.close(_DRAIN_SECS)
+
+    def _enforce_stop_time(self) -> None:
+        """Exit without closing if a slow call outlasts a stop signal. Every acknowledged write is in the WAL."""
+        if self._stop_time == math.inf:
+            signal.sigwait(_STOP_SIGNALS)
+        time.sleep(EXIT_SECS)
+        log.warning("exiting before the running calls have finished")
+        os._exit(0)
 
     def _exit_reason(self) -> str | None:
         if self._is_deleted():
             return "its files were deleted"
         if self._file.is_locked(Lock.STOP):
             return "requested by another process"
+        if time.monotonic() >= self._stop_time:
+            return "received a stop signal"
         if self._has_clients():
+            if self._is_left_behind():
+                return "the other processes of its control group have exited"
             self._used_time = time.monotonic()
         elif time.monotonic() - self._used_time >= self._linger_secs and self._file.try_lock(Lock.MUTEX):
             if not self._has_clients():
@@ -198,7 +217,18 @@ class BackgroundOwner:
     def _has_clients(self) -> bool:
         return self._file.is_locked(Lock.CLIENTS) or self._file.is_locked(Lock.PASSIVE) or bool(self._service.clients())
 
+    def _is_left_behind(self) -> bool:
+        """A worker that is draining may start an owner, which then gets no signal but keeps its service from ending."""
+        if time.monotonic() - self._group_time < _GROUP_POLL_SECS:
+            return False
+        self._group_time = time.monotonic()
+        return self._group.is_deserted()
+
     def _is_deleted(self) -> bool:
+        try:
+            election.require_files(self._directory)
+        except InvalidPath:
+            return True
         return not (self._file.is_current() and os.path.lexists(self._directory.join(SOCKET_NAME)))
 
     def _update_reaper(self) -> None:
@@ -256,10 +286,7 @@ def _reset_process() -> None:
     signal.pthread_sigmask(signal.SIG_SETMASK, _STOP_SIGNALS)
     for number in _STOP_SIGNALS:
         signal.signal(number, signal.SIG_DFL)
-    os.umask(0o077)
-    with suppress(OSError, ValueError):  # each client thread and each SST file needs a descriptor
-        _, limit = resource.getrlimit(resource.RLIMIT_NOFILE)
-        resource.setrlimit(resource.RLIMIT_NOFILE, (limit, limit))
+    inheritance.reset_resources()
 
 
 def _start_logging(directory: DirectoryHandle) -> None:

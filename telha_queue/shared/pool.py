@@ -18,6 +18,7 @@ from typing import Any
 
 from telha_queue._internal._pool import Connection, PoolBase, is_from_signal_handler
 from telha_queue._internal.clock import GuardedClock
+from telha_queue._internal.descriptors import unix_socket
 from telha_queue._internal.green import green_library, wait_for_socket, yielding_library
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue.errors import InvalidPath, JobError, ServerUnreachable, StorageError, StoreClosed, StoreForked, TooBusy
@@ -184,7 +185,7 @@ def _ticket_base(channel: Channel) -> int:
 
 def _new_socket() -> socket.socket:
     reserve_standard_descriptors()
-    sock = socket.socket(socket.AF_UNIX)
+    sock = unix_socket()
     _sockets.add(weakref.ref(sock, _sockets.discard))
     return sock
 

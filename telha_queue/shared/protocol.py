@@ -37,6 +37,8 @@ class Greeting(NamedTuple):
     """Random, and different for each `Service`."""
     is_full: bool = False
     """The server has reached `max_connections`, so a client that has another transport must use that."""
+    allowances: dict[str, int] = {}  # noqa: RUF012
+    """The limits and priority of a background owner; see `inheritance.Allowances`."""
 
 
 class Method(NamedTuple):
@@ -47,6 +49,8 @@ class Method(NamedTuple):
     """Running it twice could have a different effect or result, so the call needs a call id."""
     is_inline: bool
     """It is quick enough to run on the owner's event loop."""
+    has_large_reply: bool
+    """It can return a payload or many records, so it needs room in the owner's buffers before it runs."""
 
 
 _INLINE_WRITES = {
@@ -65,6 +69,11 @@ _REPEATABLE = {
     *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights", "workers"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }
+_LARGE_REPLIES = {
+    *("load_payload", "load_result", "data_get", "data_scan", "dependents", "changes", "scopes"),
+    *("list", "list_newest", "list_by_id_prefix", "list_by_key", "transact", "operate_many"),
+    *("enqueue_many", "lease_many", "extend_many", "complete_many", "fail_many"),
+}
 PROPERTIES = ("failure", "recovered", "corrupt_rows")
 """Attributes of the engine, which are read by a call without arguments."""
 _PARAMETERS: dict[str, tuple[str, ...]] = {
@@ -77,7 +86,7 @@ _PARAMETERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys((*PROPERTIES, "now_us"), ()),
 }
 METHODS = {
-    name: Method(parameters, name not in _REPEATABLE, name in _INLINE_WRITES or name in _INLINE_READS)
+    name: Method(parameters, name not in _REPEATABLE, name in _INLINE_WRITES | _INLINE_READS, name in _LARGE_REPLIES)
     for name, parameters in _PARAMETERS.items()
 }
 

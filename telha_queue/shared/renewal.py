@@ -18,8 +18,8 @@ def owner_renewer(directory: DirectoryHandle) -> Renewer:
     except ConfigError:  # no interpreter, so only another process can start an owner
         command, environment = [], {}
     return socket_renewer(
-        fsencode(directory.join(SOCKET_NAME)),
-        fsencode(directory.join("")),
+        fsencode(SOCKET_NAME),
+        [fsencode(directory.join("")), fsencode(directory.current_path())],  # the program may close the first
         [fsencode(argument) for argument in command],
         [fsencode(f"{name}={value}") for name, value in environment.items()],
         directory,

@@ -28,14 +28,20 @@ from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
-from telha_queue.errors import JobError, PermissionDenied, StorageError, TooBusy, short_repr
+from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.queue import Queue
+from telha_queue.shared.election import require_files
+from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
 from telha_queue.shared.waits import ClientWaits
 
 STALL_SECS = 60.0
 """A client that stops in the middle of a frame for this long is disconnected, which frees the frame's memory."""
+BUDGET_BYTES = 128 * 1024 * 1024
+"""The memory for each of the loop's three kinds of large frame, above which further ones wait."""
+PRESSED_STALL_SECS = 1.0
+"""Replaces `STALL_SECS` for a large frame while its budget is exhausted."""
 _TICK_MS = 5000
 _RETRY_MS = 10
 _ACCEPTS_PER_PASS = 16
@@ -60,6 +66,7 @@ class Service:
         self._file = SocketFile(os.path.join(directory, SOCKET_NAME))
         self._role = role
         self._max_connections = max_connections
+        self._allowances = allowances() if role == "background" else {}
         self.instance = os.urandom(16)
         self._pids: dict[Connection, int] = {}
         self._inboxes: dict[Connection, SimpleQueue[tuple[Any, ...] | None]] = {}
@@ -75,7 +82,15 @@ class Service:
         with ExitStack() as resources:
             self._waits = ClientWaits(self._queue)
             self._checks = checks_by_method(self._queue)
-            self._loop = Loop(self._queue, self._routes(), self._offload, self._forget, _internal_error)
+            self._loop = Loop(
+                self._queue,
+                self._routes(),
+                self._offload,
+                self._forget,
+                _internal_error,
+                BUDGET_BYTES,
+                PRESSED_STALL_SECS,
+            )
             resources.enter_context(self._loop.poller)
             self._file.remove()  # the caller holds the directory's lock
             self._listener = resources.enter_context(self._listen())
@@ -136,7 +151,8 @@ class Service:
     def _restore_socket(self) -> None:
         """Listen again if the socket file was deleted. A background owner exits instead, and is replaced."""
         if self._role == "server" and not os.path.lexists(self._directory.join(SOCKET_NAME)):
-            with suppress(OSError):  # tried again at the next tick
+            with suppress(OSError, InvalidPath):  # tried again at the next tick
+                require_files(self._directory)  # a new file would make the removal of the directory fail
                 previous, self._listener = self._listener, self._listen()
                 self._loop.poller.unregister(previous)
                 previous.close()
@@ -190,7 +206,9 @@ class Service:
         settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
         now_us = self._queue.now_us()
         is_full = self._max_connections is not None and len(self._pids) >= self._max_connections
-        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
+        greeting = Greeting(
+            PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full, self._allowances
+        )
         connection = self._loop.add(sock)
         self._pids[connection] = pid
         self._waits.add(pid, connection)
@@ -251,8 +269,14 @@ class Service:
             "ready_ticket": self._waits.ticket,
         }
         routes = [
-            Route(name, checks, functions.get(name), METHODS[name].is_inline and name != "wake")
-            for name, checks in self._checks.items()
+            Route(
+                name,
+                self._checks[name],
+                functions.get(name),
+                method.is_inline and name != "wake",
+                method.has_large_reply,
+            )
+            for name, method in METHODS.items()
         ]
         routes.append(Route("clients", (), self.clients, True))
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)

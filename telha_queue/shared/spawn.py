@@ -4,33 +4,37 @@ from __future__ import annotations
 
 import os
 import posix
+import re
 import signal
 import sys
 from contextlib import suppress
 from functools import partial
 
+from telha_queue._internal.descriptors import Descriptor
 from telha_queue._internal.process import pidfd_open
 from telha_queue.errors import ConfigError, StorageError
 
 # Resolved now, because a deployment may later point a symbolic link at another release.
 BOOTSTRAP = os.path.join(os.path.realpath(os.path.dirname(__file__)), "_bootstrap.py")
-_KEPT_PYTHON_VARIABLES = ("PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX", "PYTHONMALLOC")
+_KEPT_VARIABLES = ("LD_LIBRARY_PATH", "PYTHONHOME", "PYTHONPLATLIBDIR", "PYTHONPYCACHEPREFIX")
+"""What the interpreter and the extension modules may need in order to load."""
+_SANITIZER_VARIABLES = ("ASAN_OPTIONS", "LSAN_OPTIONS", "TSAN_OPTIONS", "UBSAN_OPTIONS", "PYTHONMALLOC", "LD_PRELOAD")
+_SANITIZER_RUNTIME = re.compile(r"lib(clang_rt\.)?(a|t|ub)san\b")
 _P_PIDFD = 3  # like `os.pidfd_open`, `os.P_PIDFD` may be missing
 
-_adopted: list[int] = []  # pidfds
+_adopted: list[Descriptor] = []  # pidfds
 
 
 def python_command(module: str, *arguments: str, detaches: bool = False) -> tuple[list[str], dict[str, str]]:
     """Return the command line and environment that run `module.main(*arguments)`. Raises ConfigError.
 
-    The process can import only the standard library and this package.
+    The process can import only the standard library and this package, and its file names are UTF-8.
     """
-    options = ["-PSB" if sys.dont_write_bytecode else "-PS", f"-Xutf8={sys.flags.utf8_mode}"]
-    environment = {
-        name: value
-        for name, value in os.environ.copy().items()
-        if name in _KEPT_PYTHON_VARIABLES or not name.startswith(("PYTHON", "TELHA_JOBS_"))
-    }
+    options = ["-PSB" if sys.dont_write_bytecode else "-PS", "-Xutf8"]
+    variables = os.environ.copy()
+    is_sanitized = _SANITIZER_RUNTIME.search(variables.get("LD_PRELOAD", ""))  # such a build needs its runtime
+    kept = _KEPT_VARIABLES + _SANITIZER_VARIABLES if is_sanitized else _KEPT_VARIABLES
+    environment = {name: variables[name] for name in kept if name in variables}
     return [_interpreter(), *options, BOOTSTRAP, *(["--detach"] if detaches else []), module, *arguments], environment
 
 
@@ -64,7 +68,7 @@ def reap_later(pid: int) -> None:
     """Have a later `start_detached` reap a detached process, if this process adopted it as a container's PID 1 does."""
     with suppress(OSError, ImportError):  # not a child, or no pidfd support
         if os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
-            _adopted.append(pidfd_open(pid))
+            _adopted.append(Descriptor(pidfd_open(pid)))
 
 
 def _reap_adopted() -> None:
@@ -73,11 +77,15 @@ def _reap_adopted() -> None:
             pidfd = _adopted.pop(0)
         except IndexError:  # another thread took it
             return
-        with suppress(OSError):  # the application has reaped it
-            if os.waitid(_P_PIDFD, pidfd, os.WEXITED | os.WNOHANG) is None:
+        try:
+            if os.waitid(_P_PIDFD, pidfd.fileno(), os.WEXITED | os.WNOHANG) is None:
                 _adopted.append(pidfd)
                 continue
-        os.close(pidfd)
+        except ChildProcessError:  # the application has reaped it
+            pass
+        except OSError:  # no longer a pidfd; before Linux 6.9, one has the same inode as an eventfd or epoll
+            pidfd.forget()
+        pidfd.close()
 
 
 def _interpreter() -> str:

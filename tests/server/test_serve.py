@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import signal
 import socket
 import subprocess
@@ -15,6 +16,10 @@ import httpx2
 import pytest
 
 from telha_queue import Queue, Scope, connect
+from telha_queue.errors import InvalidPath, ServerUnreachable
+from telha_queue.server.serve import Server
+from telha_queue.server.settings import ServerSettings
+from tests.polling import wait_until
 from tests.torture.server.grpc_requests import raw_grpc_request
 
 COMMAND = [sys.executable, "-m", "telha_queue.cli"]
@@ -55,6 +60,33 @@ def test_sigterm_exits_cleanly_and_keeps_jobs(start: Start, tmpfs_path: Path) ->
     assert server.wait(20) == 0
     with Queue.open(tmpfs_path / "jobs") as queue:
         assert [str(job.job_id) for job in queue.list(Scope.SYSTEM)] == [response.json()["job_id"]]
+
+
+@pytest.mark.matrix
+def test_server_exits_when_its_directory_is_deleted(start: Start, tmpfs_path: Path) -> None:
+    server = start("--http", "127.0.0.1:0")
+    address_of(server)
+    shutil.rmtree(tmpfs_path / "jobs", ignore_errors=True)  # the server may remove its sockets first
+    _, stderr = server.communicate(timeout=20)
+    assert server.returncode == 4
+    assert stderr.endswith(f"telha: {tmpfs_path}/jobs: the queue was deleted while it was open; open it again\n")
+    assert not (tmpfs_path / "jobs").exists()
+
+
+@pytest.mark.parametrize("name", ["CURRENT", "telha.lock"])
+def test_embedded_server_follows_a_rename_but_stops_after_a_deletion(tmpfs_path: Path, name: str) -> None:
+    path, moved = tmpfs_path / "jobs", tmpfs_path / "moved"
+    settings = ServerSettings(grpc="127.0.0.1:0", http=None)
+    with Queue.open(path) as queue, Server(queue, path, settings) as server:
+        path.rename(moved)
+        with connect(server.listeners[0].address) as client:
+            client.enqueue(Scope.SYSTEM, "mail")
+        (moved / name).unlink()
+        wait_until(lambda: not (moved / "shared.sock").exists())  # without a call to `wait`
+        with pytest.raises(ServerUnreachable):
+            connect(server.listeners[0].address, patience_secs=0.1)
+        with pytest.raises(InvalidPath, match="was deleted"):
+            server.wait()
 
 
 @pytest.mark.matrix

@@ -4,17 +4,28 @@ import os
 import signal
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 
-from telha_queue import Queue, Scope
+from telha_queue import JobState, Queue, Scope
 from telha_queue.errors import ConfigError, StorageError
 from telha_queue.shared import spawn
 from telha_queue.shared.election import LOG_NAME
 from telha_queue.shared.owner import MAX_LOG_BYTES
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.owners import owner_pids, wait_exit
+from tests.polling import wait_until
+
+HANGING_OWNER = """
+import os, runpy, sys, threading
+bootstrap, chmod = runpy.run_path({bootstrap!r}), os.chmod
+os.chmod = lambda path, mode: threading.Event().wait() if path.endswith("made") else chmod(path, mode)
+bootstrap["_detach"]()
+bootstrap["_run"](*sys.argv[2:])
+"""
+"""A bootstrap script for an owner whose snapshots never finish."""
 
 
 def test_owner_inherits_nothing_from_the_application(shared_path, tmp_path, monkeypatch):
@@ -53,15 +64,49 @@ def test_starting_owner_is_never_in_the_application_process_group(tmp_path, monk
     assert int((tmp_path / "output").read_text()) == pid
 
 
-def test_signalled_owner_serves_until_its_last_client_has_closed(shared_path):
+def test_signalled_owner_exits_with_its_last_client(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         [pid] = owner_pids(shared_path)
         for number in (signal.SIGHUP, signal.SIGUSR1, signal.SIGINT, signal.SIGTERM):
             os.kill(pid, number)
         queue.enqueue(Scope.named("acme"), "mail", b"")
-        assert owner_pids(shared_path) == [pid]
     wait_exit(pid)
-    assert "exiting: no clients" in (shared_path / LOG_NAME).read_text()
+    assert "exiting: " in (shared_path / LOG_NAME).read_text()
+
+
+def test_signalled_owner_hands_over_and_no_call_or_lease_is_lost(shared_path):
+    config = FAST_CONFIG.replace(reaper_interval_secs=0.1, lease_grace_secs=1)
+    with Queue.open(shared_path, config, shared=True) as queue, ThreadPoolExecutor(1) as threads:
+        [pid] = owner_pids(shared_path)
+        queue.enqueue(Scope.SYSTEM, "held")
+        lease = queue.lease_next(Scope.SYSTEM, worker_id="w", lease_ttl_secs=1)
+        [held] = queue.keeper().hold([lease])
+        waiting = threads.submit(queue.lease_next, Scope.SYSTEM, "awaited", worker_id="w", wait_secs=TIMEOUT_SECS)
+        os.kill(pid, signal.SIGTERM)
+        enqueued = []
+        wait_until(lambda: enqueued.append(queue.enqueue(Scope.SYSTEM, "mail")) or pid not in owner_pids(shared_path))
+        assert queue.enqueue(Scope.SYSTEM, "awaited").job_id == waiting.result().job_id
+        assert (held.over, queue.complete(lease).lease_generation) == (None, 1)
+        assert queue.counts()[JobState.PENDING] == len(enqueued)
+    assert "exiting: received a stop signal" in (shared_path / LOG_NAME).read_text()
+
+
+@pytest.mark.matrix
+def test_slow_call_does_not_delay_the_handover_and_is_resent(shared_path, tmp_path, monkeypatch):
+    (script := tmp_path / "hanging.py").write_text(HANGING_OWNER.format(bootstrap=spawn.BOOTSTRAP))
+    with monkeypatch.context() as patch:
+        patch.setattr(spawn, "BOOTSTRAP", str(script))
+        queue = Queue.open(shared_path, FAST_CONFIG, shared=True)
+    with queue, ThreadPoolExecutor(1) as threads:
+        [pid] = owner_pids(shared_path)
+        queue.enqueue(Scope.SYSTEM, "mail")
+        (backup := tmp_path / "backup").mkdir()
+        report = threads.submit(queue.snapshot, backup / "nightly")
+        wait_until(lambda: list(backup.glob("*/*/made")))
+        wait_exit(pid, signal.SIGTERM)
+        assert report.result().directory == backup / "nightly"
+        assert os.listdir(backup) == ["nightly"]
+        assert queue.counts()[JobState.PENDING] == 1
 
 
 @pytest.mark.matrix

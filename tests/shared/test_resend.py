@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from telha_queue import JobState, Queue, Scope
-from telha_queue.errors import InvalidPath, ServerUnreachable, StorageError, StorageFull
+from telha_queue.errors import InvalidPath, ServerUnreachable, StorageFull
 from telha_queue.shared import pool
 from tests.conftest import FAST_CONFIG, TIMEOUT_SECS
 from tests.shared_engine import open_shared
@@ -86,11 +86,11 @@ def test_outcome_is_unknown_if_no_successor_starts(queue, cause, raised):
     del queue._engine.launcher.connect
 
 
-def test_lost_reply_of_snapshot_is_not_blamed_on_the_path(queue, tmpfs_path):
+def test_snapshot_succeeds_although_its_reply_is_lost(queue, tmpfs_path):
     lose_replies(queue, "snapshot", 1)
-    with pytest.raises(StorageError) as caught:
-        queue.snapshot(tmpfs_path / "copy")
-    assert caught.value.outcome == "unknown"
+    assert queue.snapshot(tmpfs_path / "copy").directory == tmpfs_path / "copy"
+    assert (tmpfs_path / "copy" / "telha.snapshot").exists()
+    assert not list(tmpfs_path.glob(".telha.*"))
 
 
 def test_slow_call_continues_while_the_owner_answers_probes(queue, monkeypatch):

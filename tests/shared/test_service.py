@@ -41,10 +41,10 @@ def request(method, *args):
     return frame(encode((method, args, None)))
 
 
-def is_hung_up(channel):
+def is_hung_up(channel, timeout_secs=TIMEOUT_SECS):
     poller = select.poll()
     poller.register(channel.sock, select.POLLHUP)
-    return bool(poller.poll(1000 * TIMEOUT_SECS))
+    return bool(poller.poll(1000 * timeout_secs))
 
 
 @pytest.fixture

@@ -44,8 +44,8 @@ _LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOT
 
 def take_snapshot(store: Store, directory: str | os.PathLike[str]) -> SnapshotReport:
     """Snapshot an open store, which stays usable meanwhile."""
-    destination = _check_destination(directory, os.fsdecode(store.directory()))
-    with _staging_path(destination) as staged:
+    destination = check_destination(directory, os.fsdecode(store.directory()))
+    with staging_path(destination) as staged:
         sequence = store.copy_to(os.fsencode(staged))
         os.chmod(staged, DIRECTORY_MODE)
         seen_us = store.last_seen_us()  # read after the copy, so that nothing in the copy is later
@@ -53,7 +53,13 @@ def take_snapshot(store: Store, directory: str | os.PathLike[str]) -> SnapshotRe
         _save_tokens(os.fsdecode(store.directory()), staged)
         _sync_all(staged)
         mark_copy(os.fsencode(staged), sequence)
-    return SnapshotReport(Path(destination), seen_us, sum(file.stat().st_size for file in Path(destination).iterdir()))
+    return snapshot_report(destination)
+
+
+def snapshot_report(directory: str) -> SnapshotReport:
+    """Describe a finished snapshot."""
+    size_bytes = sum(file.stat().st_size for file in Path(directory).iterdir())
+    return SnapshotReport(Path(directory), _read_seen_us(directory), size_bytes)
 
 
 def _save_tokens(source: str, staged: str) -> None:
@@ -86,8 +92,8 @@ def restore_snapshot(snapshot: str | os.PathLike[str], directory: str | os.PathL
     source = validate_path(snapshot)
     files = _list_files(source)
     seen_us = _read_seen_us(source)
-    destination = _check_destination(directory, source)
-    with _staging_path(destination) as staged:
+    destination = check_destination(directory, source)
+    with staging_path(destination) as staged:
         os.mkdir(staged, DIRECTORY_MODE)
         for file in files:
             if file.name not in _NOT_RESTORED:
@@ -116,7 +122,7 @@ def _fence_leases(staged: str, now_us: int, seen_us: int) -> tuple[int, int, int
     return result
 
 
-def _check_destination(directory: str | os.PathLike[str], source: str) -> str:
+def check_destination(directory: str | os.PathLike[str], source: str) -> str:
     """Return the absolute destination path. It must be new, have an existing parent, and lie outside `source`."""
     destination = validate_path(directory)
     try:
@@ -137,7 +143,7 @@ def _check_destination(directory: str | os.PathLike[str], source: str) -> str:
 
 
 @contextmanager
-def _staging_path(destination: str) -> Iterator[str]:
+def staging_path(destination: str) -> Iterator[str]:
     """Yield a temporary path for a new directory. Rename it to `destination` on success and delete it on error."""
     parent = os.path.dirname(destination)
     staging = os.path.join(parent, f".telha.{os.urandom(8).hex()}.tmp")
