@@ -72,15 +72,17 @@ class _SocketGuard(socket.socket if TYPE_CHECKING else object):  # type: ignore[
 
     def __init__(self, *args: Any) -> None:
         super().__init__(*args)
+        # eventlet sets these on the instance, where they would hide the methods below.
+        self._methods = {name: self.__dict__.pop(name, None) for name in ("close", "shutdown")}
         self._identity = _identify(self.fileno())
 
     def shutdown(self, how: int) -> None:
         self._detach_if_lost()
-        super().shutdown(how)
+        (self._methods["shutdown"] or super().shutdown)(how)
 
     def close(self) -> None:
         self._detach_if_lost()
-        super().close()
+        (self._methods["close"] or super().close)()
 
     def __del__(self) -> None:
         if self._identity is not None:

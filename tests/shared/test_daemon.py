@@ -94,6 +94,23 @@ def test_socket_leaves_a_reused_number_alone(tmp_path, ending):
         assert file.read() == b""
 
 
+@pytest.mark.matrix
+@pytest.mark.parametrize("patch", ["gevent.monkey.patch_all", "eventlet.monkey_patch"])
+def test_green_socket_leaves_a_reused_number_alone(patch):
+    pytest.importorskip(module := patch.rpartition(".")[0])
+    program = f"""if True:
+        import os, {module}
+        from telha_queue._internal.descriptors import unix_socket
+        {patch}()
+        kept, lost = unix_socket(), unix_socket()
+        numbers = kept.fileno(), lost.fileno()
+        os.dup2(0, lost.fileno())
+        kept.close(), lost.close()
+        assert [os.path.lexists(f"/proc/self/fd/{{number}}") for number in numbers] == [False, True]
+    """
+    subprocess.run([sys.executable, "-c", program], input=b"", check=True, timeout=TIMEOUT_SECS)
+
+
 def test_descriptor_does_not_close_a_later_one_of_the_same_file(tmp_path):
     first = Descriptor(number := os.open(tmp_path, os.O_PATH))
     second = Descriptor(number)

@@ -64,6 +64,7 @@ def test_starting_owner_is_never_in_the_application_process_group(tmp_path, monk
     assert int((tmp_path / "output").read_text()) == pid
 
 
+@pytest.mark.matrix
 def test_signalled_owner_exits_with_its_last_client(shared_path):
     with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
         [pid] = owner_pids(shared_path)
