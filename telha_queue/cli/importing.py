@@ -11,9 +11,7 @@ import io
 import json
 import os
 import shlex
-import signal
 import stat
-import threading
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import ExitStack, closing, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -25,6 +23,7 @@ from telha_queue._internal.arguments import new_job
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.import_state import Copy, ImportState
+from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
 from telha_queue.cli.progress import ProgressBar
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS, QueueConfig
@@ -117,7 +116,7 @@ class _Importer:
     def run(self, stream: io.BufferedIOBase) -> None:
         """Process the stream to its end."""
         reader = LineReader(stream, job_lines.max_line_chars(self._max_payload_bytes))
-        interrupts = _Interrupts()
+        interrupts = Interrupts()
         with interrupts.handled(), ProgressBar(lambda: _size_of(stream), data_is_on_terminal=stream.isatty()) as bar:
             last_line = self._last_line
             for batch in reader.batches(MAX_BATCH_JOBS):
@@ -188,7 +187,7 @@ class _Importer:
         self._send()
         self._last_line = last_line
 
-    def _finish_postponed(self, interrupts: _Interrupts, bar: ProgressBar) -> None:
+    def _finish_postponed(self, interrupts: Interrupts, bar: ProgressBar) -> None:
         """Enqueue the postponed lines. A pass skips the jobs that depend on a later one, such as a leased job."""
         is_progressing = self._is_postponing
         while is_progressing:
@@ -348,35 +347,3 @@ def _size_of(stream: io.BufferedIOBase) -> int | None:
         if stat.S_ISREG(status.st_mode):
             return status.st_size
     return None
-
-
-class _Interrupts:
-    """Turns SIGINT and SIGTERM into KeyboardInterrupt between batches, so that the last enqueued line is known."""
-
-    def __init__(self) -> None:
-        self._is_deferring = self._is_pending = False
-
-    @contextmanager
-    def handled(self) -> Iterator[None]:
-        """Install the signal handlers, except for a signal that is ignored."""
-        with ExitStack() as stack:
-            for number in (signal.SIGINT, signal.SIGTERM):
-                if threading.current_thread() is threading.main_thread() and signal.getsignal(number) != signal.SIG_IGN:
-                    stack.callback(signal.signal, number, signal.signal(number, self._on_signal))
-            yield
-
-    @contextmanager
-    def deferred(self) -> Iterator[None]:
-        """Postpone the first signal until the block ends. A second one interrupts it."""
-        self._is_deferring = True
-        try:
-            yield
-        finally:
-            self._is_deferring = False
-        if self._is_pending:
-            raise KeyboardInterrupt
-
-    def _on_signal(self, number: int, frame: object) -> None:
-        if self._is_pending or not self._is_deferring:
-            raise KeyboardInterrupt
-        self._is_pending = True

@@ -95,7 +95,7 @@ def revoke(path: str | None, name: str) -> None:
 def reinstate(path: str | None, names: tuple[str, ...], is_all: bool) -> None:
     """Accept tokens again that telha restore suspended.
 
-    A snapshot also holds the tokens that were revoked after it was taken. Revoke those again first.
+    If a token was revoked after the snapshot was taken, revoke it again first.
     """
     if bool(names) == is_all:
         raise CommandError("pass either --all or at least one NAME")

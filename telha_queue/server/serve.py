@@ -31,7 +31,6 @@ from telha_queue.shared.protocol import SOCKET_NAME
 from telha_queue.shared.service import Service
 from telha_queue.worker.logs import enable_loggers
 
-_log = logging.getLogger("telha_queue.server")
 _SIGNAL_POLL_SECS = 1
 _DIRECTORY_POLL_SECS = 0.1
 

@@ -202,7 +202,7 @@ class Tokens:
             raise ConfigError(f"{self.storage.location}: the {self.storage.noun} is damaged: {error}") from error
 
     def _edit(self, change: Callable[[TokenDocument], TokenDocument]) -> bool:
-        """Replace the token list atomically. Returns whether it changed."""
+        """Replace the document atomically. Returns whether it changed."""
         is_changed = False
 
         def edit(document: bytes | None) -> bytes | None:

@@ -40,6 +40,7 @@ _MAX_POLL_SECS = 0.1
 _WARNING_SECS = 10.0
 _HEARTBEAT_SECS = 1.0
 _MAX_PAUSE_SECS = 1.0
+"""The most that one pause counts towards `TIMEOUT_SECS`."""
 
 log = logging.getLogger("telha_queue.shared")
 

@@ -51,7 +51,7 @@ def reset_resources() -> None:
 
 
 def allowances() -> Allowances:
-    """Return those of the calling thread. An owner that it starts has at least these."""
+    """Return the calling thread's priority and hard limits. An owner that it starts has at least these."""
     result = {"priority": -max(os.getpriority(os.PRIO_PROCESS, 0), 0)}
     with suppress(OSError):  # not implemented by musl
         if os.sched_getscheduler(0) & ~os.SCHED_RESET_ON_FORK == os.SCHED_IDLE:
@@ -63,7 +63,10 @@ def allowances() -> Allowances:
 
 
 def is_less_restricted_than(other: Allowances) -> bool:
-    """Return whether this thread exceeds one of the allowances and falls short of none, so that no two take turns."""
+    """Return whether this thread exceeds one of the allowances and falls short of none.
+
+    Without the second condition, two clients could keep replacing each other's owners.
+    """
     if not other:
         return False
     differences = [value - other[name] for name, value in allowances().items() if name in other]

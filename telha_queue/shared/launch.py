@@ -322,9 +322,10 @@ def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = F
             if has_mutex and not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
                 election.stop_background_owner(file, poller)
                 file.begin_busy()
-        except (OSError, JobError) as error:  # the caller's open reports what else is wrong
-            if isinstance(error, ServerUnreachable):
-                raise
+        except ServerUnreachable:
+            raise
+        except (OSError, JobError):  # the caller's open reports what is wrong
+            pass
         yield
 
 

@@ -22,7 +22,7 @@ _scan_json: Callable[[str, int], tuple[Any, int]] = json.JSONDecoder().scan_once
 _idle_json_encoders: list[Callable[[Any, int], Sequence[str]]] = []
 """Each encoder tracks the containers that it is in, to detect cycles, so concurrent calls cannot share one."""
 _MAYBE_CONVERTED_KEY = re.compile(r'"(?:[-0-9][-+0-9.e]*|true|false|null)":')
-"""Matches any key that `json` converted to a string. Searching is faster than visiting every value."""
+"""Matches any key that `json` converted to a string. Only a document with such a key is checked for duplicates."""
 _ENCODING_ERRORS = (TypeError, ValueError, OverflowError, RecursionError)
 
 

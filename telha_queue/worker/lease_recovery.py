@@ -25,7 +25,7 @@ _NEVER_US = 2**63
 
 
 class LeaseRecovery:
-    """Used by one thread."""
+    """Watches the leases of a worker's kinds. Not thread-safe."""
 
     def __init__(self, queue: Queue, scope: Scope | None, tasks: Iterable[AnyTask]) -> None:
         self._queue = queue

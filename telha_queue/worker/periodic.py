@@ -40,7 +40,7 @@ MAX_MISSED = 1000
 """misfire="all" catches up on at most this many of the most recent ticks."""
 MAX_MISSED_US = 31 * 86_400 * 1_000_000
 """misfire="all" does not catch up on ticks older than this."""
-HANDOVER = Requeued(2)
+HANDOVER = Requeued(delay_secs=2)
 """Offers a tick to the workers that have its schedule. It is skipped if none has appeared within LATE_US."""
 _SCHEDULING_FAILED = "cannot enqueue the following ticks: "
 

@@ -1,7 +1,8 @@
 """Parses a JSON request body in bounded memory.
 
-`json.loads` takes up to 25 times the size of its input, and a validation error about a kilobyte. Here a payload is
-converted to its stored encoding piece by piece, and the rest of the body is limited to what a valid request can hold.
+`json.loads` takes up to 25 times the size of its input, and pydantic about a kilobyte for each invalid value. Here a
+payload is converted to its stored encoding piece by piece, and the rest of the body is limited to what a valid request
+can hold.
 """
 
 from __future__ import annotations

@@ -33,10 +33,8 @@ class ApiRoute(APIRoute):
         """Wrap FastAPI's handler."""
         handler = super().get_route_handler()
         allowed: list[str] = []
-        for field in self.dependant.query_params:
-            allowed += getattr(
-                field.field_info.annotation, "model_fields", [field.alias]
-            )  # a model stands for its fields
+        for field in self.dependant.query_params:  # a model stands for its fields
+            allowed += getattr(field.field_info.annotation, "model_fields", [field.alias])
 
         async def handle(request: Request) -> Response:
             await authenticate(request)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
+from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue.render.describe import as_text
 from telha_queue.render.text import size
 
@@ -37,21 +38,14 @@ def contents_of(data: bytes) -> Contents:
 
 
 def _pretty_json(data: bytes) -> str | None:
-    """Pretty-print a JSON object or array. Returns None for other input, or if the output would be misleading."""
+    """Pretty-print a JSON object or array. Returns None for other input, or if a repeated key would be hidden."""
     if len(data) > MAX_JSON_BYTES or not data.lstrip().startswith((b"{", b"[")):
         return None
     try:
-        text = json.dumps(json.loads(data, object_pairs_hook=_reject_duplicate_keys), indent=2, ensure_ascii=False)
+        text = json.dumps(decode_without_duplicates(data.decode()), indent=2, ensure_ascii=False)
         return as_text(text.encode(), MAX_JSON_BYTES)  # Decoded escapes may be unprintable.
     except (ValueError, RecursionError):
         return None
-
-
-def _reject_duplicate_keys(pairs: list[tuple[str, object]]) -> dict[str, object]:
-    """Build an object, rejecting duplicate keys because the preview would hide all but one."""
-    if len(members := dict(pairs)) < len(pairs):
-        raise ValueError("duplicate key")
-    return members
 
 
 def _hex_dump(data: bytes) -> str:
