@@ -98,16 +98,25 @@ torture: build ## Run the torture tests (over 3 hours) and write their report: m
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd || true
 	@$(PY) -m tests.torture --jobs 2 --report tests/torture/results.md $(ARGS)
 
+# BullMQ pins a croniter that pgqueuer rejects. The benchmarks use no cron schedule, so either version works.
 .venv/.peers: .venv/.installed
 	@$(INSTALL) ".[peers]"
+	@$(PIP) install --no-deps "bullmq>=3.4,<4"
 	@touch $@
 
 .PHONY: bench-peers
 bench-peers: export TELHA_ROCKSDB = bundled
-bench-peers: rocksdb build .venv/.peers ## Compare with other queues (9 minutes): make bench-peers [ARGS=--smoke]
+bench-peers: rocksdb build .venv/.peers ## Compare with other queues, then run bench-tasks (17 minutes): make bench-peers [ARGS=--smoke]
 	@$(SYSTEM) bundled postgresql || true
 	@bench/peers/servers.sh
 	@$(PY) -m bench.peers $(ARGS)
+	@$(if $(filter-out --smoke,$(ARGS)),,$(PY) -m bench.tasks $(ARGS))
+
+.PHONY: bench-tasks
+bench-tasks: export TELHA_ROCKSDB = bundled
+bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with other task queues (8 minutes): make bench-tasks [ARGS=--smoke]
+	@bench/peers/servers.sh
+	@$(PY) -m bench.tasks $(ARGS)
 
 .PHONY: bench-postgres
 bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
@@ -116,7 +125,7 @@ bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes
 
 .PHONY: bench-celery
 bench-celery: export TELHA_ROCKSDB = bundled
-bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (4 minutes): make bench-celery [ARGS=--quick]
+bench-celery: rocksdb build .venv/.peers ## Compare with Celery on Redis (3 minutes): make bench-celery [ARGS=--quick]
 	@bench/peers/servers.sh
 	@$(PY) -m bench.celery $(ARGS)
 

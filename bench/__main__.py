@@ -42,7 +42,6 @@ BENCHMARKS: dict[str, Callable[[Options], list[Measurement]]] = {
     "heartbeats": scale.heartbeats,
     "backlog": backlog.run,
     "wakeup": wakeup.run,
-    "worker": partial(_run_pytest, "test_worker.py"),
     "served": served.run,
     "sustained": sustained.run,
 }

@@ -35,6 +35,10 @@ class Results:
             "run the whole benchmark, or change the label in bench/headlines.py"
         )
 
+    def is_published(self) -> bool:
+        """Return whether a run has written its table to the file."""
+        return "| Benchmark |" in self._text
+
     def value(self, label: str) -> str:
         """Return a row's result, with its unit."""
         return self.rows(label)[0][0]
@@ -62,6 +66,53 @@ class Results:
         return f"Measured on {self.machine()}{caveat} ([details](../../bench/results/{self._path.name}))."
 
 
+def _task_overview() -> list[str]:
+    tasks = Results("tasks")
+    if not tasks.is_published():
+        return ["`make bench-tasks` compares tasks with taskiq, Dramatiq, Celery, SAQ, BullMQ and Huey."]
+    sync, os = (f"no-op, {durability}, working, vs the best peer" for durability in ("sync", "os"))
+    return [
+        f"Two worker processes run no-op tasks at {tasks.rate(sync)} with fsync, and {tasks.rate(os)} without. "
+        f"That is {tasks.span(sync)} and {tasks.span(os)} times the rate of the fastest of taskiq, Dramatiq, Celery, "
+        f"SAQ and BullMQ on Redis at equal durability ({tasks.machine()}, `make bench-tasks`)."
+    ]
+
+
+def _tasks() -> list[str]:
+    tasks = Results("tasks")
+    if not tasks.is_published():
+        return ["No results are published. `make bench-tasks` [measures them](../../bench/results/tasks.md)."]
+    workloads = {
+        "no-op tasks, `sync`": "no-op, sync, working",
+        "no-op tasks, `os`": "no-op, os, working",
+        "enqueueing, `sync`": "no-op, sync, enqueueing",
+        "enqueueing, `os`": "no-op, os, enqueueing",
+        "tasks that compute for 1 ms": "1 ms handler, working",
+        "`async` tasks that wait 50 ms, concurrency 500": "50 ms async handler, working",
+        "delay from enqueue to start, p50": "delay to start, p50",
+        "delay from enqueue to start, p99": "delay to start, p99",
+    }
+    comparisons = []
+    for name, label in workloads.items():
+        [[ratio, *_, details]] = tasks.rows(f"{label}, vs the best peer")
+        comparisons.append([name, *details.partition(";")[0].split(" vs "), ratio])
+    overheads = [
+        [
+            name,
+            *(f"{tasks.rate(label)} ({tasks.span(label)})" for label in (f"task.enqueue, {name}", f"Worker, {name}")),
+        ]
+        for name in ("JSON", "JSON async", "TYPED with results")
+    ]
+    return [
+        _table(["workload", "telha-queue", "best other queue", "advantage"], *comparisons),
+        "The next table is for one process with an exclusive queue. In parentheses is the rate relative to a minimal "
+        "loop that only encodes or decodes JSON and calls the queue.",
+        _table(["tasks per second", "`task.enqueue`", "`Worker`"], *overheads),
+        f"After five million jobs, a worker uses {tasks.span('worker memory .*')} times as much memory as after one "
+        f"million. {tasks.source()}",
+    ]
+
+
 def _overview() -> list[str]:
     embedded = Results("embedded")
     return [
@@ -78,10 +129,6 @@ def _throughput() -> list[str]:
         "1 thread, batches of 50": (LIFE_CYCLE + ".*50, sync", LIFE_CYCLE + ".*50, interleaved"),
         "8 threads, single jobs": ("8 threads .*, sync", "8 threads .*, os"),
         "8 local server clients, batches of 50": (None, "8 server clients, .* by call"),
-        "worker": ("default worker, threads, sync", "default worker, threads"),
-        "worker with async handlers": (None, "default worker, async"),
-        "worker with `prefetch=200`": (None, "worker with prefetch=200"),
-        "worker in shared mode": (None, "shared worker with prefetch=0"),
     }
     rows = [[name, *(embedded.rate(label) if label else "" for label in labels)] for name, labels in workloads.items()]
     return [
@@ -164,18 +211,18 @@ def _postgres() -> list[str]:
 
 def _celery() -> list[str]:
     celery = Results("celery")
-    rows = [
-        [system, *(celery.span(f"{system}, {phase}, .*") for phase in ("publishing", "consuming"))]
-        for system in ("Celery on telha-queue", "native worker")
+    publishing, consuming = (celery.span(f".*, {phase}, .*") for phase in ("publishing", "consuming"))
+    return [
+        f"Celery on telha-queue publishes {publishing} times as fast as on Redis, and consumes {consuming} times as "
+        f"fast. {celery.source()}"
     ]
-    return [_table(["rate relative to Celery on Redis", "publishing", "consuming"], *rows), celery.source()]
 
 
 def render() -> dict[Path, str]:
     """Return the up-to-date text of each page. Exits if a page lacks the markers of one of its sections."""
     sections: dict[Path, list[Callable[[], list[str]]]] = {
-        README: [_overview],
-        PAGE: [_throughput, _large_queues, _limits, _dashboard, _peers, _postgres, _celery],
+        README: [_task_overview, _overview],
+        PAGE: [_tasks, _throughput, _large_queues, _limits, _dashboard, _peers, _postgres, _celery],
     }
     pages = {}
     for page, functions in sections.items():

@@ -199,7 +199,7 @@ class PairedTimings(NamedTuple):
         """The ratio of total times, which includes rare slow calls."""
         return sum(self.subject) / sum(self.base)
 
-    def throughput(self, label: str, jobs: int, target: float, unit: str) -> Measurement:
+    def throughput(self, label: str, jobs: int, target: float | None, unit: str) -> Measurement:
         """Return the subject's rate relative to the reference's, as the median over rounds of `jobs` jobs."""
         ratio = median(base / subject for subject, base in zip(self.subject, self.base, strict=True))
         detail = f"{jobs / median(self.subject):,.0f} vs {jobs / median(self.base):,.0f} jobs/s"

@@ -1,1 +1,1 @@
-"""Celery on telha-queue, and the native worker, compared with Celery on Redis."""
+"""Celery on telha-queue, compared with Celery on Redis."""

@@ -12,7 +12,7 @@ from pathlib import Path
 from statistics import median
 
 from bench import report
-from bench.celery.systems import Rates, Workload, celery_on_redis, celery_on_telha, native_worker
+from bench.celery.systems import Rates, Workload, celery_on_redis, celery_on_telha
 from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.adapters.redis_streams import RedisStreams
 from bench.peers.protocol import Durability, PeerFailed
@@ -21,9 +21,8 @@ from bench.peers.server import stop_on_sigterm
 from telha_queue import build_info
 
 PAGE = report.PAGE.with_name("celery.md")
-REDIS, TRANSPORT, NATIVE = "Celery on Redis", "Celery on telha-queue", "native worker"
-SYSTEMS = {REDIS: celery_on_redis, TRANSPORT: celery_on_telha, NATIVE: native_worker}
-TARGETS = {TRANSPORT: {"publishing": 1, "consuming": 1}, NATIVE: {"publishing": None, "consuming": 10}}
+REDIS, TRANSPORT = "Celery on Redis", "Celery on telha-queue"
+SYSTEMS = {REDIS: celery_on_redis, TRANSPORT: celery_on_telha}
 WORKLOADS = [Workload(*each) for each in product((Durability.OS, Durability.SYNC), (False, True))]
 
 
@@ -66,16 +65,13 @@ def measure(workload: Workload, options: Options) -> dict[str, list[Rates]]:
 
 
 def summarize(workload: Workload, rounds: dict[str, list[Rates]]) -> Iterator[Measurement]:
-    """Compare each system with Celery on Redis, as the median ratio of rates from the same round."""
+    """Compare the transport with Celery on Redis, as the median ratio of rates from the same round."""
     setting = f"{workload.durability}, {'with' if workload.keeps_results else 'no'} results"
-    for name, targets in TARGETS.items():
-        for phase, target in targets.items():
-            ours, theirs = ([getattr(rates, phase) for rates in rounds[system]] for system in (name, REDIS))
-            ratios = [our / their for our, their in zip(ours, theirs, strict=True)]
-            detail = (
-                f"{median(ours):,.0f} vs {median(theirs):,.0f} tasks/s; rounds {min(ratios):.2f} to {max(ratios):.2f}"
-            )
-            yield Measurement(f"{name}, {phase}, {setting}", median(ratios), target, at_least=True, detail=detail)
+    for phase in Rates._fields:
+        ours, theirs = ([getattr(rates, phase) for rates in rounds[system]] for system in (TRANSPORT, REDIS))
+        ratios = [our / their for our, their in zip(ours, theirs, strict=True)]
+        detail = f"{median(ours):,.0f} vs {median(theirs):,.0f} tasks/s; rounds {min(ratios):.2f} to {max(ratios):.2f}"
+        yield Measurement(f"{TRANSPORT}, {phase}, {setting}", median(ratios), 1, at_least=True, detail=detail)
 
 
 def publish(page: Path, results: list[Measurement], summary: str) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 from celery import Celery
 
 import telha_queue.contrib.celery  # noqa: F401
-from bench.celery.ledger import Ledger
+from bench.ledger import Ledger
 
 
 def create_app(url: str, keeps_results: bool, ledger: Ledger) -> Celery:

@@ -1,4 +1,4 @@
-"""The three systems. Each publishes a backlog, drains it with one worker, and checks the outcome."""
+"""The two systems. Each publishes a backlog, drains it with one worker, and checks the outcome."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from typing import NamedTuple, TypeVar
 from kombu import pools
 
 from bench.celery.app import create_app
-from bench.celery.ledger import Ledger
-from bench.load import SCOPE, open_shared, pause
+from bench.ledger import Ledger
+from bench.load import open_shared, pause
 from bench.peers.adapters.redis_streams import redis_server
 from bench.peers.protocol import Durability, expect
 from bench.peers.server import running
@@ -22,13 +22,10 @@ from bench.report import ROOT
 from telha_queue import JobState
 from telha_queue.contrib.celery import close_queues
 from telha_queue.contrib.celery.options import Options
-from telha_queue.worker import JSON, Job, Worker, task
 
 T = TypeVar("T")
 
 WORKER_FLAGS = ("--pool=prefork", "--concurrency=2", "--without-mingle", "--without-gossip")
-NATIVE_TASKS_FACTOR = 5
-"""The native worker gets more tasks, because it would finish too soon for a stable timing."""
 DRAIN_SECS = 60
 
 
@@ -63,24 +60,6 @@ def celery_on_telha(directory: Path, workload: Workload, tasks: int) -> Rates:
         completed = queue.counts(Options.parse({}).scope)[JobState.COMPLETED]
         expect(completed == tasks, f"{completed} of {tasks} jobs are completed")
     return rates
-
-
-def native_worker(directory: Path, workload: Workload, tasks: int) -> Rates:
-    tasks *= NATIVE_TASKS_FACTOR
-    ledger = Ledger.create(directory / "ledger", tasks)
-
-    @task("noop", codec=JSON, keeps_result=workload.keeps_results)
-    def noop(job: Job, number: int) -> int:
-        return ledger.record(number)
-
-    with open_shared(directory / "queue", workload.durability) as queue:
-        ids, publishing = _publish(lambda number: noop.enqueue(queue, SCOPE, number).job_id, tasks)
-        _drain(Worker(queue, scope=SCOPE, tasks=[noop]), ledger)
-        completed = queue.counts(SCOPE)[JobState.COMPLETED]
-        expect(completed == tasks, f"{completed} of {tasks} jobs are completed")
-        if workload.keeps_results:
-            _check_results([noop.result_of(queue.get(SCOPE, job_id)) for job_id in ids])
-    return Rates(publishing, ledger.rate())
 
 
 def _run_celery(url: str, directory: Path, workload: Workload, tasks: int) -> Rates:

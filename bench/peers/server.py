@@ -72,9 +72,15 @@ def accepts(address: Path) -> bool:
 
 
 def stop_process(process: subprocess.Popen[bytes], stop: int) -> None:
-    """Send the `stop` signal, then SIGKILL if the process is still running after STOP_SECS."""
+    """Send the `stop` signal, then SIGKILL if the process is still running after STOP_SECS.
+
+    If `stop` is SIGKILL, it goes to the whole process group, because the server cannot pass it on to its children.
+    """
     with suppress(ProcessLookupError):
-        process.send_signal(stop)
+        if stop == signal.SIGKILL:
+            os.killpg(process.pid, stop)
+        else:
+            process.send_signal(stop)
     try:
         process.wait(STOP_SECS)
     except subprocess.TimeoutExpired:

@@ -7,24 +7,19 @@ from pathlib import Path
 
 import pytest
 
-from bench.celery.__main__ import NATIVE, PAGE, REDIS, SYSTEMS, TRANSPORT, publish, summarize
-from bench.celery.ledger import Ledger
+from bench.celery.__main__ import PAGE, REDIS, SYSTEMS, TRANSPORT, publish, summarize
 from bench.celery.systems import Rates, Workload
+from bench.ledger import Ledger
 from bench.peers.protocol import Durability, PeerFailed
 from bench.peers.rounds import scratch_directory
-from bench.peers.server import find_program
 
 
 @pytest.mark.matrix
 @pytest.mark.parametrize("workload", [Workload(Durability.OS, False), Workload(Durability.SYNC, True)], ids=str)
 @pytest.mark.parametrize("name", SYSTEMS)
-def test_system_runs_every_task(name, workload):
+def test_system_runs_every_task(name, workload, require_redis):
     if name == REDIS:
-        pytest.importorskip("redis", reason="the peers extra is not installed")
-        try:
-            find_program("redis-server")
-        except PeerFailed as error:
-            pytest.skip(str(error))
+        require_redis()
     with scratch_directory(Path("/tmp")) as directory:  # short enough for a socket's path
         assert min(SYSTEMS[name](directory, workload, 20)) > 0
 
@@ -43,10 +38,8 @@ def test_page_reports_median_of_paired_ratios(tmp_path):
     rounds = {
         REDIS: [Rates(100, 200), Rates(100, 800), Rates(100, 300)],
         TRANSPORT: [Rates(150, 100), Rates(150, 200), Rates(150, 600)],
-        NATIVE: [Rates(500, 4000)] * 3,
     }
     publish(page, list(summarize(Workload(Durability.OS, True), rounds)), "summary")
     assert [line.split("with results | ")[1] for line in page.read_text().splitlines() if ", consuming, " in line] == [
         "0.50 x | at least 1 | **missed** | 200 vs 300 tasks/s; rounds 0.25 to 2.00 |",
-        "13.33 x | at least 10 | met | 4,000 vs 300 tasks/s; rounds 5.00 to 20.00 |",
     ]

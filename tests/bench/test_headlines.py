@@ -8,8 +8,10 @@ from pathlib import Path
 import pytest
 
 from bench import headlines, report
-from bench.load import Measurement
+from bench.load import Measurement, Options, PairedTimings
 from bench.peers.report import replace_part
+from bench.tasks import comparison, memory, overhead
+from bench.tasks.systems import PEERS, SUBJECT
 
 
 @pytest.fixture
@@ -23,8 +25,7 @@ def results(tmp_path, monkeypatch):
 
 def publish_celery(file, ratios):
     rows = [
-        Measurement(f"{system}, {phase}, os, no results", ratio, None)
-        for system in ("Celery on telha-queue", "native worker")
+        Measurement(f"Celery on telha-queue, {phase}, os, no results", ratio, None)
         for phase in ("publishing", "consuming")
         for ratio in ratios
     ]
@@ -38,8 +39,8 @@ def test_pages_are_up_to_date():
 
 def test_publishing_updates_the_page(results):
     publish_celery(results / "celery.md", [12, 1500, 3])
-    text = headlines.PAGE.read_text()
-    assert "| native worker | 3.00 to 1,500 | 3.00 to 1,500 |" in text
+    text = " ".join(headlines.PAGE.read_text().split())
+    assert "publishes 3.00 to 1,500 times as fast" in text
     assert "Measured on 4 x Some CPU (" in text
 
 
@@ -48,6 +49,25 @@ def test_publishing_the_peers_updates_the_page(results):
     rows = "".join(f"| {name} | **77** (1 to 99) |  | **8.8** (1 to 99) |\n" for name in names)
     replace_part(results / "peers.md", embedded=rows)
     assert "| beanstalkd | 8.8 to 77 |" in headlines.PAGE.read_text()
+
+
+def test_publishing_the_tasks_updates_both_pages(results, tmp_path, monkeypatch):
+    def measure(system, *_):
+        rate = {SUBJECT: 9000, PEERS[1]: 3000}.get(system, 1000)
+        return {"enqueueing": rate / 2, "working": rate, "p50": 0.9 / rate, "p99": 9 / rate}
+
+    monkeypatch.setattr(comparison, "measure", measure)
+    rows = [*comparison.run(Options(False, tmp_path)), memory.summarize(5_000_000, list(range(100, 200)))]
+    for phase, secs in (("task.enqueue", 2), ("Worker", 4)):
+        timings = PairedTimings([secs], [1])
+        rows += [timings.throughput(f"{phase}, {name}", 8000, None, "of minimal loop") for name in overhead.CASES]
+    report.replace_section(results / "tasks.md", "\n".join([*report.table(rows), "", "4 x Some CPU, Linux 6", ""]))
+    page = " ".join(headlines.PAGE.read_text().split())
+    assert "| enqueueing, `os` | 4,500/s | 1,500/s for Dramatiq | 3.00 x |" in page
+    assert "start, p99 | 1.0 ms | 3.0 ms for Dramatiq | 3.00 x |" in page
+    assert "| TYPED with results | 4,000 (0.50) | 2,000 (0.25) |" in page
+    assert "uses 1.67 times as much memory" in page
+    assert "9,000/s without. That is 3.00 and 3.00 times" in " ".join(headlines.README.read_text().split())
 
 
 def test_readme_follows_the_results(results):

@@ -25,6 +25,9 @@ class Ledger:
         path.write_bytes(bytes(tasks * _SLOT_BYTES))
         return cls(path)
 
+    def __len__(self) -> int:
+        return len(self._runs)
+
     def record(self, number: int) -> int:
         """The body of the task. Returns its argument."""
         self._times_ns[number] = time.monotonic_ns()
@@ -37,8 +40,13 @@ class Ledger:
     def is_complete(self) -> bool:
         return bool(self._runs[-1]) and all(self._runs)
 
-    def rate(self) -> float:
-        """Return the tasks per second between the first run and the last. Raises unless each task ran once."""
+    def times(self) -> list[float]:
+        """Return when each task ran, in seconds on the monotonic clock. Raises unless each task ran once."""
         runs = self._runs.tolist()
         expect(set(runs) == {1}, f"of {len(runs)} tasks, {runs.count(0)} did not run and {runs.count(1)} ran once")
-        return (len(runs) - 1) * 1e9 / (max(self._times_ns) - min(self._times_ns))
+        return [time_ns / 1e9 for time_ns in self._times_ns]
+
+    def rate(self) -> float:
+        """Return the tasks per second between the first run and the last."""
+        times = self.times()
+        return (len(times) - 1) / (max(times) - min(times))
