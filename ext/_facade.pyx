@@ -36,6 +36,9 @@ cdef enum:
     MAX_IDEMPOTENCY_KEY_BYTES = 255
     SPEC_FIELDS = 14
     MAX_BATCH_BYTES = 16 << 20
+    MAX_CACHED_FILTERS = 64
+
+cdef object MAX_LEASE_BYTES = 1 << 40
 
 
 cdef class GuardedClock:
@@ -256,7 +259,7 @@ cpdef object token(lease):
     return _fast_token(<JobRecord>lease) if _is_lease(lease) else _checks().token(lease)
 
 
-def tokens(leases):
+cpdef list tokens(leases):
     cdef list lease_tokens = []
     if (type(leases) is list or type(leases) is tuple) and <size_t>len(leases) <= kMaxBatchJobs:
         leases = list(leases)
@@ -271,6 +274,38 @@ def tokens(leases):
             if <size_t>len(lease_tokens) <= kMaxBatchJobs:
                 return lease_tokens
     return _checks().tokens(leases)
+
+
+cpdef object results_of(results, Py_ssize_t count, int64_t max_payload_bytes):
+    cdef int64_t remaining_bytes = MAX_BATCH_BYTES
+    if type(results) is list or type(results) is tuple:
+        results = list(results)
+        for result in <list>results:
+            if result is not None:
+                if not _is_simple_bytes(result, max_payload_bytes):
+                    break
+                remaining_bytes -= PyBytes_GET_SIZE(result)
+        else:
+            if len(results) == count and remaining_bytes >= 0:
+                return results
+    return _checks().results_of(results, count, max_payload_bytes)
+
+
+cdef dict _filters = {}  # (kinds, filter) by id(kinds); the entry keeps that id in use
+
+
+cpdef object kind_filter(kinds):
+    """Workers pass the same tuple to every lease. It is immutable, so it needs validating only once."""
+    if type(kinds) is not tuple:
+        return None if kinds is None else _checks().kind_filter(kinds)
+    key = <size_t><void*>kinds
+    entry = _filters.get(key)
+    if entry is None:
+        entry = kinds, _checks().kind_filter(kinds)
+        if len(_filters) >= MAX_CACHED_FILTERS:
+            _filters.clear()
+        _filters[key] = entry
+    return (<tuple>entry)[1]
 
 
 # These methods are compiled because interpreter overhead would exceed the cost of their validation. Annotation typing
@@ -427,14 +462,66 @@ cdef class QueueBase:
             self._fsync()
         return record
 
+    def finish_many(
+        self,
+        completed: Iterable[JobRecord | Lease],
+        results: Iterable[bytes | None] | None = None,
+        failed: Failures = (),
+        *,
+        late: str = "refuse",
+        scope: Scope | None = None,
+        n: int = 0,
+        kinds: KindArgument = None,
+        worker_id: str | None = None,
+        lease_ttl_secs: float | None = None,
+    ) -> tuple[Outcomes, JobRecords]:
+        """Complete and fail up to 1,000 jobs, and lease up to `n` more, in one write.
+
+        Returns the outcomes and the leased jobs. There is a JobRecord, LeaseConflict or JobNotFound for each completed
+        job and then for each failed one; a lost lease affects only its own item. The call does not wait for jobs. Once
+        the outcomes are stored, an error that concerns only the lease is not raised, and fewer jobs or none are leased.
+
+        Args:
+            completed: The leases of the jobs to complete.
+            results: A result or None for each of those jobs, 16 MiB in total.
+            failed: The failed attempts, as for `fail_many`.
+            late: As for `complete`.
+            scope: The scope to lease from, or None for any scope.
+            n: The most jobs to lease, from 0 to 1,000. With 0, the other arguments of the lease are ignored.
+            kinds: As for `lease_next`.
+            worker_id: The name of the worker that will hold the new leases. Required unless `n` is 0.
+            lease_ttl_secs: As for `lease_next`.
+
+        """
+        cdef list lease_tokens = tokens(completed)
+        if results is not None:
+            results = results_of(results, len(lease_tokens), self._max_payload_bytes)
+        failures = []
+        if (type(failed) is not tuple and type(failed) is not list) or failed:
+            failed_tokens, failures = _checks().failures(failed, True)
+            lease_tokens += failed_tokens
+            _checks().outcome_count(len(lease_tokens))
+        accept_late = late != REFUSE and _checks().late(late)
+        if not _is_simple_int(n, 0, kMaxBatchJobs):
+            n = _checks().integer("n", n, 0, kMaxBatchJobs)
+        terms = None
+        if n:
+            ttl_us = self._lease_ttl_us if lease_ttl_secs is None else _checks().ttl_us(lease_ttl_secs)
+            terms = None if scope is None else scope_key(scope), kind_filter(kinds), worker(worker_id), ttl_us
+        if lease_tokens:
+            return self._engine.finish_many(lease_tokens, results, failures, accept_late, n, terms, self._time_us())
+        if terms is None:
+            return [], []
+        return [], self._engine.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], self._time_us())
+
     cdef object _lease_one(self, scope, kinds, worker_id, ttl_secs, wait_secs):
         if not _is_simple_int(wait_secs, 0, 0):
             # A byte limit of 0 is enough: the first job is always leased, whatever its size.
             records = self._lease(scope, 1, 0, kinds, worker_id, ttl_secs, wait_secs)
             return records[0] if records else None
-        kind_filter = None if kinds is None else _checks().kind_filter(kinds)
+        pairs = kind_filter(kinds)
         ttl_us = self._lease_ttl_us if ttl_secs is None else _checks().ttl_us(ttl_secs)
-        return self._engine.lease_next(scope, kind_filter, worker(worker_id), ttl_us, self._time_us())
+        return self._engine.lease_next(scope, pairs, worker(worker_id), ttl_us, self._time_us())
 
     cdef object _time_us(self):
         """Return the current time. In a forked child, the clock raises StoreForked."""

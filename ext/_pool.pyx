@@ -17,7 +17,7 @@ import threading
 from contextlib import suppress
 
 from telha_queue._internal.green import yielding_library
-from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed
+from telha_queue.errors import InvalidPath, PayloadTooLarge, StorageError, StoreClosed, UnsupportedByEngine
 
 cdef enum:
     MAX_IDLE = 32  # a burst of threads must not keep its descriptors
@@ -145,10 +145,10 @@ cdef object _call(PoolBase pool, str method, tuple args, bint writes, source, bi
                     raise
                 if is_sent and getattr(error, "errno", None) != EPIPE:
                     may_have_run = True
-            except (InvalidPath, PayloadTooLarge) as error:
+            except (InvalidPath, PayloadTooLarge, UnsupportedByEngine) as error:
                 # These imply that nothing changed. But a snapshot has no receipt, so its resend finds its own
-                # directory, and a new owner may have a lower size limit.
-                if may_have_run:
+                # directory, and a new owner may have a lower size limit or lack the method.
+                if may_have_run and (writes or not isinstance(error, UnsupportedByEngine)):
                     raise StorageError(f"the owner exited during {method}: {error}", outcome="unknown") from None
                 raise
             finally:

@@ -20,7 +20,8 @@ from keeper.renew cimport last_seen_of, renew_leases
 from ops.archive cimport ArchiveRequest, JobRef, Retention, RetentionCounts, apply_retention, archive_or_purge
 from ops.dependencies cimport list_dependents
 from ops.enqueue cimport enqueue
-from ops.lease cimport complete_and_lease, lease, next_due_time
+from ops.finish cimport NextLease, complete_and_lease, finish_jobs
+from ops.lease cimport lease, next_due_time
 from ops.limits cimport LimitBlock, UsedKey, list_blocks, list_usage, write_limit, write_weight
 from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_id_range, list_jobs, list_key_owner
 from ops.new_job cimport NewJobView, any_has_constraints
@@ -37,8 +38,8 @@ from ops.transact cimport (
 )
 from ops.update cimport JobUpdate, update_jobs
 from python.convert cimport (
-    borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_failure, read_job_group, read_job_ref,
-    read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
+    borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_failure, read_job_group,
+    read_job_ref, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
 )
 from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
 from python.results cimport (
@@ -302,24 +303,54 @@ cdef class Store:
     def complete_and_lease(self, LeaseToken token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
         cdef JobUpdate update
         cdef Command command = make_command(LEASE)
-        cdef Outcome completion
+        cdef List[Outcome] completed
         cdef List[Outcome] out
         cdef KindFilter c_kinds
-        cdef LeaseRequest request
+        cdef NextLease following
         cdef Status status
         update.command = make_command(COMPLETE)
         read_token(token, &update)
         command.worker_id = token.worker
         command.ttl_us = ttl_us
-        read_lease_request(kinds, now_us, &c_kinds, &request)
+        following.n, following.command = 1, &command
+        read_lease_request(kinds, now_us, &c_kinds, &following.request)
         with nogil:
             self._c.acquire_turn()
-            status = complete_and_lease(self._c, &update, request, &command, &completion, &out)
+            status = complete_and_lease(self._c, &update, &following, &completed, &out)
         self._c.release_turn()
         raise_for(&status)
-        if not completion.status.ok():
-            raise rejection_of(&completion, token)
+        if completed.size() > 0 and not completed.at(0).status.ok():
+            raise rejection_of(completed.at(0), token)
         return record_of(out.at(0).row, self) if out.size() > 0 else None
+
+    def finish_many(
+        self, tokens not None, results, failures not None, bint accept_late, size_t n, tuple terms, int64_t now_us
+    ):
+        cdef list token_list = list(tokens)
+        cdef tuple result_tuple = None if results is None else tuple(results)
+        cdef tuple failure_tuple = tuple(failures)
+        cdef Command command = make_command(LEASE)
+        cdef List[JobUpdate] updates
+        cdef List[Outcome] out
+        cdef KindFilter c_kinds
+        cdef NextLease following
+        cdef Status status
+        cdef size_t i
+        read_endings(token_list, result_tuple, failure_tuple, accept_late, &updates)
+        following.n, following.command, kinds = 0, &command, None
+        if terms is not None:
+            scope, kinds, worker_id, command.ttl_us = terms
+            following.n, following.scope = n, bytes_or_null(scope, SCOPE_BYTES)
+            command.worker_id = borrow_utf8(<str?>worker_id)
+        read_lease_request(kinds, now_us, &c_kinds, &following.request)
+        with nogil:
+            self._c.acquire_turn()
+            status = finish_jobs(self._c, updates.data(), updates.size(), &following, &out)
+        self._c.release_turn()
+        raise_for(&status)
+        leased = [record_of(out.at(i).row, self) for i in range(updates.size(), out.size())]
+        out.resize(updates.size())
+        return outcomes_of(&out, token_list, self), leased
 
     def next_by_scan(self, bytes scope not None, tuple kinds, int64_t now_us):
         """Return the job that should be leased next, using a plain scan. Tests use it as the reference order."""

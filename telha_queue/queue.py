@@ -1,8 +1,8 @@
 """`Queue`, the public API. Each method validates its arguments, applies defaults, reads the clock and calls the engine.
 
-The four methods that run once per job are compiled: `enqueue`, `lease_next`, `lease_next_any` and `complete`. They are
-inherited from `QueueBase` in ext/_facade.pyx, and _internal/_facade.pyi has their signatures and docstrings. All other
-methods are in this file.
+The most frequent methods are compiled: `enqueue`, `lease_next`, `lease_next_any`, `complete` and `finish_many`. They
+are inherited from `QueueBase` in ext/_facade.pyx, and _internal/_facade.pyi has their signatures and docstrings. All
+other methods are in this file.
 
 Jobs are accessed only through `self._engine`, so wrapping that attribute is enough to add metrics or tracing.
 """
@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Self
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
-from telha_queue._internal._facade import QueueBase, new_jobs, scope_key, token, tokens, worker
+from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
 from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
@@ -35,7 +35,15 @@ from telha_queue._internal.waiting import (
 from telha_queue.bulk import Bulk, BulkReport, action_of
 from telha_queue.config import MAX_BATCH_JOBS, MAX_IDEMPOTENCY_KEY_BYTES, MAX_SECS, QueueConfig
 from telha_queue.data import Data
-from telha_queue.engines.interface import Engine, LeaseToken, LimitSpec, NewJob, TransactionResult, kind_patterns
+from telha_queue.engines.interface import (
+    MAX_LEASE_BYTES,
+    Engine,
+    LeaseToken,
+    LimitSpec,
+    NewJob,
+    TransactionResult,
+    kind_patterns,
+)
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -87,7 +95,6 @@ MAX_CHANGE_NUMBER = 2**63 - 1
 MIN_KEPT_CHANGES = 1000
 MAX_KEPT_CHANGES = 2**32
 MAX_SUCCESSORS = MAX_BATCH_JOBS - 1  # completing the predecessor takes one slot in the batch
-MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
 
 Leases = Iterable[JobRecord | Lease]
 
@@ -369,7 +376,7 @@ class Queue(QueueBase):
         """Append a "stats" event with up to 4 KiB of text to the job's event trail."""
         return self._engine.stats(token(lease), check.detail(detail), self._now_us())
 
-    # Ending a lease (`complete` is compiled)
+    # Ending a lease (`complete` and `finish_many` are compiled)
 
     def complete_many(
         self, leases: Leases, *, late: str = "refuse", atomic: bool = False, durability: str | None = None
@@ -397,12 +404,12 @@ class Queue(QueueBase):
         and `wait_secs` applies as in `lease_next`. Once the job is completed, this never raises StorageError: if the
         queue is closed or the disk fails during the wait, it returns None.
         """
-        lease_token, kind_filter, ttl_us = token(lease), check.kind_filter(kinds), self._ttl_us(lease_ttl_secs)
+        lease_token, pairs, ttl_us = token(lease), kind_filter(kinds), self._ttl_us(lease_ttl_secs)
         wait_us = check.duration_us("wait_secs", wait_secs)
-        record = self._engine.complete_and_lease(lease_token, kind_filter, ttl_us, self._now_us())
+        record = self._engine.complete_and_lease(lease_token, pairs, ttl_us, self._now_us())
         if record is not None or wait_us == 0:
             return record
-        request = LeaseRequest(lease_token.scope, 1, MAX_LEASE_BYTES, kind_filter, lease_token.worker_id, ttl_us)
+        request = LeaseRequest(lease_token.scope, 1, MAX_LEASE_BYTES, pairs, lease_token.worker_id, ttl_us)
         try:
             leased = lease_within(wait_us, request, self._engine, self._now_us)
         except StorageError:  # the completion succeeded, so leave this error for the next call to report
@@ -537,7 +544,7 @@ class Queue(QueueBase):
         return self._engine.list(
             None if scope is None else scope_key(scope),
             check.state(state),
-            check.kind_filter(kinds),
+            kind_filter(kinds),
             check.integer("limit", limit, 1, MAX_LIST),
             check.page_key(after),
             check.flag("archived", archived),
@@ -583,7 +590,7 @@ class Queue(QueueBase):
         `kinds` filters as in `lease_next`. Corrupt rows are counted only if `kinds` is None. The counts are kept in
         memory, so polling is cheap, but the first call after a crash scans all jobs. See docs/guides/monitoring.md.
         """
-        return self._engine.counts(None if scope is None else scope_key(scope), check.kind_filter(kinds))
+        return self._engine.counts(None if scope is None else scope_key(scope), kind_filter(kinds))
 
     def counts_by_kind(self, scope: Scope | None = None) -> dict[str, dict[JobState, int]]:
         """Return `counts` for each kind that has jobs, sorted by kind. Corrupt rows are counted under ""."""
@@ -599,8 +606,8 @@ class Queue(QueueBase):
 
     def ready_counts_by_kind(self, scope: Scope | None = None, kinds: KindArgument = None) -> dict[str, int]:
         """Return `ready_count` split by kind, sorted by kind. Kinds without a ready job are omitted."""
-        key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
-        return self._engine.ready_counts(key, kind_filter, self._now_us())
+        key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
+        return self._engine.ready_counts(key, pairs, self._now_us())
 
     def oldest_ready(self, scope: Scope | None = None, kinds: KindArgument = None) -> int | None:
         """Return the timestamp at which the longest-waiting ready job became ready, or None if no job is ready.
@@ -610,8 +617,8 @@ class Queue(QueueBase):
         first call scans the head of the queue; after that the cost does not depend on the number of jobs. See
         docs/guides/monitoring.md.
         """
-        key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
-        return self._engine.oldest_ready(key, kind_filter, self._now_us())
+        key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
+        return self._engine.oldest_ready(key, pairs, self._now_us())
 
     def keep_changes(self, kept: int = 1_000_000) -> int:
         """Enable or resize the change feed, retaining the newest `kept` changes and at most 25% more.
@@ -662,17 +669,13 @@ class Queue(QueueBase):
         spuriously. Raises StoreClosed if the queue is closed meanwhile. Ctrl-C interrupts the wait within 50 ms.
         """
         key = None if scope is None else scope_key(scope)
-        kind_filter, wait_us = check.kind_filter(kinds), check.duration_us("wait_secs", wait_secs)
-        wait_ready(
-            key, kind_filter, check.integer("ticket", ticket, 0, MAX_TICKET), wait_us, self._engine, self._now_us
-        )
+        pairs, wait_us = kind_filter(kinds), check.duration_us("wait_secs", wait_secs)
+        wait_ready(key, pairs, check.integer("ticket", ticket, 0, MAX_TICKET), wait_us, self._engine, self._now_us)
 
     def next_due(self, scope: Scope | None, kinds: KindArgument, ticket: int) -> int | None:
         """Return the earliest `not_before` of the jobs that were still delayed when `ticket` was issued, or None."""
-        key, kind_filter = None if scope is None else scope_key(scope), check.kind_filter(kinds)
-        return self._engine.next_due_us(
-            key, kind_filter, ticket_time_us(check.integer("ticket", ticket, 0, MAX_TICKET))
-        )
+        key, pairs = None if scope is None else scope_key(scope), kind_filter(kinds)
+        return self._engine.next_due_us(key, pairs, ticket_time_us(check.integer("ticket", ticket, 0, MAX_TICKET)))
 
     def wake(self) -> None:
         """Wake all blocked calls so that they check their condition again. Does nothing if the queue is closed."""
@@ -1063,7 +1066,7 @@ class Queue(QueueBase):
         ttl_secs: float | None,
         wait_secs: float,
     ) -> JobRecords:
-        request = LeaseRequest(scope, n, max_bytes, check.kind_filter(kinds), worker(worker_id), self._ttl_us(ttl_secs))
+        request = LeaseRequest(scope, n, max_bytes, kind_filter(kinds), worker(worker_id), self._ttl_us(ttl_secs))
         wait_us = check.duration_us("wait_secs", wait_secs)
         # A ticket costs a shared queue a round trip, and is needed only if no job is ready.
         if wait_us and self._is_shared and (leased := lease_within(0, request, self._engine, self._now_us)):

@@ -101,7 +101,10 @@ ENGINES: dict[str, Callable[[Any, QueueConfig], Engine]] = {
 SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served,postgres").split(",")
 SMOKE_TEST_FILES = {
     "tls": ("test_batches.py", "test_blocking_lease.py", "test_fencing.py"),
-    "async": ("test_blocking_lease.py", "test_chains.py", "test_complete_and_lease.py", "test_data.py"),
+    "async": (
+        *("test_blocking_lease.py", "test_chains.py", "test_complete_and_lease.py", "test_data.py"),
+        "test_finish_many.py",
+    ),
     "pgbouncer": ("test_batches.py", "test_blocking_lease.py", "test_changes.py", "test_transactions.py"),
 }
 """Engines that differ from another only in transport run just these files, unless TELHA_ENGINES is set."""

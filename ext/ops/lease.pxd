@@ -4,31 +4,30 @@ A picked job is locked and removed from the ready windows until its write finish
 threads that lease different jobs share WAL writes.
 """
 
-from libc.stdint cimport INT64_MAX, int64_t
+from libc.stdint cimport int64_t
 from libc.string cimport memcmp
 
 from cache.cache cimport (
     LOCK_LEASE, LOCK_NONE, LOCK_OTHER, JobId, JobLock, List, MutexLock, Outcome, ReadyJob, ReadyWindow, ScheduledJob,
 )
-from ops.release_dependents cimport release_dependents
-from ops.update cimport JobUpdate, find_leased
 from record.command cimport Command
-from record.keys cimport JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_state
+from record.keys cimport JOB_ID_AT, JOB_ID_BYTES, KEY_BYTES, PENDING, key_state
 from record.record cimport RecordView, Row, UninitializedView, kMaxBatchJobs
 from record.transitions cimport is_expired
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport CODE_NOT_FOUND, Status
-from store.apply cimport apply_command, apply_decoded
+from store.apply cimport apply_decoded
 from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_store_mutex
-from store.lookup cimport find_locked, get_job, read_job
+from store.lookup cimport find_locked, get_job
 from store.notify cimport notify_updated
-from store.receipts cimport LEASE_RECEIPT, is_replay, put_receipt, replay
+from store.receipts cimport LEASE_RECEIPT, ReceiptKind, is_replay, put_receipt, replay
 from store.scheduling cimport load_limits, load_scheduler, load_scheduler_at, next_scheduled, start_scheduled
-from store.store cimport CallGuard, Store, decode_row, reset_thread_batch, thread_finished_jobs
+from store.store cimport CallGuard, Store, decode_row, reset_thread_batch
 
 cdef extern from "ops/lease.hpp" namespace "telha" nogil:
     cdef cppclass LeaseBatch:
         LeaseBatch() noexcept
+        size_t first
         List[ReadyJob] picked
         size_t processed
         List[Outcome] skipped
@@ -36,6 +35,7 @@ cdef extern from "ops/lease.hpp" namespace "telha" nogil:
         int64_t remaining_bytes
         bint is_full
         bint is_in_flight
+        bint has_failed
         bint would_block
         bint has_released_turn
 
@@ -54,15 +54,32 @@ cdef inline Status lease(
     The payloads total at most `max_bytes`, except that the first job is leased whatever its size. Requires the write
     turn, which it gives up during a long scan.
     """
-    cdef LeaseBatch leases
     cdef Status status
     if is_replay(store):
         status = replay(LEASE_RECEIPT, n, out)
         if not status.ok() or out.size() > 0:
             return status
         # Every lease of the first attempt has ended. An empty reply would wrongly say that no job is ready.
-    leases.remaining_bytes = max_bytes
-    status = _lease_guarded(store, scope, request, n, command, &leases, out)
+    return lease_more(store, scope, request, n, max_bytes, command, LEASE_RECEIPT, out)
+
+
+cdef inline Status lease_more(
+    Store* store,
+    const char* scope,
+    LeaseRequest request,
+    size_t n,
+    int64_t max_bytes,
+    const Command* command,
+    ReceiptKind kind,
+    List[Outcome]* out,
+) noexcept nogil:
+    """Like `lease`, but `out` may hold the call's earlier outcomes, which the receipt repeats and an error keeps."""
+    cdef LeaseBatch leases
+    cdef Status status
+    leases.first, leases.remaining_bytes = out.size(), max_bytes
+    status = _lease_guarded(store, scope, request, n, command, kind, &leases, out)
+    if not status.ok():
+        out.resize(leases.first)
     if leases.has_released_turn:
         store.reacquire_turn()  # not earlier: the turn's holder may be waiting for this call's job locks or CallGuard
     return status
@@ -74,6 +91,7 @@ cdef inline Status _lease_guarded(
     LeaseRequest request,
     size_t n,
     const Command* command,
+    ReceiptKind kind,
     LeaseBatch* leases,
     List[Outcome]* out,
 ) noexcept nogil:
@@ -84,94 +102,19 @@ cdef inline Status _lease_guarded(
     if not status.ok():
         return status
     request.now_us = store.advance_time(request.now_us)
-    status = _stage_leases(store, scope, request, n, True, command, batch, leases, out)
+    status = stage_leases(store, scope, request, n, True, command, batch, leases, out)
     if status.ok() and batch.Count() > 0:
-        put_receipt(store, batch, LEASE_RECEIPT, out, NULL)
+        put_receipt(store, batch, kind, out, NULL)
         status = store.commit(batch)
     if leases.stale.size() > 0:
-        _relocate_stale(store, leases, out)
+        relocate_stale(store, leases, out)
     lock = MutexLock(store.mutex)
-    _unlock_and_notify(store, status.ok(), leases, out)
+    end_leases(store, status.ok(), leases, out)
     lock.unlock()
     return status
 
 
-cdef inline Status complete_and_lease(
-    Store* store, const JobUpdate* update, LeaseRequest request, const Command* command, Outcome* completed,
-    List[Outcome]* out
-) noexcept nogil:
-    """Complete a job and lease the next one in its scope, if any, normally in one write.
-
-    The lease takes a second write if another operation has locked the next job, or if the completion may change which
-    job is next, by releasing a dependent or freeing a slot of a limit. The completion is committed by then, so an error
-    in the second write is reported as "no job ready". The next call will hit the same error.
-    """
-    cdef Row leased_row
-    cdef bint needs_lease = False
-    cdef Status status
-    if is_replay(store):  # the receipt of either write proves the completion
-        status = replay(LEASE_RECEIPT, 1, out)
-        needs_lease = out.size() == 0 and read_job(store, NULL, update.job_id, &leased_row).ok()
-    else:
-        status = _complete_and_lease_in_one_write(
-            store, update, request, command, &leased_row, &needs_lease, completed, out
-        )
-    release_dependents(store, request.now_us)
-    if needs_lease and status.ok() and not lease(store, leased_row.key(), request, 1, INT64_MAX, command, out).ok():
-        out.clear()
-    return status
-
-
-cdef inline Status _complete_and_lease_in_one_write(
-    Store* store,
-    const JobUpdate* update,
-    LeaseRequest request,
-    const Command* command,
-    Row* leased_row,
-    bint* would_block,
-    Outcome* completed,
-    List[Outcome]* out,
-) noexcept nogil:
-    """Attempt the combined write. It holds the completed job's lock, so it must not wait for any other job lock."""
-    cdef CallGuard guard
-    cdef WriteBatch* batch = reset_thread_batch()
-    cdef LeaseBatch leases
-    cdef List[JobId] ids
-    cdef MutexLock lock
-    cdef Status status = guard.enter(store)
-    if not status.ok():
-        return status
-    request.now_us = store.advance_time(request.now_us)
-    leases.remaining_bytes = INT64_MAX
-    ids.add()[0] = JobId(update.job_id)
-    lock = MutexLock(store.mutex)
-    store.locks.acquire_all(lock, ids.items())
-    leased_row[0] = find_leased(store, update)
-    lock.unlock()
-    if leased_row.is_null():
-        completed.status = find_locked(store, update.scope, update.job_id, update.known_key, LEASED, leased_row)
-    if completed.status.ok():
-        completed.status = apply_command(store, leased_row[0], &update.command, request.now_us, batch, completed)
-    if completed.status.ok():
-        leases.would_block = not thread_finished_jobs().is_empty()  # a dependent may be next once released
-        if not leases.would_block:
-            status = _stage_leases(store, leased_row.key(), request, 1, False, command, batch, &leases, out)
-        if status.ok():
-            put_receipt(store, batch, LEASE_RECEIPT, out, NULL)
-            status = store.commit(batch)
-    if leases.stale.size() > 0:
-        _relocate_stale(store, &leases, out)
-    lock.lock()
-    store.locks.release(ids.at(0)[0])
-    if completed.status.ok() and status.ok():
-        notify_updated(store, completed)
-    _unlock_and_notify(store, status.ok(), &leases, out)
-    lock.unlock()
-    would_block[0] = leases.would_block
-    return status
-
-
-cdef inline Status _stage_leases(
+cdef inline Status stage_leases(
     Store* store,
     const char* scope,
     LeaseRequest request,
@@ -185,7 +128,7 @@ cdef inline Status _stage_leases(
     """Pick jobs and stage their leases until there are `n`, none is ready, or the byte limit is reached."""
     cdef MutexLock lock = MutexLock(store.mutex)
     cdef Status status
-    out.reserve(min(n, <size_t>kMaxBatchJobs))
+    out.reserve(leases.first + min(n, <size_t>kMaxBatchJobs))
     leases.picked.reserve(min(n, <size_t>kMaxBatchJobs))
     if store.scheduler.is_changing and not may_wait:
         leases.would_block = True
@@ -196,8 +139,8 @@ cdef inline Status _stage_leases(
         status = load_limits(store)
         if store.scheduler.is_active():
             return _stage_scheduled(store, &lock, scope, request, n, may_wait, command, batch, leases, out)
-    while status.ok() and out.size() < n and not leases.is_full:
-        status = _pick(store, &lock, scope, request, n - out.size(), may_wait, leases)
+    while status.ok() and out.size() - leases.first < n and not leases.is_full and not leases.would_block:
+        status = _pick(store, &lock, scope, request, n - (out.size() - leases.first), may_wait, leases)
         if leases.picked.size() == leases.processed:
             break
         lock.unlock()
@@ -239,7 +182,7 @@ cdef inline Status _stage_scheduled(
         leases.has_released_turn = True
         store.release_turn()
         status = load_scheduler(store)
-    while status.ok() and out.size() < n:
+    while status.ok() and out.size() - leases.first < n:
         request.now_us = store.advance_time(request.now_us)  # another lease may have advanced the scheduler further
         store.scheduler.advance(request.now_us)
         if not next_scheduled(store, scope, request.kinds[0], &job, &ready):
@@ -264,12 +207,10 @@ cdef inline Status _stage_scheduled(
         store.locks.acquire(JobId(ready.key + JOB_ID_AT), LOCK_LEASE)
         leases.picked.add()[0] = ready
         start_scheduled(store, scope, request.kinds[0], job, request.now_us, batch)
-    return Status() if out.size() > 0 else status
+    return Status() if out.size() > leases.first else status
 
 
-cdef inline void _unlock_and_notify(
-    Store* store, bint is_written, LeaseBatch* leases, List[Outcome]* out
-) noexcept nogil:
+cdef inline void end_leases(Store* store, bint is_written, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:
     """Unlock the picked jobs and report their current rows to the caches. Requires the store mutex."""
     cdef size_t i
     for i in range(leases.picked.size()):
@@ -277,9 +218,9 @@ cdef inline void _unlock_and_notify(
     for i in range(leases.skipped.size()):
         notify_updated(store, leases.skipped.at(i))
     if is_written:
-        for i in range(out.size()):
+        for i in range(leases.first, out.size()):
             notify_updated(store, out.at(i))
-    elif leases.picked.size() > 0:
+    if leases.has_failed or not is_written:
         _return_to_windows(store, &leases.picked)
     if leases.is_in_flight:
         store.scheduler.end_lease()
@@ -292,13 +233,14 @@ cdef inline Status _pick(
 
     Requires the store mutex, and releases it between scans and while waiting for a job lock.
     """
-    cdef ReadyWindow* window
+    cdef ReadyWindow* window = NULL  # valid until the mutex is released
     cdef const ReadyJob* ready
     cdef ReadyJob* picked
     cdef JobLock job_lock
     cdef Status status
     while n > 0:
-        window = store.windows.find(scope, request.kinds[0])
+        if window == NULL:
+            window = store.windows.find(scope, request.kinds[0])
         ready = window.first(request.now_us)
         if ready == NULL:
             if window.is_complete():
@@ -307,10 +249,14 @@ cdef inline Status _pick(
             if not status.ok():
                 return status
             if window.first(request.now_us) == NULL and not window.is_complete():
-                if may_wait and not leases.has_released_turn:
+                if not may_wait:
+                    leases.would_block = True
+                    break
+                if not leases.has_released_turn:
                     leases.has_released_turn = True
                     store.release_turn()
                 yield_store_mutex(store)
+            window = NULL
             continue
         job_lock = store.locks.state(JobId(ready.key + JOB_ID_AT))
         if job_lock == LOCK_OTHER:
@@ -319,6 +265,7 @@ cdef inline Status _pick(
                 leases.would_block = True
                 break
             store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
+            window = NULL
             continue
         picked = leases.picked.add()
         picked[0] = ready[0]
@@ -362,7 +309,8 @@ cdef inline Status _stage_lease(
         return Status()
     if is_expired(job, now_us):
         return Status()
-    leases.is_full = leases.is_full or (out.size() > 0 and <int64_t>job.payload_bytes > leases.remaining_bytes)
+    if out.size() > leases.first and <int64_t>job.payload_bytes > leases.remaining_bytes:
+        leases.is_full = True
     if leases.is_full or is_delayed(job, now_us):
         outcome.row = row
         outcome.due_us = job.not_before
@@ -420,7 +368,7 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
 # Stale window entries.
 
 
-cdef inline void _relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:
+cdef inline void relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]* out) noexcept nogil:
     """Look up stale picks by id, and add those still pending to `leases.skipped` so that they reenter the windows.
 
     A delayed entry keeps its old key when the job changes priority, so a window can hold the job under both keys.
@@ -432,7 +380,7 @@ cdef inline void _relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]
     cdef size_t i
     for i in range(leases.stale.size()):
         picked = leases.picked.at(leases.stale.at(i)[0])
-        if _is_leased(out, picked.key + JOB_ID_AT):
+        if _is_leased(leases, out, picked.key + JOB_ID_AT):
             continue
         if find_locked(store, NULL, picked.key + JOB_ID_AT, NULL, PENDING, &outcome.row).ok():
             if (
@@ -443,10 +391,10 @@ cdef inline void _relocate_stale(Store* store, LeaseBatch* leases, List[Outcome]
                 leases.skipped.add()[0] = outcome
 
 
-cdef inline bint _is_leased(List[Outcome]* out, const char* job_id) noexcept nogil:
+cdef inline bint _is_leased(LeaseBatch* leases, List[Outcome]* out, const char* job_id) noexcept nogil:
     """Whether this call has leased the job."""
     cdef size_t i
-    for i in range(out.size()):
+    for i in range(leases.first, out.size()):
         if memcmp(out.at(i).row.job_id(), job_id, JOB_ID_BYTES) == 0:
             return True
     return False

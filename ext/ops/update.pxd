@@ -41,15 +41,32 @@ cdef inline Status update_jobs(
     cdef WriteBatch* batch = reset_thread_batch()
     cdef List[JobId] ids
     cdef MutexLock lock
-    cdef size_t i
-    cdef size_t distinct
-    cdef bint is_aborted = False
+    cdef bint has_duplicates
+    cdef bint is_aborted
     cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     if is_replay(store):
         return replay(UPDATE_RECEIPT, n, out)
     store.advance_time(now_us)
+    has_duplicates = lock_updates(store, updates, n, &ids, out)
+    is_aborted = not stage_updates(store, updates, n, has_duplicates, atomic, now_us, batch, NULL, out) and atomic
+    if batch.Count() > 0 and not is_aborted:
+        put_receipt(store, batch, UPDATE_RECEIPT, out, NULL)
+        status = store.commit(batch)
+    lock = MutexLock(store.mutex)
+    unlock_updates(store, &ids, status.ok() and not is_aborted, out)
+    lock.unlock()
+    return status
+
+
+cdef inline bint lock_updates(
+    Store* store, const JobUpdate* updates, size_t n, List[JobId]* ids, List[Outcome]* out
+) noexcept nogil:
+    """Lock the jobs, and prepare `out` for `stage_updates`. Returns whether a job occurs more than once."""
+    cdef MutexLock lock
+    cdef size_t i
+    cdef size_t distinct
     ids.resize(n)
     for i in range(n):
         ids.at(i)[0] = JobId(updates[i].job_id)
@@ -59,16 +76,16 @@ cdef inline Status update_jobs(
     for i in range(n):
         out.at(i).row = find_leased(store, &updates[i])
     lock.unlock()
-    is_aborted = not stage_updates(store, updates, n, distinct < n, atomic, now_us, batch, NULL, out) and atomic
-    if batch.Count() > 0 and not is_aborted:
-        put_receipt(store, batch, UPDATE_RECEIPT, out, NULL)
-        status = store.commit(batch)
-    lock.lock()
-    for i in range(n):
+    return distinct < n
+
+
+cdef inline void unlock_updates(Store* store, List[JobId]* ids, bint is_written, List[Outcome]* out) noexcept nogil:
+    """Unlock the jobs and, if `is_written`, report the accepted updates to the caches. Requires the store mutex."""
+    cdef size_t i
+    for i in range(ids.size()):
         store.locks.release(ids.at(i)[0])
-        if status.ok() and out.at(i).status.ok() and not is_aborted:
+        if is_written and out.at(i).status.ok():
             notify_updated(store, out.at(i))
-    return status
 
 
 cdef inline bint stage_updates(

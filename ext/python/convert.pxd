@@ -12,7 +12,7 @@ from ops.new_job cimport NewJobView
 from ops.transact cimport DataWrite, JobGroup
 from ops.update cimport JobUpdate
 from python.values cimport read_command
-from record.command cimport Cause, Command
+from record.command cimport COMPLETE, FAIL, Cause, Command, make_command
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from record.record cimport Bytes, nil
 from storage.storage cimport Durability, Settings
@@ -98,6 +98,28 @@ cdef inline int read_failure(failure, Command* command) except -1:
     command.delay_us = -1 if delay_us is None else delay_us
     command.cause = <Cause><int>cause
     command.default_max_attempts = -1 if default_max_attempts is None else default_max_attempts
+    return 0
+
+
+cdef inline int read_endings(
+    list tokens, tuple results, tuple failures, bint accept_late, List[JobUpdate]* out
+) except -1:
+    """Read the completions and failures of `Engine.finish_many`."""
+    cdef Py_ssize_t completions = len(tokens) - len(failures)
+    cdef Py_ssize_t i
+    cdef JobUpdate completion
+    if completions < 0 or (results is not None and len(results) != completions):
+        raise ValueError("there must be one token for each result and each failure")
+    completion.command = make_command(COMPLETE)
+    completion.command.accept_late = accept_late
+    out.fill(len(tokens), completion)
+    for i in range(len(tokens)):
+        if i >= completions:
+            out.at(i).command = make_command(FAIL)
+            read_failure(failures[i - completions], &out.at(i).command)
+        elif results is not None:
+            read_result(results[i], &out.at(i).command)
+        read_token(tokens[i], out.at(i))
     return 0
 
 

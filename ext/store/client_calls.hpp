@@ -19,7 +19,7 @@ using Slot = JobId;
 inline constexpr size_t kSlotBytes = sizeof(Slot::words);
 
 // The operation that wrote a receipt. These values are stored.
-enum class ReceiptKind : uint8_t { kNone = 0, kEnqueue, kLease, kUpdate, kTransact, kArchive, kSetting };
+enum class ReceiptKind : uint8_t { kNone = 0, kEnqueue, kLease, kUpdate, kTransact, kArchive, kSetting, kFinish };
 
 // The state that a store shares among client calls. Thread-safe.
 class ClientCalls {

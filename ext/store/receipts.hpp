@@ -72,14 +72,18 @@ inline bool is_stored_by_id(ReceiptKind kind, const Outcome& outcome) noexcept {
 }
 
 inline uint64_t generation_of(const Row& row) noexcept {
-  record::RecordView job;
-  const char* reason = nullptr;
-  (void)record::decode(row.value().data, row.value().size, &job, &reason);  // the caller has just encoded it
-  return job.lease_generation;
+  Bytes worker_id;
+  uint64_t generation = 0;
+  record::read_lease_owner(row.value(), &worker_id, &generation);
+  return generation;
 }
 
 inline void append(ReceiptKind kind, const Outcome& outcome, std::string* out) noexcept {
   const Row& row = outcome.row;
+  if (kind == ReceiptKind::kFinish) {
+    const bool is_lease = outcome.status.ok() && row.key()[Row::kStateAt] == record::kLeased;
+    kind = is_lease ? ReceiptKind::kLease : ReceiptKind::kUpdate;
+  }
   Bytes head{"", 0}, record{"", 0};
   if (outcome.status.code == StatusCode::kBacklogFull) {
     record = text(outcome.status.limit_name());
@@ -197,10 +201,12 @@ inline Status look_up(Store* store) noexcept {
 }
 
 // Moves the first attempt's outcomes to `out`, which may be null. There must be `count`, or for leases at most `count`.
+// In a kFinish receipt, any number of leases follow those.
 [[gnu::cold, gnu::noinline]] inline Status replay(ReceiptKind kind, size_t count, List<Outcome>* out) noexcept {
   ClientCall* call = thread_call();
   const size_t stored = call->outcomes.size();
-  if (call->committed != kind || (kind == ReceiptKind::kLease ? stored > count : stored != count)) {
+  const bool is_too_short = stored < count && kind != ReceiptKind::kLease;
+  if (call->committed != kind || is_too_short || (stored > count && kind != ReceiptKind::kFinish)) {
     return unavailable("its receipt belongs to a different call");
   }
   call->committed = ReceiptKind::kNone;

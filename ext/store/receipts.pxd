@@ -21,6 +21,7 @@ cdef extern from "store/client_calls.hpp" namespace "telha" nogil:
         TRANSACT_RECEIPT "telha::ReceiptKind::kTransact"
         ARCHIVE_RECEIPT "telha::ReceiptKind::kArchive"
         SETTING_RECEIPT "telha::ReceiptKind::kSetting"
+        FINISH_RECEIPT "telha::ReceiptKind::kFinish"
 
     cdef cppclass ClientCall:
         void* calls
@@ -68,7 +69,7 @@ cdef inline Status _read_jobs(Store* store, ClientCall* call) noexcept nogil:
         status = _read_job(store, outcome, &job) if outcome.status.ok() else Status()
         if status.code == CODE_STORAGE:
             return status
-        if call.committed == LEASE_RECEIPT:
+        if _is_lease(call.committed, outcome):
             if not (status.ok() and outcome.status.ok()):
                 continue
             if job.state != LEASED or job.lease_generation != outcome.status.generation:
@@ -80,6 +81,11 @@ cdef inline Status _read_jobs(Store* store, ClientCall* call) noexcept nogil:
         kept.add()[0] = outcome[0]
     call.outcomes = kept
     return Status()
+
+
+cdef inline bint _is_lease(ReceiptKind kind, const Outcome* stored) noexcept nogil:
+    """Whether an outcome of a receipt is a new lease. Among accepted outcomes, only those have a generation."""
+    return kind == LEASE_RECEIPT or (kind == FINISH_RECEIPT and stored.status.ok() and stored.status.generation != 0)
 
 
 cdef inline Status _read_job(Store* store, Outcome* outcome, RecordView* job) noexcept nogil:

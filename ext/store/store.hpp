@@ -269,10 +269,11 @@ class Store : public StoreClock {
   }
 
   // With durability `sync`, makes this thread's writes return before their fsync. The caller must withhold the results
-  // of all its calls, including reads, until sync_deferred() has succeeded.
-  void defer_sync() noexcept {
-    if (settings.durability != Durability::kSync || deferral() != nullptr) return;
+  // of all its calls, including reads, until sync_deferred() has succeeded. Returns whether this call began deferring.
+  bool defer_sync() noexcept {
+    if (settings.durability != Durability::kSync || deferral() != nullptr) return false;
     ThreadBatch::of_thread().deferral = {&group_commit_};
+    return true;
   }
 
   // Whether sync_deferred() may block.

@@ -77,7 +77,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         void reacquire_turn() noexcept
         bint is_open() noexcept
         Status commit(WriteBatch* batch) noexcept
-        void defer_sync() noexcept
+        bint defer_sync() noexcept
         bint needs_deferred_sync() noexcept
         Status sync_deferred() noexcept
         Status confirm_reads() noexcept

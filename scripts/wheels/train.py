@@ -18,7 +18,7 @@ BATCH = [JobSpec(KIND, PAYLOAD)] * 50
 
 
 def run_life_cycles(queue: Queue, kinds: list[str] | None) -> None:
-    """Process jobs one at a time, then as a batch."""
+    """Process jobs one at a time, then as a batch, then as a worker does."""
     for _ in BATCH:
         queue.enqueue(SCOPE, KIND, PAYLOAD)
         lease = queue.lease_next(SCOPE, kinds, worker_id=WORKER)
@@ -26,6 +26,11 @@ def run_life_cycles(queue: Queue, kinds: list[str] | None) -> None:
         queue.complete(lease)
     queue.enqueue_many(SCOPE, BATCH)
     queue.complete_many(queue.lease_many(SCOPE, len(BATCH), kinds, worker_id=WORKER))
+    queue.enqueue_many(SCOPE, BATCH)
+    leases = queue.lease_many(SCOPE, 16, kinds, worker_id=WORKER)
+    while leases:
+        results = None if kinds is None else [b"null"] * len(leases)
+        _, leases = queue.finish_many(leases, results, scope=SCOPE, n=16, kinds=kinds, worker_id=WORKER)
 
 
 def run_other_operations(queue: Queue, key: str) -> None:

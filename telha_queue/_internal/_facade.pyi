@@ -6,10 +6,11 @@ from uuid import UUID
 
 from typing_extensions import disjoint_base
 
+from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import ForkedClock
-from telha_queue.engines.interface import Engine
+from telha_queue.engines.interface import Engine, Kinds
 from telha_queue.errors import InvalidArgument
-from telha_queue.job import JobRecord, JobSpec, KindArgument, Lease, Unique
+from telha_queue.job import JobRecord, JobRecords, JobSpec, KindArgument, Lease, Outcomes, Unique
 from telha_queue.scope import Scope
 
 @disjoint_base
@@ -206,6 +207,38 @@ class QueueBase:
 
         """
 
+    def finish_many(
+        self,
+        completed: Iterable[JobRecord | Lease],
+        results: Iterable[bytes | None] | None = None,
+        failed: Failures = (),
+        *,
+        late: str = "refuse",
+        scope: Scope | None = None,
+        n: int = 0,
+        kinds: KindArgument = None,
+        worker_id: str | None = None,
+        lease_ttl_secs: float | None = None,
+    ) -> tuple[Outcomes, JobRecords]:
+        """Complete and fail up to 1,000 jobs, and lease up to `n` more, in one write.
+
+        Returns the outcomes and the leased jobs. There is a JobRecord, LeaseConflict or JobNotFound for each completed
+        job and then for each failed one; a lost lease affects only its own item. The call does not wait for jobs. Once
+        the outcomes are stored, an error that concerns only the lease is not raised, and fewer jobs or none are leased.
+
+        Args:
+            completed: The leases of the jobs to complete.
+            results: A result or None for each of those jobs, 16 MiB in total.
+            failed: The failed attempts, as for `fail_many`.
+            late: As for `complete`.
+            scope: The scope to lease from, or None for any scope.
+            n: The most jobs to lease, from 0 to 1,000. With 0, the other arguments of the lease are ignored.
+            kinds: As for `lease_next`.
+            worker_id: The name of the worker that will hold the new leases. Required unless `n` is 0.
+            lease_ttl_secs: As for `lease_next`.
+
+        """
+
 def scope_key(scope: Scope) -> bytes: ...
 def worker(worker_id: str) -> str: ...
 def new_job(
@@ -231,3 +264,5 @@ def new_jobs(
 ) -> list[NewJob | InvalidArgument]: ...
 def token(lease: JobRecord | Lease) -> LeaseToken: ...
 def tokens(leases: Iterable[JobRecord | Lease]) -> list[LeaseToken]: ...
+def results_of(results: Iterable[bytes | None], count: int, max_payload_bytes: int) -> list[bytes | None]: ...
+def kind_filter(kinds: KindArgument) -> Kinds: ...

@@ -9,15 +9,18 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     DataWrite,
     FailureInfo,
+    FinishResult,
     JobGroup,
     JobRecords,
     JobUpdate,
     KeyUsages,
     Kinds,
+    LeaseTerms,
     LeaseToken,
     LimitBlocks,
     NewJob,
     Outcomes,
+    Results,
     ScopeNames,
     TransactionResult,
 )
@@ -103,6 +106,16 @@ class Store:
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord: ...
     def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes: ...
     def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int) -> JobRecord: ...
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult: ...
     def fail_many(
         self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int
     ) -> Outcomes: ...

@@ -673,6 +673,24 @@ def late(value: str) -> bool:
     return choice("late", value, LATE)
 
 
+def results_of(results: Iterable[bytes | None], count: int, max_payload_bytes: int) -> list[bytes | None]:
+    """Validate a result or None for each of `count` completed jobs."""
+    items = bounded_list("results", results)
+    if len(items) != count:
+        raise InvalidArgument(f"results has {len(items)} items for {count} completed jobs; use None for no result")
+    valid = [None if item is None else blob(f"result {i}", item, max_payload_bytes) for i, item in enumerate(items)]
+    size_bytes = sum(map(len, filter(None, valid)))
+    if size_bytes > MAX_BATCH_BYTES:
+        raise PayloadTooLarge("the batch", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
+    return valid
+
+
+def outcome_count(count: int) -> None:
+    """Validate the number of jobs that one call completes and fails."""
+    if count > MAX_BATCH_JOBS:
+        raise InvalidArgument(f"completed and failed have {count} items together, but the limit is {MAX_BATCH_JOBS}")
+
+
 def continuation(value: bytes, max_payload_bytes: int) -> bytes:
     """Validate checkpoint data. It is stored inline in the job's row, so it is also limited to 1 MiB."""
     return blob("continuation", value, min(max_payload_bytes, MAX_CONTINUATION_BYTES))

@@ -108,6 +108,7 @@ class Operations:
     complete_and_lease = Declaration(Queue.complete_and_lease, Permission.LEASE, Check.LEASE, "CompleteAndLease")
     fail = Declaration(Queue.fail, Permission.LEASE, Check.LEASE, "Fail", ("lease", "error"))
     fail_many = Declaration(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
+    finish_many = Declaration(Queue.finish_many, Permission.LEASE, Check.CUSTOM, "FinishMany")
     release = Declaration(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
     extend = Declaration(Queue.extend, Permission.LEASE, Check.LEASE, "Extend")
     extend_any = Declaration(Queue.extend_any, Permission.LEASE, Check.CUSTOM)

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
+from functools import partial
 from typing import Any, TypeVar
 
 from telha_queue._internal._facade import token
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.greenlets import blocking_load_error, in_greenlet, run, wait
 from telha_queue.client.transport import Transport
-from telha_queue.engines.interface import JobRecords, Outcomes
+from telha_queue.engines.interface import FinishResult, JobRecords, Outcomes
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
@@ -53,7 +54,15 @@ class AsyncEngine(ServerEngine):
         return _resolve_scopes([super()._job(name, request)])[0]
 
     def _jobs(self, name: str, request: Any) -> JobRecords:
-        return self._lease(name, request) if name in _LEASE_CALLS else super()._jobs(name, request)
+        call = partial(super()._jobs, name, request)
+        return self._lease(call, lambda jobs: jobs) if name in _LEASE_CALLS else call()
+
+    def _finished(self, request: Any) -> FinishResult:
+        def call() -> FinishResult:
+            outcomes, leased = ServerEngine._finished(self, request)
+            return _resolve_scopes(outcomes), leased
+
+        return self._lease(call, lambda finished: finished[1]) if request.n else call()
 
     def jobs_of(self, reply: Any) -> JobRecords:
         return _resolve_scopes(super().jobs_of(reply))
@@ -66,21 +75,21 @@ class AsyncEngine(ServerEngine):
 
     # A lease call runs in its own task, so its jobs can be released if the caller is cancelled.
 
-    def _lease(self, name: str, request: Any) -> JobRecords:
-        lease_task = asyncio.ensure_future(run(super()._jobs, name, request))
+    def _lease(self, call: Callable[[], T], leases_of: Callable[[T], JobRecords]) -> T:
+        lease_task = asyncio.ensure_future(run(call))
         try:
             wait(asyncio.wait([lease_task]))
         except asyncio.CancelledError:
-            release_task = asyncio.ensure_future(self._release_abandoned(lease_task))
+            release_task = asyncio.ensure_future(self._release_abandoned(lease_task, leases_of))
             self._release_tasks.add(release_task)
             release_task.add_done_callback(self._release_tasks.discard)
             raise
         return lease_task.result()
 
-    async def _release_abandoned(self, lease_task: asyncio.Task[JobRecords]) -> None:
+    async def _release_abandoned(self, lease_task: asyncio.Task[T], leases_of: Callable[[T], JobRecords]) -> None:
         """Release the leased jobs, so that other workers need not wait for the leases to expire."""
         with suppress(JobError):
-            for job in await lease_task:
+            for job in leases_of(await lease_task):
                 await run(self.release, token(job), 0, 0)
 
 

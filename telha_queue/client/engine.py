@@ -20,20 +20,24 @@ from telha_queue.engines.interface import (
     Capabilities,
     DataWrite,
     FailureInfo,
+    FinishResult,
     JobGroup,
     JobRecords,
     JobUpdate,
     KeyUsages,
     Kinds,
+    LeaseTerms,
     LeaseToken,
     LimitBlocks,
     LimitSpec,
     NewJob,
     Outcomes,
+    Results,
     ScopeNames,
     TransactionResult,
     Weights,
 )
+from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
@@ -41,7 +45,7 @@ from telha_queue.queue import Queue
 from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
-from telha_queue.wire.features import LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE
+from telha_queue.wire.features import FINISH_FEATURE, LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of
 from telha_queue.wire.tickets import TICKET_BITS
@@ -114,14 +118,7 @@ class ServerEngine:
     def lease_many(
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
-        request = messages.LeaseManyRequest(
-            scope=_scope_message(scope),
-            n=n,
-            max_bytes=max_bytes,
-            kinds=kinds_message(kinds),
-            worker_id=worker_id,
-            lease_ttl_us=ttl_us,
-        )
+        request = messages.LeaseManyRequest(max_bytes=max_bytes, **_lease_fields(n, scope, kinds, worker_id, ttl_us))
         return self._jobs("LeaseMany", request)
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
@@ -164,6 +161,46 @@ class ServerEngine:
     def fail_many(self, tokens: Sequence[LeaseToken], losses: list[FailureInfo], atomic: bool, now_us: int) -> Outcomes:
         failures = [_failure(lease_message(token), loss) for token, loss in zip(tokens, losses, strict=True)]
         return self._outcomes("FailMany", messages.FailManyRequest(failures=failures, atomic=atomic))
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        args = tokens, results, failures, accept_late, n, terms, now_us
+        if FINISH_FEATURE in self.transport.greeting.features:  # reconnecting refreshes the greeting, as does its age
+            try:
+                return self._finish_together(*args)
+            except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
+                self._greet_again()
+                if FINISH_FEATURE in self.transport.greeting.features:
+                    raise
+        return finish_separately(self, *args)
+
+    def _finish_together(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        count = len(tokens) - len(failures)
+        request = messages.FinishManyRequest(
+            packed=pack_tokens(tokens[:count]),
+            results=[messages.Blob(value=result) for result in results or ()],
+            failed=map(_failure, map(lease_message, tokens[count:]), failures),
+            late=_ACCEPT_LATE if accept_late else None,
+            **({} if terms is None else _lease_fields(n, *terms)),
+        )
+        return self._finished(request)
 
     def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._job("Release", messages.ReleaseRequest(lease=lease_message(token), delay_us=delay_us))
@@ -595,6 +632,10 @@ class ServerEngine:
     def _outcomes(self, name: str, request: Any) -> Outcomes:
         return outcomes_of(self.transport.call(name, request), self)
 
+    def _finished(self, request: Any) -> FinishResult:
+        reply = self.transport.call("FinishMany", request)
+        return outcomes_of(reply.outcomes, self), self.jobs_of(reply.leased)
+
     def jobs_of(self, reply: Any) -> JobRecords:
         """Decode a `JobList` reply."""
         return records_of(reply, self)
@@ -655,6 +696,16 @@ def _timestamp(reply: Any) -> int | None:
 
 def _finding_counts(reply: Any) -> dict[FindingKind, int]:
     return {kind: reply[kind] for kind in FindingKind if kind in reply}
+
+
+def _lease_fields(n: int, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int) -> dict[str, Any]:
+    return {
+        "scope": _scope_message(scope),
+        "n": n,
+        "kinds": kinds_message(kinds),
+        "worker_id": worker_id,
+        "lease_ttl_us": ttl_us,
+    }
 
 
 def _completion(lease: Any, accept_late: bool, result: bytes | None) -> Any:

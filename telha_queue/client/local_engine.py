@@ -10,9 +10,20 @@ from telha_queue.client.channel_pool import NOT_SENT, ChannelPool
 from telha_queue.client.engine import ServerEngine
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.engines.interface import JobRecords, Kinds, LeaseToken, NewJob, Outcomes
+from telha_queue.engines.interface import (
+    FailureInfo,
+    FinishResult,
+    JobRecords,
+    Kinds,
+    LeaseTerms,
+    LeaseToken,
+    NewJob,
+    Outcomes,
+    Results,
+)
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
+from telha_queue.shared.protocol import encode_terms
 from telha_queue.wire.tickets import pack_ticket
 
 
@@ -74,6 +85,24 @@ class LocalEngine(ServerEngine):
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
         return _with_payload(self._complete_and_lease(token, kinds, ttl_us, now_us))
+
+    def _finish_together(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        finished: FinishResult = self._call(
+            "finish_many", (tokens, results, failures, accept_late, n, encode_terms(terms), 0)
+        )
+        if finished is NOT_SENT:
+            return super()._finish_together(tokens, results, failures, accept_late, n, terms, now_us)
+        _load_payloads(finished[1])
+        return finished
 
     def load_payload(self, job_id: bytes) -> bytes:
         payload: bytes = self._call("load_payload", (job_id,))

@@ -26,8 +26,16 @@ from telha_queue.model.transitions import Command
 from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope
 
+MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
+
 Kinds = tuple[tuple[str, bool], ...] | None
 """A kind filter: (text, is_exact) pairs, or None for all kinds."""
+LeaseTerms = tuple[bytes | None, Kinds, str, int]
+"""The arguments of a lease that a worker repeats in every call: (scope, kinds, worker_id, ttl_us)."""
+Results = Sequence[bytes | None] | None
+"""A result or None for each completed job, or None if no job has one."""
+FinishResult = tuple[Outcomes, JobRecords]
+"""The outcomes of the finished jobs, and the leased jobs."""
 TransactionResult = tuple[JobRecords, list[JobRecords]]
 """The updated jobs, and the new jobs of each group."""
 ScopeNames = list[tuple[bytes, str | None]]
@@ -208,6 +216,22 @@ class Engine(Protocol):
         self, tokens: Sequence[LeaseToken], failures: list[FailureInfo], atomic: bool, now_us: int, /
     ) -> Outcomes:
         """Fail several jobs in one write, with one failure per token."""
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        """Fail the last `len(failures)` jobs and complete the others, in order. Then lease `n`, unless `terms` is None.
+
+        The lease is that of `lease_many` after the outcomes, and normally shares their write. If it alone fails, fewer
+        jobs or none are returned. There is at least one token.
+        """
 
     def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         """Make the job pending and due after the delay, without counting an attempt."""

@@ -20,12 +20,12 @@ from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
 from telha_queue.errors import JobError, ServerUnreachable
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.scope import SCOPE_BYTES, Scope
 
 T = TypeVar("T")
 
-_LEASE_METHODS = ("lease_next", "lease_many", "complete_and_lease")
+_LEASE_METHODS = ("lease_next", "lease_many", "complete_and_lease", "finish_many")
 _MAX_URGENT_THREADS = 10_000  # they start on demand, so the application's connections are the real limit
 
 
@@ -86,7 +86,7 @@ class AsyncEngine(PostgresEngine):
         with suppress(JobError):  # the call itself succeeded
             for scope in {job.key[:SCOPE_BYTES] for job in jobs}:
                 self.scope_of(scope)
-        for job in jobs if loads_payloads else ():
+        for job in _leases_in(result) if loads_payloads else ():
             with suppress(JobError):
                 _ = job.payload
         return result
@@ -126,7 +126,7 @@ class AsyncEngine(PostgresEngine):
     def _release_abandoned(self, lease: Future[Any]) -> None:
         """Release a cancelled caller's jobs, so that other workers need not wait for the leases to expire."""
         with suppress(JobError):
-            for job in _jobs_in(lease.result()):
+            for job in _leases_in(lease.result()):
                 self.release(token(job), 0, self.now_us())
 
     def _sleeper(self) -> Sleeper:
@@ -152,6 +152,10 @@ def _jobs_in(result: object) -> list[JobRecord]:
     if isinstance(result, (list, tuple)):
         return [job for item in result for job in _jobs_in(item)]
     return [result] if isinstance(result, JobRecord) else []
+
+
+def _leases_in(result: object) -> list[JobRecord]:
+    return [job for job in _jobs_in(result) if job.state is JobState.LEASED]
 
 
 for _name, _member in vars(Engine).items():

@@ -74,6 +74,12 @@ def _bind_lease(principal: Principal, lease: JobRecord | Lease | LeaseToken) -> 
     return Lease(scope, lease.job_id, worker_id, lease.lease_generation)
 
 
+def _bind_failures(principal: Principal, failures: Iterable[Failure]) -> list[Failure]:
+    if principal is OWNER:
+        return [*failures]
+    return [failure._replace(lease=_bind_lease(principal, failure.lease)) for failure in failures]
+
+
 def _authorized(name: str, method: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap `method` in the permissions and the check declared for the operation `name`.
 
@@ -236,10 +242,23 @@ class Session(Operations):
 
     def fail_many(self, failures: Iterable[Failure], *, atomic: bool = False) -> Outcomes:  # type: ignore[override]
         """Record failed attempts for the caller's own leases."""
-        batch = [*failures]
-        if self.principal is not OWNER:
-            batch = [failure._replace(lease=_bind_lease(self.principal, failure.lease)) for failure in batch]
-        return self._target.fail_many(batch, atomic=atomic)
+        return self._target.fail_many(_bind_failures(self.principal, failures), atomic=atomic)
+
+    def finish_many(  # type: ignore[override]
+        self,
+        completed: Iterable[Lease],
+        results: Iterable[bytes | None] | None = None,
+        failed: Iterable[Failure] = (),
+        **options: Any,
+    ) -> tuple[Outcomes, Jobs]:
+        """End the caller's own leases, and lease as `lease_many` does."""
+        principal = self.principal
+        if options.get("n"):
+            principal.require_scope(options.get("scope"))
+            options["worker_id"] = principal.worker_id(worker(options.get("worker_id", "")))
+        [leases] = _check_leases(principal, options, completed)
+        outcomes, leased = self._target.finish_many(leases, results, _bind_failures(principal, failed), **options)
+        return outcomes if principal.may_read else [*map(without_holder, outcomes)], leased
 
     def extend_any(
         self, job_id: UUID, worker_id: str, lease_generation: int, *, lease_ttl_secs: float | None = None

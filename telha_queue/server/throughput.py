@@ -116,6 +116,14 @@ class _CountingEngine:
         self._throughput.failed(_successful_scopes(tokens, outcomes))
         return outcomes
 
+    def finish_many(self, tokens: Sequence[Any], results: Any, failures: Sequence[Any], *args: Any) -> Any:
+        outcomes, leased = self._engine.finish_many(tokens, results, failures, *args)
+        count = len(tokens) - len(failures)
+        self._throughput.completed(_successful_scopes(tokens[:count], outcomes[:count]))
+        if failures:
+            self._throughput.failed(_successful_scopes(tokens[count:], outcomes[count:]))
+        return outcomes, leased
+
     def transact(self, changes: Sequence[Any], *args: Any) -> Any:
         result = self._engine.transact(changes, *args)
         for operation, count in (

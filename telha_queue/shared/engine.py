@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import weakref
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
@@ -12,14 +12,25 @@ from telha_queue._internal._keeper import Renewer
 from telha_queue._internal._pool import forwarder
 from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities, JobRecords, Kinds, kind_pairs
-from telha_queue.errors import JobError
+from telha_queue.engines.interface import (
+    Capabilities,
+    FailureInfo,
+    FinishResult,
+    JobRecords,
+    Kinds,
+    LeaseTerms,
+    LeaseToken,
+    Results,
+    kind_pairs,
+)
+from telha_queue.engines.separate_calls import finish_separately
+from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.reports import SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.pool import ConnectionPool
-from telha_queue.shared.protocol import METHODS, PROPERTIES
+from telha_queue.shared.protocol import METHODS, PROPERTIES, encode_terms
 from telha_queue.shared.renewal import owner_renewer
 from telha_queue.shared.snapshots import snapshot_through_owner
 
@@ -37,6 +48,8 @@ class SharedEngine:
         self.launcher = launcher
         self._pool = ConnectionPool(launcher)
         self._scopes: dict[bytes, Scope] = {}
+        self._older_owner: bytes | None = None
+        """The instance of the last owner that lacked `finish_many`."""
         weakref.finalize(self, self._pool.close).atexit = False  # at exit, workers must release their jobs first
         try:
             self._pool.call("now_us")
@@ -74,6 +87,27 @@ class SharedEngine:
                 return Scope(scope)
             self._cache(known)
         return known
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        pool = self._pool
+        if self._older_owner != pool.owner_instance:
+            args = tokens, results, failures, accept_late, n, encode_terms(terms), now_us
+            try:
+                finished: FinishResult = pool.call("finish_many", args, True, self)
+            except UnsupportedByEngine:
+                self._older_owner = pool.owner_instance
+            else:
+                return finished
+        return finish_separately(self, tokens, results, failures, accept_late, n, terms, now_us)
 
     def list(
         self,

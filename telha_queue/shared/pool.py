@@ -49,6 +49,8 @@ class ConnectionPool(PoolBase):
         self.clock = GuardedClock()
         """The system clock, advanced to the owner's time at most once a second while calls are made."""
         self.on_connect: Callable[[], object] = lambda: None
+        self.owner_instance = b""
+        """Identifies the owner of the newest connection."""
         self._launcher = launcher
         # Weak, so that a connection is freed even if Ctrl-C prevents its release. A WeakSet has no atomic copy.
         self._references: set[weakref.ref[Connection]] = set()
@@ -144,6 +146,7 @@ class ConnectionPool(PoolBase):
         channel.wait = partial(self._on_stall, weakref.proxy(connection))
         channel.poll_ms = 0 if library else _SIGNAL_POLL_MS
         self._ticket_base = _ticket_base(channel)
+        self.owner_instance = channel.greeting.instance
         self.clock.advance_to(channel.greeting.now_us)
         self.on_connect()
         return channel

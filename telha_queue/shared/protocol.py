@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from telha_queue._internal._channel import Channel as Channel
 from telha_queue._internal._channel import decode as decode
 from telha_queue._internal._channel import encode as encode
-from telha_queue.engines.interface import Engine
+from telha_queue.engines.interface import Engine, LeaseTerms
 from telha_queue.errors import ConfigError
 
 SOCKET_NAME = "shared.sock"
@@ -56,6 +56,7 @@ class Method(NamedTuple):
 _INLINE_WRITES = {
     *("enqueue", "enqueue_many", "lease_next", "lease_many", "extend", "extend_many", "checkpoint", "progress"),
     *("stats", "complete", "complete_many", "complete_and_lease", "fail", "fail_many", "release", "transact"),
+    "finish_many",
 }
 _INLINE_READS = {
     *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
@@ -72,7 +73,7 @@ _REPEATABLE = {
 _LARGE_REPLIES = {
     *("load_payload", "load_result", "data_get", "data_scan", "dependents", "changes", "scopes"),
     *("list", "list_newest", "list_by_id_prefix", "list_by_key", "transact", "operate_many"),
-    *("enqueue_many", "lease_many", "extend_many", "complete_many", "fail_many"),
+    *("enqueue_many", "lease_many", "extend_many", "complete_many", "fail_many", "finish_many"),
 }
 PROPERTIES = ("failure", "recovered", "corrupt_rows")
 """Attributes of the engine, which are read by a call without arguments."""
@@ -89,6 +90,20 @@ METHODS = {
     name: Method(parameters, name not in _REPEATABLE, name in _INLINE_WRITES | _INLINE_READS, name in _LARGE_REPLIES)
     for name, parameters in _PARAMETERS.items()
 }
+
+
+_last_terms: tuple[LeaseTerms | None, bytes | None] = None, None
+
+
+def encode_terms(terms: LeaseTerms | None) -> bytes | None:
+    """Return the `terms` argument of `finish_many`. Comparing with the last value is cheaper than hashing a filter."""
+    global _last_terms
+    if terms is None:
+        return None
+    last = _last_terms
+    if last[0] != terms:
+        last = _last_terms = terms, encode(terms)
+    return last[1]
 
 
 def greet(sock: socket.socket, wait: Callable[[int, bool], object] | None = None) -> Channel:

@@ -13,7 +13,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
-from telha_queue._internal._facade import worker
+from telha_queue._internal._facade import results_of, worker
 from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import (
@@ -26,13 +26,17 @@ from telha_queue.config import (
 )
 from telha_queue.data import MAX_FAMILY_BYTES, MAX_KEY_BYTES, row_key, split_key
 from telha_queue.engines.interface import (
+    MAX_LEASE_BYTES,
     DataWrite,
     FailureInfo,
     JobGroup,
     JobUpdate,
     Kinds,
+    LeaseTerms,
+    LeaseToken,
     LimitSpec,
     NewJob,
+    Results,
     kind_patterns,
 )
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
@@ -54,14 +58,15 @@ from telha_queue.job import (
 from telha_queue.limits import MAX_WEIGHT
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION, Command, Operation
-from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LEASE_BYTES, MAX_LIST, MIN_KEPT_CHANGES, Queue
+from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LIST, MIN_KEPT_CHANGES, Queue
 from telha_queue.reports import MAX_ACTOR_BYTES, WorkerInfo, WorkerSchedule
 from telha_queue.scope import Scope
-from telha_queue.shared.protocol import METHODS
+from telha_queue.shared.protocol import METHODS, decode
 
 Check = Callable[[Any], Any]
 
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
+_MAX_TERMS_BYTES = 16 << 10  # the longest filter takes 9 KiB
 _UNFENCED = (Operation.RETRY, Operation.CANCEL)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, Operation.CHECKPOINT)
 _POLICY_NAMES = {number: name for name, number in POLICIES.items()}
@@ -122,6 +127,8 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         **dict.fromkeys(("detail", "reason", "text"), _optional(check.detail)),
         **dict.fromkeys(("stats.detail", "reschedule.detail"), check.detail),
         "result": _optional(partial(check.blob, "result", limit_bytes=limit_bytes)),
+        "results": _optional(lambda results: results_of(results, len(results), limit_bytes)),
+        "terms": _optional(_cached(_terms)),
         "continuation": partial(check.continuation, max_payload_bytes=limit_bytes),
         **dict.fromkeys(("ttl_us", "delay_us"), _duration),
         **{f"{name}.ttl_us": _lease_ttl for name in ("lease_next", "lease_many", "complete_and_lease")},
@@ -131,6 +138,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "millionths": _integer("millionths", 0, PROGRESS_SCALE),
         "ticket": _integer("ticket", 0, 2**64 - 1),
         "n": _integer("n", 1, MAX_BATCH_JOBS),
+        "finish_many.n": _integer("n", 0, MAX_BATCH_JOBS),
         "limit": _integer("limit", 1, MAX_LIST),
         "max_bytes": _integer("max_bytes", 0, MAX_LEASE_BYTES),
         "kept": lambda kept: check.integer("kept", kept, MIN_KEPT_CHANGES if kept else 0, MAX_KEPT_CHANGES),
@@ -200,6 +208,12 @@ def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
         Exact(check.name("kind", text, MAX_KIND_BYTES)) if check.flag("is_exact", is_exact) else text
         for text, is_exact in kinds
     )
+
+
+def _terms(encoded: bytes) -> LeaseTerms:
+    """The terms arrive encoded, so that the cache also saves decoding them."""
+    scope, kinds, worker_id, ttl_us = decode(check.blob("terms", encoded, _MAX_TERMS_BYTES))
+    return check_optional(_scope, scope), check_optional(_kinds, kinds), worker(worker_id), _lease_ttl(ttl_us)
 
 
 def _limit(spec: LimitSpec) -> LimitSpec:
@@ -318,6 +332,16 @@ def _transaction_size(changes: list[JobUpdate], groups: list[JobGroup], puts: li
         raise PayloadTooLarge("the transaction", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
 
 
+def _finish_counts(
+    tokens: list[LeaseToken], results: Results, failures: list[FailureInfo], _late: bool, n: int, terms: object, _: int
+) -> None:
+    completions = len(tokens) - len(failures)
+    if not tokens or completions < 0 or (results is not None and len(results) != completions):
+        raise InvalidArgument("finish_many needs at least one token, and one for each result and each failure")
+    if (n == 0) != (terms is None):
+        raise InvalidArgument("finish_many needs terms if and only if n is positive")
+
+
 def _list_filters(*args: object) -> None:
     _, state, *_, archived, _, ready_at_us = args
     if ready_at_us is not None and (state is not JobState.PENDING or archived):
@@ -334,6 +358,7 @@ CALL_CHECKS: dict[str, Callable[..., object]] = {
     "list": _list_filters,
     "list_newest": _newest_filters,
     "transact": _transaction_size,
+    "finish_many": _finish_counts,
     "pause": lambda scope, kind, *_: check.pause_target(check_optional(Scope, scope), kind),
     "fail_many": lambda tokens, failures, *_: check.integer("len(failures)", len(failures), len(tokens), len(tokens)),
 }

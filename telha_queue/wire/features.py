@@ -6,4 +6,6 @@ SEARCH_FEATURE = "search"
 """The Search call."""
 WORKERS_FEATURE = "workers"
 """The AnnounceWorker, WithdrawWorker and Workers calls."""
-FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE)
+FINISH_FEATURE = "finish"
+"""The FinishMany call."""
+FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE, FINISH_FEATURE)

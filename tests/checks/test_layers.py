@@ -79,13 +79,13 @@ def test_only_the_rocks_engine_imports_the_compiled_store():
 def test_upper_layers_import_no_engine():
     files = [(name, path) for name, path in modules().items() if within(name, *UPPER_LAYERS)]
     files += [("", path) for path in (ROOT / "demo").glob("*.py")]
+    for_implementers = "telha_queue.engines.interface", "telha_queue.engines.separate_calls"
     violations = {
         f"{path.relative_to(ROOT)}: {used}"
         for name, path in files
         for used in imports(path, name)
         if within(used, "telha_queue.engines", "telha_queue._internal._rocks")
-        # The client implements the engine interface.
-        and not (within(name, "telha_queue.client") and within(used, "telha_queue.engines.interface"))
+        and not (within(name, "telha_queue.client") and within(used, *for_implementers))
     }
     assert violations == set()
 

@@ -93,6 +93,8 @@ class Machine:
             assert not self._id_bits, f"{name} created fewer jobs in the reference"
         if name in LEASE_CALLS:
             self.limits.record_starts(_records(actual), self.now_us())
+        elif name == "finish_many" and not isinstance(actual, JobError):
+            self.limits.record_starts(actual[1], self.now_us())
         self.acknowledged += not isinstance(actual, JobError)
         self._lease_conflict = isinstance(actual, LeaseConflict)
         return actual
@@ -103,6 +105,9 @@ class Machine:
         jobs = _records(result)
         if scope is not None or self._config.fairness == "priority":  # turns are compared only with the reference
             _assert_equal("lease order", [job.job_id for job in jobs], self.ready_ids(scope, kinds)[:limit])
+        self.keep_leases(jobs)
+
+    def keep_leases(self, jobs: list[JobRecord]) -> None:
         self.leases += [Lease(job.scope, job.job_id, job.worker_id, job.lease_generation) for job in jobs]
 
     def ready_ids(self, scope: Scope | None, kinds: object) -> list[UUID]:
@@ -222,7 +227,7 @@ def _records(result: Any) -> list[JobRecord]:
 
 def _comparable(result: Any) -> Any:
     """Reduce a result to the values on which the two queues must agree."""
-    if isinstance(result, list):
+    if type(result) in (list, tuple):
         return [_comparable(item) for item in result]
     if isinstance(result, JobRecord):
         return result.key, result.value, result.is_archived, result.payload, result.result, result.is_new

@@ -278,6 +278,24 @@ def fail_many(machine, draw):
     machine.call("fail_many", draw.several(lambda: Failure(draw.lease(), "error", **draw.failure_options()), 5))
 
 
+@rule(5, max_transitions=None)
+def finish_many(machine, draw):
+    """Compare only with the reference, because the outcomes change which jobs are ready."""
+    held = [job for job in machine.jobs.values() if job.state == JobState.LEASED]
+
+    def lease():
+        return draw.choice(held) if held and draw.flag() else draw.lease()
+
+    completed = draw.several(lease, 4)
+    results = [draw.choice(RESULTS) for _ in completed] if draw.flag() else None
+    failed = draw.several(lambda: Failure(lease(), "error", **draw.failure_options()), 3) if draw.flag() else []
+    terms = {"scope": draw.choice(SCOPES_OR_ALL), "kinds": draw.choice(KIND_FILTERS), "worker_id": draw.choice(WORKERS)}
+    late, n = draw.choice(LATE_POLICIES), draw.randint(0, 4)
+    result = machine.call("finish_many", completed, results, failed, late=late, n=n, **terms)
+    if type(result) is tuple:
+        machine.keep_leases(result[1])
+
+
 @rule(2, max_transitions=None)
 def fail_repeatedly(machine, draw):
     """Fail the first ready job without backoff, to reach the attempt and crash limits that single steps rarely do."""
@@ -590,6 +608,7 @@ def enqueue_groups(machine, draw):
     machine.call("enqueue_many", draw.choice((ACME, *SCOPES)), draw.several(spec, 5, least=2), atomic=draw.flag(0.2))
 
 
+RULES["refill_slots"] = RULES["finish_many"]._replace(weight=10, group="limits")
 RULES["fill_slots"] = RULES["lease_many"]._replace(weight=24, group="limits")
 
 

@@ -14,7 +14,7 @@ import random
 import sys
 import threading
 
-from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope, Unique
+from telha_queue import Failure, JobRecord, JobSpec, JobState, Queue, QueueConfig, Scope, Unique
 from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict, UniqueConflict
 
 # The operations that change jobs, each with the most events of each type that one call can write. kill_ledger.py allows
@@ -30,6 +30,7 @@ OPERATIONS: dict[str, dict[str, int]] = {
     "stats": {"stats": 1},
     "complete": {"completed": 1},
     "complete_many": {"completed": 4},
+    "finish_many": {"completed": 4, "failed": 1, "dead": 1, "leased": 2},
     "fail": {"failed": 1, "dead": 1},
     "release": {"released": 1, "dead": 1},
     "retry": {"retried": 1},
@@ -75,6 +76,8 @@ class Caller:
             emit(self.name, "no", operation)
             return None
         results = result if isinstance(result, list) else [result]
+        if operation == "finish_many":
+            results = [*result[0], *result[1]]
         jobs = [job for job in results if hasattr(job, "key")]  # skip per-item errors and reports
         emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         return result
@@ -142,8 +145,12 @@ class Caller:
     def work_once(self) -> None:
         ttl_secs = self.random.choice((0.001, 300, 300))
         scope = self.random.choice(SCOPES)
-        if self.random.random() < 0.1:
+        if self.random.random() < 0.2:
             leases = self.call("lease_many", scope, 4, worker_id=self.name, lease_ttl_secs=300)
+            if leases and self.random.random() < 0.6:
+                failed = [Failure(leases.pop(), "error")] if self.random.random() < 0.5 else []
+                results = [self.random.choice((None, b"done", self.random.randbytes(5000))) for _ in leases]
+                _, leases = self.call("finish_many", leases, results, failed, scope=scope, n=2, worker_id=self.name)
             self.call("complete_many", leases) if leases else None
             return
         lease = self.call("lease_next", scope, worker_id=self.name, lease_ttl_secs=ttl_secs, wait_secs=0.01)

@@ -41,6 +41,7 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "complete": lambda: queue.complete(lease),
         "complete with a result": lambda: queue.complete(lease, result=b"r" * 5000),
         "complete_many": lambda: queue.complete_many([lease]),
+        "finish_many": lambda: queue.finish_many([lease], [b"r"], n=1, worker_id="w"),
         "fail": lambda: queue.fail(lease, "error"),
         "release": lambda: queue.release(lease),
         "retry": lambda: queue.retry(ACME, lease.job_id),

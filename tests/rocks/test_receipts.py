@@ -44,7 +44,7 @@ def queue(path: Path, clock: ManualClock) -> Iterator[Queue]:
 
 @pytest.mark.parametrize("durability", ["sync", "group", "os"])
 @pytest.mark.parametrize("name", WRITES)
-@pytest.mark.matrix(keep=["enqueue-*", "complete-sync", "lease*-sync"])
+@pytest.mark.matrix(keep=["enqueue-*", "complete-sync", "lease*-sync", "finish*-sync"])
 def test_retry_after_crash_returns_first_result_and_changes_nothing(path, clock, name, durability):
     config, crashed = QueueConfig(durability=durability), path.with_name("crashed")
     with Queue.open(path, config, clock) as queue:
@@ -128,6 +128,22 @@ def test_replay_leases_the_next_job_if_its_lease_went_to_another_worker(queue, c
         with call(queue, retry=True):
             assert lease().job_id == following.job_id
     assert queue.find(lost.job_id) == other
+
+
+def test_replayed_finish_keeps_its_outcomes_and_replaces_only_a_wholly_ended_lease(queue):
+    done, failed = leased(queue), leased(queue)
+    *_, spare = queue.enqueue_many(ACME, [JobSpec("x")] * 3)
+
+    def finish(retry):
+        with call(queue, retry=retry):
+            return queue.finish_many([done], [b"r"], [(failed, "error")], n=2, worker_id="w")
+
+    outcomes, (first, second) = finish(False)
+    queue.cancel(ACME, failed.job_id)
+    queue.cancel(ACME, first.job_id)
+    assert finish(True) == (outcomes, [second])
+    queue.cancel(ACME, second.job_id)
+    assert finish(True) == finish(True) == (outcomes, [queue.find(spare.job_id)])
 
 
 @pytest.mark.parametrize("name", ["extend", "checkpoint", "release"])

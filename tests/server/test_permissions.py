@@ -112,6 +112,8 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "complete_and_lease": lambda s, lease: s.complete_and_lease(lease),
     "fail": lambda s, lease: s.fail(lease, "x"),
     "fail_many": lambda s, lease: s.fail_many([Failure(lease, "x")]),
+    "finish_many": lambda s, lease: s.finish_many([lease], [b"r"])[0],
+    "finish_many:failure": lambda s, lease: s.finish_many([], None, [Failure(lease, "x")])[0],
     "release": lambda s, lease: s.release(lease),
     "extend": lambda s, lease: s.extend(lease),
     "extend_many": lambda s, lease: s.extend_many([lease]),
@@ -172,6 +174,8 @@ ROWS: dict[str, Row] = {
     "transaction.put": Row(WRITE, lambda s, j: transact(s, "put", "notes", b"a", b"b"), reach="all"),
     "lease_next": Row(LEASE, lambda s, j: s.lease_next(ACME, worker_id="w")),
     "lease_many": Row(LEASE, lambda s, j: s.lease_many(ACME, 2, worker_id="w")),
+    "finish_many:lease": Row(LEASE, lambda s, j: s.finish_many([], scope=ACME, n=2, worker_id="w")),
+    "finish_many:any scope": Row(LEASE, lambda s, j: s.finish_many([j.mine], n=1, worker_id="w"), reach="all"),
     "ready_ticket": Row(LEASE, lambda s, j: s.ready_ticket(ACME)),
     "next_due": Row(LEASE, lambda s, j: s.next_due(ACME, None, 0)),
     "wait_ready": Row(LEASE, lambda s, j: s.wait_ready(ACME, None, 0, 0)),
@@ -291,3 +295,11 @@ def test_operation_against_every_permission(name: str) -> None:
             outcome = outcome_of(row, session_of(queue, own_scope, *granted), Jobs(queue))
             assert (type(outcome) if isinstance(outcome, JobError) else None) is row.raises, granted
             assert ("secret" in text_of(outcome)) == (row.reveals and not granted.isdisjoint({READ, ADMIN})), granted
+
+
+def test_finish_many_prefixes_the_worker_id() -> None:
+    with new_queue() as queue:
+        mine = Jobs(queue).mine
+        lease = Lease(ACME, mine.job_id, "w", mine.lease_generation)
+        [done], [leased] = session_of(queue, None, LEASE).finish_many([lease], n=1, worker_id="w")
+        assert (done.job_id, leased.worker_id) == (mine.job_id, "bob/w")

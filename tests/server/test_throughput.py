@@ -40,6 +40,11 @@ def test_counts_only_accepted_outcomes(queue: Queue) -> None:
         txn.fail(sixth, "no")
     assert counter.totals(GLOBEX) == Totals(completed=1, failed=0)
     assert counter.totals(None) == Totals(completed=4, failed=3)
+    session.enqueue_many(GLOBEX, [JobSpec("mail")] * 4)
+    *done, failed = session.lease_many(GLOBEX, 3, worker_id="w")
+    session.finish_many([*done, first], None, [Failure(second, "lost"), Failure(failed, "no")], n=1, worker_id="w")
+    assert counter.totals(GLOBEX) == Totals(completed=3, failed=1)
+    assert counter.totals(None) == Totals(completed=6, failed=4)
 
 
 def test_scopes_over_limit_count_in_total(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -18,7 +18,7 @@ METHODS = {
 
 
 def test_docstrings_and_annotations_match_stub():
-    assert METHODS.keys() == {"enqueue", "lease_next", "lease_next_any", "complete"}
+    assert METHODS.keys() == {"enqueue", "lease_next", "lease_next_any", "complete", "finish_many"}
     for name, stub in METHODS.items():
         method = getattr(Queue, name)
         assert inspect.getdoc(method) == ast.get_docstring(stub)

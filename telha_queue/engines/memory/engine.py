@@ -17,19 +17,23 @@ from typing import Never
 
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
+    MAX_LEASE_BYTES,
     Capabilities,
     DataWrite,
     FailureInfo,
+    FinishResult,
     JobGroup,
     JobRecords,
     JobUpdate,
     KeyUsages,
     Kinds,
+    LeaseTerms,
     LeaseToken,
     LimitBlocks,
     LimitSpec,
     NewJob,
     Outcomes,
+    Results,
     ScopeNames,
     TransactionResult,
     Weights,
@@ -161,6 +165,21 @@ class MemoryEngine:
     ) -> Outcomes:
         commands = [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
         return self._fenced_many(tokens, commands, atomic, now_us)
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        commands, results = updates.endings(len(tokens), results, failures, accept_late)
+        with self._monitor.locked():
+            outcomes = self._fenced_many(tokens, commands, False, now_us, results)
+            return outcomes, self.lease_many(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us) if terms else []
 
     def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
@@ -462,11 +481,15 @@ class MemoryEngine:
         return self._update(updates.fenced(token, command), now_us)
 
     def _fenced_many(
-        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], atomic: bool, now_us: int
+        self,
+        tokens: Sequence[LeaseToken],
+        commands: Sequence[Command],
+        atomic: bool,
+        now_us: int,
+        results: Results = None,
     ) -> Outcomes:
-        changes = [updates.fenced(token, command) for token, command in zip(tokens, commands, strict=True)]
         with self._store.writing() as store:
-            return updates.update_many(store, changes, atomic, now_us)
+            return updates.update_many(store, updates.fenced_many(tokens, commands, results), atomic, now_us)
 
     # Helpers that require the lock
 

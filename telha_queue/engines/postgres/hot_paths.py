@@ -14,16 +14,26 @@ from typing import cast
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.engines.interface import FailureInfo, Kinds, LeaseToken, NewJob, Outcomes
+from telha_queue.engines.interface import (
+    MAX_LEASE_BYTES,
+    FailureInfo,
+    FinishResult,
+    JobRecords,
+    Kinds,
+    LeaseTerms,
+    LeaseToken,
+    NewJob,
+    Outcomes,
+    Results,
+)
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.write import Write
-from telha_queue.engines.rules.updates import fenced, with_result
+from telha_queue.engines.rules.updates import endings, fenced_many, with_result
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
-from telha_queue.scope import SCOPE_BYTES
 
 _COMPLETE = Command(Operation.COMPLETE)
 _COMPLETE_LATE = Command(Operation.COMPLETE, accept_late=True)
@@ -70,27 +80,17 @@ class HotPaths(Leasing, Operations):
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         command = _COMPLETE_LATE if accept_late else _COMPLETE
-        return cast("JobRecord", self._fenced_many((token,), (command,), True, now_us, result)[0])
+        return cast(
+            "JobRecord", self._fenced_many((token,), (command,), True, now_us, None if result is None else (result,))[0]
+        )
 
     def complete_many(self, tokens: Sequence[LeaseToken], accept_late: bool, atomic: bool, now_us: int) -> Outcomes:
         return self._fenced_many(tokens, [_COMPLETE_LATE if accept_late else _COMPLETE] * len(tokens), atomic, now_us)
 
     def complete_and_lease(self, token: LeaseToken, kinds: Kinds, ttl_us: int, now_us: int) -> JobRecord | None:
-        write = Write(now_us)
-        if jobs := write.update_leased(self._leases.rows, (token,), (_COMPLETE,), now_us, self._policy):
-            claim = Claim(jobs[0].key[:SCOPE_BYTES], 1, 0, kinds, token.worker_id, ttl_us, now_us)
-            try:
-                leased = self._commit_and_claim(write, claim)
-            except JobError as error:
-                if isinstance(error, ServerUnreachable) or getattr(error, "outcome", None) == "unknown":
-                    raise
-                leased = [] if self._commit(write) else None  # perhaps only the lease failed
-            if leased is not None:
-                return leased[0] if leased else None
-        completed = self.complete(token, False, None, now_us)
-        with suppress(JobError):
-            return self.lease_next(completed.key[:SCOPE_BYTES], kinds, token.worker_id, ttl_us, now_us)
-        return None
+        claim = Claim(token.scope, 1, 0, kinds, token.worker_id, ttl_us, now_us)
+        leased = self._finish_and_claim((token,), (_COMPLETE,), None, True, claim)[1]
+        return leased[0] if leased else None
 
     def fail(self, token: LeaseToken, failure: FailureInfo, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.FAIL, **failure._asdict()), now_us)
@@ -100,6 +100,22 @@ class HotPaths(Leasing, Operations):
     ) -> Outcomes:
         commands = [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
         return self._fenced_many(tokens, commands, atomic, now_us)
+
+    def finish_many(
+        self,
+        tokens: Sequence[LeaseToken],
+        results: Results,
+        failures: Sequence[FailureInfo],
+        accept_late: bool,
+        n: int,
+        terms: LeaseTerms | None,
+        now_us: int,
+    ) -> FinishResult:
+        commands, results = endings(len(tokens), results, failures, accept_late)
+        if terms is None:
+            return self._fenced_many(tokens, commands, False, now_us, results), []
+        claim = Claim(terms[0], n, MAX_LEASE_BYTES, *terms[1:], now_us)
+        return self._finish_and_claim(tokens, commands, results, False, claim)
 
     def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
@@ -113,20 +129,46 @@ class HotPaths(Leasing, Operations):
         commands: Sequence[Command],
         atomic: bool,
         now_us: int,
-        result: bytes | None = None,
+        results: Results = None,
     ) -> Outcomes:
-        """Apply one command per token. A `result` requires a single token."""
+        """Apply one command per token."""
         write = Write(now_us)
-        if result is not None:
-            commands = [with_result(commands[0], result)]
-            if commands[0].result is None:
-                write.blobs[tokens[0].job_id, True] = result
-        if jobs := write.update_leased(self._leases.rows, tokens, commands, now_us, self._policy):
+        if jobs := self._stage(write, tokens, commands, results):
             if self._commit(write):
                 return [*jobs]
             self._leases.update((), [token.job_id for token in tokens])
-        updates = [fenced(token, command, result) for token, command in zip(tokens, commands, strict=True)]
-        return self.update_with_rules(updates, atomic, now_us)
+        return self.update_with_rules(fenced_many(tokens, commands, results), atomic, now_us)
+
+    def _finish_and_claim(
+        self, tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results, atomic: bool, claim: Claim
+    ) -> FinishResult:
+        """Apply one command per token and lease, in one statement if the cached rows are current."""
+        write = Write(claim.now_us)
+        if jobs := self._stage(write, tokens, commands, results):
+            try:
+                leased = self._commit_and_claim(write, claim)
+            except JobError as error:
+                if isinstance(error, ServerUnreachable) or getattr(error, "outcome", None) == "unknown":
+                    raise
+                leased = [] if self._commit(write) else None  # perhaps only the lease failed
+            if leased is not None:
+                return [*jobs], leased
+            self._leases.update((), [token.job_id for token in tokens])
+        outcomes = self.update_with_rules(fenced_many(tokens, commands, results), atomic, claim.now_us)
+        with suppress(JobError):
+            return outcomes, self.lease_many(*claim)
+        return outcomes, []
+
+    def _stage(
+        self, write: Write, tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results
+    ) -> JobRecords | None:
+        """Add the updates of cached leases to a write. Returns their records, or None if a job needs the rules."""
+        if results is not None:
+            commands = [*map(with_result, commands, results)]
+            for token, result in zip(tokens, results, strict=True):
+                if result is not None and len(result) > MAX_INLINE_BYTES:
+                    write.blobs[token.job_id, True] = result
+        return write.update_leased(self._leases.rows, tokens, commands, write.now_us, self._policy)
 
     def _random_bits(self, count: int) -> Iterable[int]:
         """Return the random parts of new job ids, by default from one system call."""

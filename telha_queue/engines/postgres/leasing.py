@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import cache, lru_cache
 from hashlib import sha256
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -18,14 +18,6 @@ from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
 from telha_queue.job import JobRecord
 
 _CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 15)})"
-_WRITE_AND_CLAIM = f"""
-SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, 8)}) result
-LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholders(2, 14)}) ON true WHERE result > 0
-"""
-"""Returns no row if the write lost a race, and a job of nulls if no job was ready.
-
-Multiplying the number of jobs by the result makes the claim run after the write, and lease nothing if that lost.
-"""
 _UNFINISHED = b""
 """The id in the row of `unfinished_claim_v1`."""
 _MAX_BIGINT = 2**63 - 1
@@ -57,15 +49,20 @@ class Leasing(EngineBase):
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         claim = Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
+        return self._collect(claim, self.database.write(_CLAIM, self._claim_arguments(claim), prepare=True))
+
+    def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
+        """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
         leased: JobRecords = []
         try:
-            while rows := self.database.write(_CLAIM, self._claim_arguments(claim, bool(leased)), prepare=True):
+            while rows:
                 is_unfinished = rows[-1][0] == _UNFINISHED
                 leased += (jobs := self._accept(claim, rows))
                 if leased and not is_unfinished:
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
-                claim = claim._replace(n=n - len(leased), max_bytes=bytes_left)
+                claim = claim._replace(n=claim.n - len(jobs), max_bytes=bytes_left)
+                rows = self.database.write(_CLAIM, self._claim_arguments(claim, bool(leased)), prepare=True)
         except JobError:
             if not leased:  # otherwise the caller must get the jobs that it now holds
                 raise
@@ -73,14 +70,16 @@ class Leasing(EngineBase):
 
     def _commit_and_claim(self, write: Write, claim: Claim) -> JobRecords | None:
         """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""
-        arguments = self._claim_arguments(claim) + self._arguments_of(write)
-        rows = self.database.write(_WRITE_AND_CLAIM, arguments, prepare=True)
+        if write.first_pending_place is not None:  # a failed job may be due at once
+            self._bounds.include(write.first_pending_place)
+        arguments = self._arguments_of(write)
+        statement = _write_and_claim_statement(len(arguments))
+        rows = self.database.write(statement, self._claim_arguments(claim) + arguments, prepare=True)
         if not rows:
             return None
         self._after_commit(write, rows[0][0])
-        if rows[0][1] is not None:
-            with suppress(JobError):
-                return self._accept(claim, [rows[0][1:]]) or self.lease_many(*claim)
+        with suppress(JobError):
+            return self._collect(claim, [row[1:] for row in rows if row[1] is not None])
         return []
 
     def _is_fair(self, claim: Claim) -> bool:
@@ -121,6 +120,18 @@ class Leasing(EngineBase):
         self._bounds.advance((claim.scope, claim.kinds), len(rows), _place_of(rows[-1]), claim.now_us)
         self._last_seen_us = max(self._last_seen_us, claim.now_us)
         return [row.job for row in leased]
+
+
+@cache
+def _write_and_claim_statement(write_arguments: int) -> str:
+    """Return a statement that yields no row if the write lost a race, and a job of nulls if no job was ready.
+
+    Multiplying the number of jobs by the result makes the claim run after the write, and lease nothing if that lost.
+    """
+    return f"""
+SELECT result, {ROW_COLUMNS} FROM {{schema}}.write_v1({placeholders(16, write_arguments)}) result
+LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholders(2, 14)}) ON true WHERE result > 0
+"""
 
 
 @lru_cache(maxsize=256)

@@ -7,7 +7,7 @@ from contextlib import suppress
 from uuid import UUID
 
 from telha_queue.config import MAX_INLINE_BYTES
-from telha_queue.engines.interface import JobRecords, JobUpdate, LeaseToken, Outcomes
+from telha_queue.engines.interface import FailureInfo, JobRecords, JobUpdate, LeaseToken, Outcomes, Results
 from telha_queue.engines.rules import dependencies, keys
 from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
@@ -135,6 +135,20 @@ def fenced(token: LeaseToken, command: Command, result: bytes | None = None) -> 
     """Return the update that applies a command under a lease."""
     command = command._replace(worker_id=token.worker_id, lease_generation=token.lease_generation)
     return JobUpdate(token.scope, token.job_id, command, result)
+
+
+def endings(
+    count: int, results: Results, failures: Sequence[FailureInfo], accept_late: bool
+) -> tuple[list[Command], Results]:
+    """Return the command and the result for each of the `count` tokens of `Engine.finish_many`."""
+    commands = [Command(Operation.COMPLETE, accept_late=accept_late)] * (count - len(failures))
+    commands += [Command(Operation.FAIL, **failure._asdict()) for failure in failures]
+    return commands, None if results is None else [*results, *[None] * len(failures)]
+
+
+def fenced_many(tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results) -> list[JobUpdate]:
+    """Return the updates that apply one command under each lease."""
+    return [fenced(*each) for each in zip(tokens, commands, results or [None] * len(tokens), strict=True)]
 
 
 def with_result(command: Command, result: bytes | None) -> Command:

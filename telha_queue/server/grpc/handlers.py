@@ -137,6 +137,19 @@ def _complete_and_lease(caller: Caller, request: Any) -> Any:
     return jobs_message(leased, caller.as_rows, with_blobs=True)
 
 
+def _finish_many(caller: Caller, request: Any) -> Any:
+    if request.n:
+        (scope, completed), kwargs = caller.arguments(request, "scope", "completed")
+        kwargs["scope"] = scope
+    else:
+        (completed,), kwargs = caller.arguments(request, "completed")
+    outcomes, leased = caller.session.finish_many(completed, **kwargs)
+    reply = messages.Finished(outcomes=outcomes_message(outcomes, caller.as_rows))
+    with suppress(StorageError):  # a payload is unreadable, but the outcomes are stored, so the call must not fail
+        reply.leased.CopyFrom(jobs_message(leased, caller.as_rows, with_blobs=True))
+    return reply
+
+
 def _extend(caller: Caller, request: Any) -> Any:
     lease = request.lease
     if not request.HasField("lease") or lease.scope_key:
@@ -293,6 +306,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "Enqueue": _enqueue,
     "LeaseMany": _lease_many,
     "CompleteAndLease": _complete_and_lease,
+    "FinishMany": _finish_many,
     "Extend": _extend,
     "Pause": _pause,
     "Transact": _transact,

@@ -79,6 +79,7 @@ _SPEC_TEMPLATE = JobSpec("")
 _PACKED: dict[str, tuple[str, Callable[[bytes], Any]]] = {
     "EnqueueManyRequest": ("jobs", lambda packed: unpack_new_jobs(packed, _SPEC_TEMPLATE, MAX_LIST_ITEMS)),
     "CompleteManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
+    "FinishManyRequest": ("completed", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
     "OperateManyRequest": ("jobs", lambda packed: unpack_jobs(packed, None, False, MAX_LIST_ITEMS)),
     "ExtendManyRequest": ("leases", lambda packed: unpack_tokens(packed, MAX_LIST_ITEMS)),
 }
@@ -86,8 +87,9 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "scope": scope_of,
     "kinds": kinds_of,
     "lease": lease_of,
-    "leases": lambda leases: [*map(lease_of, leases)],
-    "failures": lambda failures: [*map(_failure_of, failures)],
+    **dict.fromkeys(("leases", "completed"), lambda leases: [*map(lease_of, leases)]),
+    **dict.fromkeys(("failures", "failed"), lambda failures: [*map(_failure_of, failures)]),
+    "results": lambda blobs: [blob.value if blob.HasField("value") else None for blob in blobs],
     "jobs": specs_of,
     "job": spec_of,
     "job_id": job_id_of,

@@ -11,7 +11,7 @@ from pathlib import Path
 from random import Random
 from typing import TextIO
 
-from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope, Unique
+from telha_queue import Failure, JobRecord, JobSpec, Queue, QueueConfig, Scope, Unique
 
 SCOPE = Scope.named("failover")
 BATCH_JOBS = 5
@@ -52,7 +52,8 @@ class Client:
         if self._random.random() < 0.2:
             jobs = self._queue.lease_many(SCOPE, BATCH_JOBS, worker_id=self._name)
             self._record("leased", jobs)
-            self._record("completed", self._queue.complete_many(jobs))
+            following = self._finish_many(jobs) if self._random.random() < 0.7 else jobs
+            self._record("completed", self._queue.complete_many(following))
             return bool(jobs)
         job = self._queue.lease_next(SCOPE, worker_id=self._name)
         has_worked = job is not None
@@ -60,6 +61,18 @@ class Client:
             self._record("leased", [job])
             job = self._finish(job)
         return has_worked
+
+    def _finish_many(self, jobs: list[JobRecord]) -> list[JobRecord]:
+        """A failure that is due at once makes the lease a second write."""
+        failed = [Failure(job, "error", delay_secs=0) for job in jobs[:1] if self._random.random() < 0.3]
+        done = jobs[len(failed) :]
+        outcomes, leased = self._queue.finish_many(
+            done, [b"result"] * len(done), failed, scope=SCOPE, n=BATCH_JOBS, worker_id=self._name
+        )
+        self._record("completed", outcomes[: len(done)])
+        self._record("failed", outcomes[len(done) :])
+        self._record("leased", leased)
+        return leased
 
     def _finish(self, job: JobRecord) -> JobRecord | None:
         roll = self._random.random()
