@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import os
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 
 from telha_queue._internal.unix_socket import is_dead_socket
 from telha_queue.config import QueueConfig
-from telha_queue.errors import PermissionDenied, ServerUnreachable, StoreLocked
+from telha_queue.errors import PermissionDenied, StoreLocked
 from telha_queue.queue import Queue
 from telha_queue.shared import launch
 from telha_queue.shared.protocol import SOCKET_NAME
@@ -63,5 +63,5 @@ def _join(stack: ExitStack, path: str, create: bool, *, is_passive: bool) -> Que
 
 def _stop_idle_owner(path: str) -> None:
     """Leave no owner behind: the calling script may go on to copy, remove or unmount the directory."""
-    with suppress(ServerUnreachable), launch.idle_owner_stopped(path, spares_passive=True):
+    with launch.idle_owner_stopped(path, spares_passive=True):
         pass

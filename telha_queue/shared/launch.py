@@ -311,8 +311,10 @@ def is_in_use(path: str | os.PathLike[str]) -> bool:
 def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = False) -> Iterator[None]:
     """Stop a background owner that has no clients, and let none start during the block. Otherwise do nothing.
 
-    Passive clients count only with `spares_passive`. Raises ServerUnreachable if a holder of a lock does not respond.
+    Passive clients count only with `spares_passive`. If the holder of a lock does not respond, the block runs anyway,
+    and a StoreLocked that it raises names that holder.
     """
+    obstacle = None
     with ExitStack() as stack:
         try:
             directory = DirectoryHandle(path)
@@ -322,11 +324,14 @@ def idle_owner_stopped(path: str | os.PathLike[str], *, spares_passive: bool = F
             if has_mutex and not file.is_in_use() and not (spares_passive and file.is_locked(Lock.PASSIVE)):
                 election.stop_background_owner(file, poller)
                 file.begin_busy()
-        except ServerUnreachable:
+        except (OSError, JobError) as error:  # the caller's open reports what is wrong
+            obstacle = error
+        try:
+            yield
+        except StoreLocked as error:
+            if isinstance(obstacle, ServerUnreachable):
+                error.args = obstacle.args
             raise
-        except (OSError, JobError):  # the caller's open reports what is wrong
-            pass
-        yield
 
 
 def main(path: str) -> None:

@@ -28,6 +28,8 @@ from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import reserve_standard_descriptors
 from telha_queue._internal.unix_socket import SocketFile
 from telha_queue.config import MAX_BATCH_BYTES
+from telha_queue.engines.rocks import RocksEngine
+from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageError, TooBusy, short_repr
 from telha_queue.queue import Queue
 from telha_queue.shared.election import require_files
@@ -267,6 +269,7 @@ class Service:
             **{name: partial(_call_if_valid, self._queue, name, rule) for name, rule in CALL_CHECKS.items()},
             "now_us": self._queue.now_us,
             "ready_ticket": self._waits.ticket,
+            "snapshot": partial(_snapshot, self._queue),
         }
         routes = [
             Route(
@@ -291,6 +294,12 @@ def _read_property(queue: Queue, name: str) -> object:
 def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:
     check(*args)
     return getattr(queue._engine, name)(*args)
+
+
+def _snapshot(queue: Queue, directory: str) -> object:
+    """Skip the limit on a path's length: the client has checked its own, and sends a longer, temporary one."""
+    engine = queue._engine
+    return take_snapshot(engine, directory) if isinstance(engine, RocksEngine) else engine.snapshot(directory)
 
 
 def _renew(queue: Queue, request: bytes) -> object:

@@ -12,6 +12,7 @@ import shutil
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue.engines.rocks.paths import validate_path
 from telha_queue.engines.rocks.snapshots import check_destination, snapshot_report, staging_path
 from telha_queue.errors import InvalidPath, JobError, StorageError
 from telha_queue.reports import SnapshotReport
@@ -21,7 +22,7 @@ def snapshot_through_owner(
     call: Callable[[str, tuple[str]], object], source: str, directory: str | os.PathLike[str]
 ) -> SnapshotReport:
     """Snapshot the queue in `source`. `call` runs a method in its owner."""
-    destination = check_destination(directory, source)
+    destination = check_destination(validate_path(directory), source)
     with staging_path(destination) as staged:
         owners_path = os.fsencode(os.path.realpath(staged)).decode(errors="surrogateescape")  # the owner uses UTF-8
         try:

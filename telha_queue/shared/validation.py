@@ -233,7 +233,7 @@ def _patterns(kinds: Kinds) -> tuple[str, ...] | None:
 
 
 def _absolute_path(path: str) -> str:
-    if not path.startswith("/"):
+    if not path.startswith("/") or "\0" in path:
         raise InvalidArgument(f"the directory must be an absolute path, not {short_repr(path)}")
     return path
 

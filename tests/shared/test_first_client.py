@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 
 from telha_queue import JobState, Queue, Scope, restore
+from telha_queue.config import MAX_PATH_BYTES
 from telha_queue.errors import InvalidPath
 from telha_queue.shared import election, inheritance, spawn
 from telha_queue.shared.launch import describe
@@ -131,6 +132,20 @@ def test_snapshot_never_lands_in_the_owners_container(shared_path, tmp_path, fir
             queue.snapshot(backup / "nightly")
         assert os.listdir(backup) == os.listdir(f"/proc/{describe(shared_path).pid}/root{backup}") == []
         assert queue.snapshot(tmp_path / "both").directory == tmp_path / "both"
+
+
+@pytest.mark.matrix
+def test_length_limit_applies_to_the_snapshot_path_as_given(shared_path, tmp_path):
+    parent = tmp_path.joinpath(*["x" * 200] * 4)
+    parent /= "y" * (MAX_PATH_BYTES - len(str(parent)) - len("//a"))
+    parent.mkdir(parents=True)
+    (tmp_path / "link").symlink_to(parent)
+    with Queue.open(shared_path, FAST_CONFIG, shared=True) as queue:
+        queue.snapshot(parent / "a")
+        queue.snapshot(tmp_path / "link" / "nightly")
+        with pytest.raises(InvalidPath, match="longer than 1024 bytes"):
+            queue.snapshot(parent / "ab")
+    assert sorted(os.listdir(parent)) == ["a", "nightly"]
 
 
 def test_snapshot_path_is_resolved_by_the_caller(shared_path, tmp_path, monkeypatch):

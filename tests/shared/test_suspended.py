@@ -9,7 +9,7 @@ from contextlib import ExitStack, closing
 import pytest
 
 from telha_queue import Queue
-from telha_queue.errors import ServerUnreachable
+from telha_queue.errors import ServerUnreachable, StoreLocked
 from telha_queue.shared import election
 from telha_queue.shared.election import ElectionFile, Lock, Poller
 from telha_queue.shared.launch import Launcher
@@ -80,8 +80,8 @@ def test_holder_is_named_instead_of_the_owner_that_waits_for_it(shared_path, hol
         monitor.connect().close()
         pid = hold("MUTEX")
         monitor.connect().close()  # an established client needs no lock
-        for opener in (OPENERS["client"], Queue.open):
-            with pytest.raises(ServerUnreachable, match=rf"held by suspended process {pid} \S+, which"):
+        for opener, error in ((OPENERS["client"], ServerUnreachable), (Queue.open, StoreLocked)):
+            with pytest.raises(error, match=rf"held by suspended process {pid} \S+, which"):
                 opener(shared_path)
 
 

@@ -108,4 +108,4 @@ class RocksEngine(Store):
         return check_meta_rows(self, repair, self.check_rows(repair))
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
-        return take_snapshot(self, directory)
+        return take_snapshot(self, validate_path(directory))

@@ -42,8 +42,8 @@ _FILE_MODE = 0o600
 _LINK_UNSUPPORTED_ERRNOS = (errno.EXDEV, errno.EPERM, errno.EMLINK, errno.EOPNOTSUPP, errno.ENOSYS, errno.EACCES)
 
 
-def take_snapshot(store: Store, directory: str | os.PathLike[str]) -> SnapshotReport:
-    """Snapshot an open store, which stays usable meanwhile."""
+def take_snapshot(store: Store, directory: str) -> SnapshotReport:
+    """Snapshot an open store, which stays usable meanwhile. The caller validates the path's syntax and length."""
     destination = check_destination(directory, os.fsdecode(store.directory()))
     with staging_path(destination) as staged:
         sequence = store.copy_to(os.fsencode(staged))
@@ -92,7 +92,7 @@ def restore_snapshot(snapshot: str | os.PathLike[str], directory: str | os.PathL
     source = validate_path(snapshot)
     files = _list_files(source)
     seen_us = _read_seen_us(source)
-    destination = check_destination(directory, source)
+    destination = check_destination(validate_path(directory), source)
     with staging_path(destination) as staged:
         os.mkdir(staged, DIRECTORY_MODE)
         for file in files:
@@ -122,9 +122,8 @@ def _fence_leases(staged: str, now_us: int, seen_us: int) -> tuple[int, int, int
     return result
 
 
-def check_destination(directory: str | os.PathLike[str], source: str) -> str:
+def check_destination(destination: str, source: str) -> str:
     """Return the absolute destination path. It must be new, have an existing parent, and lie outside `source`."""
-    destination = validate_path(directory)
     try:
         destination = os.path.abspath(destination)
         parent = os.path.realpath(os.path.dirname(destination))
