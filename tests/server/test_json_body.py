@@ -64,3 +64,11 @@ def test_unencodable_payload_affects_only_its_job():
     assert payload_of(good) == b"[100.0]"
     with pytest.raises(InvalidArgument, match="cannot encode as json"):
         payload_of(bad)
+
+
+@pytest.mark.parametrize("window_bytes", [50, json_body._WINDOW_BYTES])
+@pytest.mark.parametrize("fields", [{"group": "x" * 20_000}, {"paylod": [[0] * 2000] * 3}, {"x" * 20_000: [0] * 5000}])
+def test_item_that_exceeds_a_limit_affects_only_itself(fields, window_bytes):
+    items = [{"kind": "first"}, {**fields, "payload": [0] * 5000}, {"kind": "last"}]
+    first, bad, last = parse(json.dumps(items).encode(), window_bytes)
+    assert [first, type(bad), last] == [items[0], InvalidArgument, items[2]]

@@ -61,6 +61,7 @@ def json_cases():
         ("/v1/work-items", '{"kind":"x","payload_json":"' + "a" * SIZE + WIDE + '"}', 201),
         ("/v1/bulk/enqueue", f"[{many(small_job)}]", 200),
         ("/v1/bulk/enqueue", f"[{many('{}')}]", 422),
+        ("/v1/bulk/enqueue", '[{"kind":"x"},{"kind":"x","paylod":[' + many("{}") + "]}]", 200),
         ("/v1/work-items", '{"kind":"x","scope":"' + "/" * SIZE + WIDE + '"}', 422),
         ("/v1/work-items", "{" + keys + "}", 422),
         ("/v1/limits", '{"name":"x","running":1,"kinds":[' + many("{}") + "]}", 422),

@@ -81,6 +81,8 @@ def bulk_enqueue(session: CurrentSession, items: Items) -> JSONResponse:
 
 def _validated(item: object) -> models.NewWorkItem:
     """Return a valid item, or raise the errors that the union in `Items` discarded."""
+    if isinstance(item, InvalidArgument):  # It exceeds a limit of the parser.
+        raise item
     if not isinstance(item, (dict, models.NewWorkItem)):
         raise InvalidArgument('a job must be a JSON object, such as {"kind": "mail"}')
     try:

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 import re
+from collections import deque
 from collections.abc import Callable, Iterator
 from enum import Enum, auto
 from typing import Any
@@ -67,7 +68,8 @@ Path = tuple[str | int, ...]
 def parse(body: bytes, role_of: Callable[[Path], Role]) -> Any:
     """Parse a body. `role_of` gets the path of each object member, relative to the item if the body is a list.
 
-    Raises InvalidArgument if the body exceeds a limit, and ValueError for invalid JSON.
+    An item of a list that exceeds a limit is replaced with its InvalidArgument. Raises InvalidArgument if the body as
+    a whole does, and ValueError for invalid JSON.
     """
     reader, builder = _Reader(body), _Builder(role_of)
     try:
@@ -89,8 +91,8 @@ class _Text:
 class _Large:
     """An array or object that is too long or too deep for one window.
 
-    Each part is a list or dict of consecutive items, or a (key, value) tuple whose key is None in an array. Consume
-    such a value before taking the next part.
+    Each part is a list or dict of consecutive items, or a (key, value) tuple whose key is None in an array. Taking
+    the next part skips what is left of such a value.
     """
 
     def __init__(self, is_object: bool, parts: Iterator[Any]) -> None:
@@ -137,7 +139,9 @@ class _Reader:
                     raise self._error("Expecting property name")
                 key = self.value()
                 self._expect(b":")
-            yield key, self.value()
+            yield key, (value := self.value())
+            if isinstance(value, _Large):
+                deque(value.parts, maxlen=0)
             if not (is_done := self._peek() == closer):
                 self._expect(b",")
         self._at += 1
@@ -180,7 +184,14 @@ class _Builder:
         for _, item in _items(items):
             if len(documents) == MAX_BATCH_JOBS:
                 raise InvalidArgument(f"the body must be a list of at most {MAX_BATCH_JOBS} items")
-            documents.append(self.document(item))
+            list_values = self._list_values
+            try:
+                documents.append(self.document(item))
+            except InvalidArgument as error:
+                if self._list_values > _MAX_LIST_VALUES:
+                    raise
+                self._list_values = list_values
+                documents.append(error.with_traceback(None))
         return documents
 
     def document(self, value: Any) -> Any:
