@@ -21,6 +21,8 @@ log = logging.getLogger("telha_queue.worker")
 _MIN_INTERVAL_US = 1_000_000
 _INTERVAL_PER_LEASE_US = 10_000
 """With many leases, checks are less frequent, so that a worker reads about 100 leases per second at most."""
+_MAX_GAP_SECS = 60
+"""The preset's grace period, which every lease of a fail-fast worker outlasts."""
 _NEVER_US = 2**63
 
 
@@ -34,6 +36,8 @@ class LeaseRecovery:
         self._leased: list[JobRecord] = []
         self._first_expiry_us = _NEVER_US
         self._next_check_us = 0
+        self._rescan_us = 0
+        """Without a check before this time, a lease may begin and be reclaimed unseen."""
 
     def recover(self) -> None:
         """Recover the expired leases, unless the last check is recent and none of its leases has expired since."""
@@ -51,13 +55,13 @@ class LeaseRecovery:
         return min(wait_secs, max(self._first_expiry_us - self._queue.now_us(), _MIN_INTERVAL_US) / 1_000_000)
 
     def _check(self, now_us: int) -> None:
-        if not self._next_check_us:  # jobs that were reclaimed before this worker started are among the oldest
-            for job in self._list(JobState.PENDING):
-                self._cancel_backoff(job, now_us)
         leased = page = self._list(JobState.LEASED)
         while len(page) == MAX_LIST:
             page = self._list(JobState.LEASED, page[-1])
             leased = leased + page
+        if now_us >= self._rescan_us:  # jobs reclaimed while this worker was absent or busy are among the oldest
+            for job in self._list(JobState.PENDING):
+                self._cancel_backoff(job, now_us)
         if any(self._expiry_us(job) <= now_us for job in leased):
             self._queue.reap_expired()
         for job in {job.job_id: job for job in self._leased + leased}.values():
@@ -67,6 +71,7 @@ class LeaseRecovery:
         self._leased = [job for job in leased if self._expiry_us(job) > now_us]
         self._first_expiry_us = min(map(self._expiry_us, self._leased), default=_NEVER_US)
         self._next_check_us = now_us + max(_MIN_INTERVAL_US, len(leased) * _INTERVAL_PER_LEASE_US)
+        self._rescan_us = now_us + round(min(self._queue.config.lease_ttl_secs, _MAX_GAP_SECS) * 1_000_000)
 
     def _list(self, state: JobState, after: JobRecord | None = None) -> list[JobRecord]:
         return self._queue.list(self._scope, state=state, kinds=self._kinds, limit=MAX_LIST, after=after)

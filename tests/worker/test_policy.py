@@ -8,6 +8,7 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.testing import WorkerLost, memory_queue, run_due
 from telha_queue.worker import ErrorRules, Worker, task
+from telha_queue.worker.lease_recovery import LeaseRecovery
 
 ACME = Scope.named("acme")
 on_memory = pytest.mark.matrix(keep=["memory", "memory-*"])
@@ -182,3 +183,16 @@ def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, star
     queue.reap_expired()
     assert worker.wait_idle()
     assert queue.find(job.job_id).state == state
+
+
+@on_memory
+def test_lease_that_began_and_was_reaped_while_the_worker_was_busy_is_recovered(queue, clock):
+    recovery = LeaseRecovery(queue, ACME, [task("x")(lambda job: None)])
+    recovery.recover()
+    job = queue.enqueue(ACME, "x")
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=61)
+    clock.advance(secs=61)
+    queue.reap_expired()
+    assert queue.lease_next(ACME, worker_id="w") is None
+    recovery.recover()
+    assert queue.lease_next(ACME, worker_id="w").job_id == job.job_id
