@@ -7,6 +7,7 @@ import math
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from datetime import datetime
+from decimal import Decimal
 from enum import Enum
 from typing import Any
 
@@ -126,6 +127,8 @@ def _is_equal(sent: Any, received: Any) -> bool:
         return sent.isoformat() == received.isoformat()
     if isinstance(sent, float) and isinstance(received, float) and math.isnan(sent):
         return math.isnan(received)
+    if isinstance(sent, Decimal) and isinstance(received, Decimal) and sent.is_nan():
+        return received.is_nan()
     if type(sent) is not type(received):
         return (sent == received) is True
     equals: Callable[..., object] = type(sent).__eq__
@@ -141,8 +144,10 @@ def _describe(sent: Any, received: Any) -> Difference:
         return Difference(_ALTERED)
     change = f"{type(sent).__name__} would arrive as {type(received).__name__}"
     if isinstance(sent, _class_of(received)):
-        remedy = "annotate it with its exact type, and in a union give each member a Literal field"
-        return Difference(f"{change}, its base class; {remedy}", is_hidden_state=fields_of(sent) is not None)
+        has_fields = fields_of(sent) is not None
+        in_union = ", and in a union give each member a Literal field" if has_fields else ""
+        remedy = f"annotate it with its exact type{in_union}"
+        return Difference(f"{change}, its base class; {remedy}", is_hidden_state=has_fields)
     if fields_of(sent) is not None and fields_of(received) is not None:
         return Difference(f"{change}; give each member of a union a Literal field that identifies it")
     return Difference(f"{change}; annotate it with its exact type")

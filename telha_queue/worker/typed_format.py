@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping
-from functools import partial
+from contextlib import suppress
+from functools import cached_property, partial
 from types import NoneType, UnionType
 from typing import Any, Literal, Union, get_args, get_origin
 
@@ -41,6 +42,7 @@ class TypedFormat:
     def __init__(self, annotation: Any, *, always_survives: bool, plain_names: Collection[str] = ()) -> None:
         # A class needs the alias, because its own adapter would accept no configuration.
         alias: Any = TypeAliasType("Value", annotation)
+        self._alias = alias
         adapter: TypeAdapter[Any] = TypeAdapter(alias, config=_CONFIG)
         adapter.rebuild()  # raises for an undefined name in a field's annotation
         self.decode: Callable[[bytes], Any] = adapter.validator.validate_json
@@ -75,7 +77,21 @@ class TypedFormat:
                 return encoded
         if self._copies_models and (difference := find_difference(value, valid)) and difference.is_hidden_state:
             raise Changed(difference)
-        encoded = self._dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
+        try:
+            return self._encode_verified(valid, self._dump)
+        except Changed:
+            if self._has_models:
+                with suppress(ValueError):
+                    return self._encode_verified(valid, self._dump_text_bytes)
+            raise
+
+    @cached_property
+    def _dump_text_bytes(self) -> Callable[..., bytes]:
+        """Pydantic applies the outermost `ser_json_bytes` to what a serializer returns, as for `Base64Bytes`."""
+        return TypeAdapter(self._alias, config=_CONFIG | ConfigDict(ser_json_bytes="utf8")).serializer.to_json
+
+    def _encode_verified(self, valid: Any, dump: Callable[..., bytes]) -> bytes:
+        encoded = dump(valid, by_alias=True, round_trip=True, warnings=False)  # _verify reports mismatches
         if self._has_models:
             return encode_models(valid, encoded, partial(self._verify, valid), writes_tags=self._has_unions)
         self._verify(valid, encoded)

@@ -3,6 +3,7 @@
 import math
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal
 from functools import cached_property
 from http import HTTPStatus
 from threading import Lock
@@ -15,6 +16,7 @@ from pydantic import (
     AfterValidator,
     AliasChoices,
     AliasPath,
+    Base64Bytes,
     BaseModel,
     Field,
     PrivateAttr,
@@ -405,3 +407,18 @@ def test_model_is_rejected_with_the_reason(annotation, value, reason):
     assert "hunter2" not in str(raised.value)
     with pytest.raises(InvalidType, match=f"^the return value of [^ ]*handler: {reason}"):
         codec.encode_result(value)
+
+
+def test_base64_field_is_encoded_once():
+    class Attachment(BaseModel):
+        data: Base64Bytes
+
+    codec = codec_of(Attachment)
+    payload = codec.encode({"value": Attachment(data=b"/w==")})
+    assert payload == b'{"value":{"data":"/w=="}}'
+    assert codec.decode(payload)["value"].data == b"\xff"
+
+
+def test_decimal_nan_is_delivered():
+    codec = codec_of(Annotated[Decimal, Field(allow_inf_nan=True)])
+    assert codec.decode(codec.encode({"value": Decimal("NaN")}))["value"].is_nan()
