@@ -11,11 +11,10 @@ from __future__ import annotations
 import asyncio
 import decimal
 import inspect
-from collections.abc import Coroutine, Mapping, Sequence, Set, Sized
+from collections.abc import Coroutine, Iterable, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from contextvars import Context, copy_context
-from itertools import starmap
-from typing import Any, TypeVar
+from typing import Any, SupportsIndex, TypeVar
 
 from telha_queue.config import HARD_PAYLOAD_BYTES
 from telha_queue.worker import tracing
@@ -43,6 +42,24 @@ class _Attempt:
         self.error: BaseException | None = None
         self.is_error_shared = False
         """The handler raised `error` for several jobs, so this one may not be at fault."""
+
+
+class _Column(list[Any]):
+    """A list that a batch handler receives. It notices being reordered, even if the handler then pops its items."""
+
+    def __init__(self, items: Iterable[Any] = ()) -> None:
+        super().__init__(items)
+        self._original_ids = [*map(id, self)]
+        self._was_reordered = False
+
+    def is_reordered(self) -> bool:
+        ids = [*map(id, self)]
+        return self._was_reordered or (ids != self._original_ids and sorted(ids) == sorted(self._original_ids))
+
+    def pop(self, index: SupportsIndex = -1) -> Any:
+        if len(self) == len(self._original_ids):
+            self._was_reordered = self.is_reordered()
+        return super().pop(index)
 
 
 class Invoker:
@@ -193,9 +210,8 @@ async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
     first = attempts[0]
     current_job.set(first.job.record if len(attempts) == 1 else None)
     is_batch = task.limits.batch is not None
-    columns = {name: [attempt.arguments[name] for attempt in attempts] for name in first.arguments}
-    jobs = [attempt.job for attempt in attempts]
-    orders = [(items, [*map(id, items)]) for items in (jobs, *columns.values())]
+    columns = {name: _Column(attempt.arguments[name] for attempt in attempts) for name in first.arguments}
+    jobs = _Column(attempt.job for attempt in attempts)
     try:
         returned = task.function(jobs, **columns) if is_batch else task.run(first.job)
         if task.limits.is_async:
@@ -208,14 +224,21 @@ async def _run_handler(task: AnyTask, attempts: Sequence[_Attempt]) -> None:
         first.value = returned
     elif returned is not None:
         try:
-            _store_items(attempts, _check_items(returned, len(attempts), any(starmap(_is_reordered, orders))))
+            items = _check_items(returned, len(attempts))
+            if _depends_on_order(task, items) and any(column.is_reordered() for column in (jobs, *columns.values())):
+                raise Permanent(
+                    "the batch handler reordered one of its lists in place, so its results cannot be matched to its "
+                    "jobs; sort a copy, and return the results in the order received"
+                )
+            _store_items(attempts, items)
         except Exception as error:  # noqa: BLE001  # the value's methods are user code
             _fail(attempts, error)
 
 
-def _is_reordered(items: list[Any], original_ids: list[int]) -> bool:
-    ids = [*map(id, items)]
-    return ids != original_ids and sorted(ids) == sorted(original_ids)
+def _depends_on_order(task: AnyTask, items: list[object]) -> bool:
+    """Whether the jobs' outcomes differ. A class among the items may be an exception."""
+    is_used = task.keeps_result or any(isinstance(item, (BaseException, type)) for item in items)
+    return is_used and any(item is not items[0] for item in items)
 
 
 def _spare(attempt: _Attempt, outcome: Outcome) -> Outcome:
@@ -249,7 +272,7 @@ def _instantiate(error_class: type[BaseException]) -> BaseException:
         return error
 
 
-def _check_items(returned: Any, count: int, is_reordered: bool) -> list[object]:
+def _check_items(returned: Any, count: int) -> list[object]:
     """Return the items of a batch handler's return value, which may be any sequence, including a NumPy array."""
     if inspect.iscoroutine(returned):
         returned.close()
@@ -258,11 +281,5 @@ def _check_items(returned: Any, count: int, is_reordered: bool) -> list[object]:
     elif len(returned) != count:
         problem = f"{len(returned)} items for {count} jobs"
     else:
-        items: list[object] = list(returned)  # type: ignore[call-overload]
-        if is_reordered and any(item is not items[0] for item in items):
-            raise Permanent(
-                "the batch handler reordered one of its lists in place, so its results cannot be matched to its jobs; "
-                "sort a copy, and return the results in the order received"
-            )
-        return items
+        return list(returned)  # type: ignore[call-overload, no-any-return]
     raise Permanent(f"a batch handler must return None or a list with one result or exception per job, not {problem}")

@@ -438,6 +438,7 @@ def test_retried_job_does_not_join_a_large_batch(queue, run_jobs):
     [
         (lambda jobs, n: jobs.reverse() or [1, 2], None),
         (lambda jobs, n: n.sort() or n, None),
+        (lambda jobs, n: n.sort() or [n.pop(0), n.pop(0)], None),
         (lambda jobs, n: jobs.reverse(), [b"null"] * 2),
         (lambda jobs, n: jobs.reverse() or [7, 7], [b"7"] * 2),
         (lambda jobs, n: [n.pop(0), n.pop(0)], [b"2", b"1"]),
@@ -449,6 +450,12 @@ def test_results_of_a_reordered_batch_are_not_misassigned(handler, results):
     jobs = run_due(queue, [echo])
     assert [job.result for job in jobs] == (results or [None] * 2)
     assert ["reordered one of its lists" in (job.last_error or "") for job in jobs] == [results is None] * 2
+
+
+def test_reordering_is_harmless_if_the_results_are_not_kept():
+    queue, echo = memory_queue(), task("echo", batch=2, codec=JSON)(lambda jobs, n: n.sort() or n)
+    queue.enqueue_many(ACME, [echo.spec(2), echo.spec(1)])
+    assert [job.state for job in run_due(queue, [echo])] == [JobState.COMPLETED] * 2
 
 
 def test_jobs_without_progress_stall_together():
