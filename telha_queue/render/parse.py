@@ -81,7 +81,8 @@ def time_of(text: str, now_us: int) -> int:
 
     Returns microseconds since the epoch, or 0 for an earlier time. A number without a unit is ambiguous, and rejected.
     """
-    if re.fullmatch(r"[0-9].{0,200}[a-z]", text.strip()):  # parse_duration also accepts bare numbers, "inf" and "nan"
+    # parse_duration also accepts bare numbers, "inf" and "nan", and its memory use grows with the length of the text.
+    if re.fullmatch(r"[0-9].{0,200}[a-z]", text.strip()):
         with suppress(ValueError):
             return now_us - round(min(parse_duration(text) * 1_000_000, now_us))
     try:

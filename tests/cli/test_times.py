@@ -20,7 +20,7 @@ SECOND = 1_000_000
         ("1h30m", NOW - 5400 * SECOND),
         ("7d", NOW - 7 * 86400 * SECOND),
         ("0s", NOW),
-        ("9" * 400 + "d", 0),
+        ("9" * 200 + "d", 0),
         ("2027-01-15T08:00:00", NOW),
         ("2027-01-15t08:00:00z", NOW),
         ("2027-01-15 10:00+02:00", NOW),
@@ -32,7 +32,9 @@ def test_time_is_a_duration_before_now_or_a_timestamp(text, expected):
     assert time_of(text, NOW) == expected
 
 
-@pytest.mark.parametrize("text", ["", "90", "2027", "-5m", "1M", "1y", "inf", "nan", "1e3", "today", "01/02/2027"])
+@pytest.mark.parametrize(
+    "text", ["", "90", "2027", "-5m", "1M", "1y", "inf", "nan", "1e3", "today", "01/02/2027", "9" * 400 + "d"]
+)
 def test_invalid_time_names_both_forms(text):
     with pytest.raises(InvalidArgument, match=r"such as 90s.*ISO 8601"):
         time_of(text, NOW)

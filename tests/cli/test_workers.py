@@ -62,12 +62,8 @@ def test_idle_worker_is_shown_by_both_commands(telha, path, last_run):
 
 
 def test_older_owner(telha, path, last_run, monkeypatch):
-    checks = service.checks_by_method
-    monkeypatch.setattr(
-        service,
-        "checks_by_method",
-        lambda queue: {name: each for name, each in checks(queue).items() if "worker" not in name},
-    )
+    methods = {name: method for name, method in service.METHODS.items() if "worker" not in name}
+    monkeypatch.setattr(service, "METHODS", methods)
     for name in ("Exact", "WorkerInfo", "WorkerSchedule"):
         monkeypatch.delitem(values._TYPES, name)
     periodic_tasks = [WorkerSchedule("k", ACME, "every 1 s")]

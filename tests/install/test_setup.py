@@ -139,4 +139,4 @@ def test_training_workload_finishes_its_jobs(tmp_path: Path, kinds) -> None:
         train.run_life_cycles(queue, kinds)
         train.run_other_operations(queue, "key")
         counts = {state: n for state, n in queue.counts().items() if n}
-    assert counts == {JobState.COMPLETED: 100, JobState.DEAD: 1}
+    assert counts == {JobState.COMPLETED: 3 * len(train.BATCH), JobState.DEAD: 1}
