@@ -54,6 +54,13 @@ def emit(*args: object) -> None:
             line = line[os.write(1, line) :]
 
 
+def records_in(result: object) -> list[JobRecord]:
+    """Return the jobs in a call's result, in order. Skips per-item errors and reports."""
+    if isinstance(result, list | tuple):
+        return [job for item in result for job in records_in(item)]
+    return [result] if isinstance(result, JobRecord) else []
+
+
 class Caller:
     """One workload thread."""
 
@@ -75,10 +82,7 @@ class Caller:
         except (LeaseConflict, InvalidTransition, JobNotFound, UniqueConflict):
             emit(self.name, "no", operation)
             return None
-        results = result if isinstance(result, list) else [result]
-        if operation == "finish_many":
-            results = [*result[0], *result[1]]
-        jobs = [job for job in results if hasattr(job, "key")]  # skip per-item errors and reports
+        jobs = records_in(result)
         emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         return result
 
@@ -150,7 +154,8 @@ class Caller:
             if leases and self.random.random() < 0.6:
                 failed = [Failure(leases.pop(), "error")] if self.random.random() < 0.5 else []
                 results = [self.random.choice((None, b"done", self.random.randbytes(5000))) for _ in leases]
-                _, leases = self.call("finish_many", leases, results, failed, scope=scope, n=2, worker_id=self.name)
+                finished = self.call("finish_many", leases, results, failed, scope=scope, n=2, worker_id=self.name)
+                leases = finished and finished[1]
             self.call("complete_many", leases) if leases else None
             return
         lease = self.call("lease_next", scope, worker_id=self.name, lease_ttl_secs=ttl_secs, wait_secs=0.01)

@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 from uuid import UUID
 
-from telha_queue import JobRecord
+from telha_queue import JobRecord, JobState
 from tests.rocks.kill_ledger import UNREPORTED_EVENTS, trail, trail_with_replacements
 from tests.torture.crash.inspector import Inspection
 
@@ -27,6 +27,8 @@ class AcknowledgedCall(NamedTuple):
     end: int
     steps: tuple[tuple[bytes, int], ...]
     """The id of each affected job, and the length of its event trail after the call."""
+    atomic_steps: int
+    """How many of the first steps share one write. `finish_many` may lease in a second one."""
 
 
 class History:
@@ -71,11 +73,13 @@ class History:
         for call in self.calls:
             if not call.steps or call.start > cut:
                 continue
-            survived = {lengths.get(job_id, 0) >= length for job_id, length in call.steps}
-            if survived == {True, False}:
-                violations.append(f"half-applied: only part of {call.operation} survived")
-            elif survived == {True}:
+            survived = [lengths.get(job_id, 0) >= length for job_id, length in call.steps]
+            if any(survived):
                 last_survivor = max(last_survivor, call.start)
+            if all(survived):
+                continue
+            if any(survived) and not all(survived[: call.atomic_steps]):
+                violations.append(f"half-applied: only part of {call.operation} survived")
             elif call.end < durable_until:
                 violations.append(f"lost: {call.operation} returned at {call.end} and should have been durable")
             elif call.end < cut:
@@ -88,13 +92,14 @@ class History:
 
     def _add_result(self, fields: list[str], position: int) -> None:
         operation, start = self._in_flight.pop(fields[0])
-        steps = []
+        steps, atomic_steps = [], 0
         for key, value in zip(fields[3::2], fields[4::2], strict=True):
             job = JobRecord(bytes.fromhex(key), bytes.fromhex(value))
             length = len(trail(job))
             steps.append((job.job_id.bytes, length))
+            atomic_steps += operation != "finish_many" or job.state is not JobState.LEASED
             self._records.setdefault(job.job_id.bytes, {})[length] = (start, job)
-        self.calls.append(AcknowledgedCall(operation, start, position, tuple(steps)))
+        self.calls.append(AcknowledgedCall(operation, start, position, tuple(steps), atomic_steps))
 
     def _phantoms(self, inspection: Inspection, cut: int) -> list[str]:
         violations = []

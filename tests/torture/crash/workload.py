@@ -16,9 +16,9 @@ from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
-from telha_queue import JobRecord, JobSpec, JobState, Queue, QueueConfig
+from telha_queue import JobSpec, JobState, Queue, QueueConfig
 from telha_queue.errors import InvalidTransition, JobError, LeaseConflict, StorageError
-from tests.rocks.kill_worker import SCOPES, Caller, emit
+from tests.rocks.kill_worker import SCOPES, Caller, emit, records_in
 
 DEFERRING_THREADS = ("t2", "t3")
 """These defer their fsyncs, as the owner of a shared queue does."""
@@ -42,8 +42,7 @@ class Worker(Caller):
         except StorageError as error:
             emit(self.name, "err", operation, type(error).__name__, error.outcome, str(error).replace("\n", " "))
             return None
-        items = result if isinstance(result, list) else [result]
-        jobs = [job for job in items if isinstance(job, JobRecord)]
+        jobs = records_in(result)
         emit(self.name, "ok", operation, *(f"{job.key.hex()} {job.value.hex()}" for job in jobs))
         self.acknowledged.update((job.job_id.bytes, len(job.events)) for job in jobs)
         return result
