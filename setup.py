@@ -34,7 +34,7 @@ ANNOTATE = os.environ.get("TELHA_ANNOTATE") == "1"
 BUILD = os.environ.get("TELHA_BUILD") or "build"
 GENERATED = "build/annotate" if ANNOTATE else "build/werror" if WERROR else f"{BUILD}/cython"
 # Slowest to compile first, to shorten parallel builds.
-MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_pool", "_wire")
+MODULES = ("_rocks", "_codec", "_facade", "_postgres", "_loop", "_channel", "_keeper", "_worker", "_pool", "_wire")
 EXT = Path("ext")
 PACKAGE = "telha_queue._internal"
 CYTHON_PACKAGES = ("cpython", "cython", "libc", "libcpp", "posix")

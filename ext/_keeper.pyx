@@ -152,8 +152,8 @@ cdef class Keeper:
             handle._register()
             holds.push_back(handle._c)
             handles.append(handle)
-        with nogil:
-            error = self._c.hold(holds.data(), holds.size())
+        # Here and in `end`, the mutex is held only briefly, so releasing the GIL would just cause a thread switch.
+        error = self._c.hold(holds.data(), holds.size())
         if error == KEEPER_CLOSED:
             raise _closed_error()
         if error != 0:
@@ -184,9 +184,8 @@ cdef class Keeper:
                 raise TypeError(f"not {type(handle).__name__}")
             c_holds.push_back((<Held>handle)._c)
         self._check_usable()
-        with nogil:
-            for i in range(c_holds.size()):
-                self._c.end(c_holds[i])
+        for i in range(c_holds.size()):
+            self._c.end(c_holds[i])
 
     def wait(self, int64_t wait_us):
         cdef bint is_main = threading.current_thread() is threading.main_thread()

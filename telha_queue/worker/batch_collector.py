@@ -41,7 +41,8 @@ class RunningBatch(RunningJob):
     __slots__ = ("due_at", "members", "size")
 
     def __init__(self, first: RunningJob) -> None:
-        super().__init__(first.queue, first.record, first.task, first.backend.held, first.share, first.leased_ns, 0)
+        super().__init__(first.record, first.queue, first.task)
+        self.share = first.share
         self.members = [first]
         self.size = batch_size(first.task, first.record, first.queue.config)
         self.due_at = time.monotonic() + first.task.limits.batch_wait_secs

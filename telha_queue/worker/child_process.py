@@ -18,6 +18,7 @@ from queue import SimpleQueue
 from typing import NamedTuple
 
 from telha_queue.errors import ConfigError, JobError
+from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
 from telha_queue.worker import pipe
 from telha_queue.worker.event_loop import LoopThread
@@ -44,15 +45,14 @@ class ChildSettings(NamedTuple):
     hooks: Hooks
 
 
-class _PipeBackend:
-    """`JobBackend` that sends one job's operations to the worker.
+class _ChildJob(Job):
+    """A job that sends its operations to the worker, which also throttles its progress.
 
     Thread-safe. Threads started by the handler may still call it after the attempt has finished.
     """
 
-    late = "refuse"  # unused, since completing a job requires `queue`
-
-    def __init__(self, channel: _Channel, number: int) -> None:
+    def __init__(self, record: JobRecord, channel: _Channel, number: int) -> None:
+        super().__init__(record)
         self._channel = channel
         self.number = number
         self._request_lock = threading.Lock()
@@ -63,18 +63,15 @@ class _PipeBackend:
     def queue(self) -> Queue:
         raise JobError("job.queue is not available with process=True; use it from a thread or async task")
 
-    def checkpoint(self, continuation: bytes, durable: bool) -> None:
+    def checkpoint(self, continuation: bytes, *, durable: bool = False) -> None:
         self._request(pipe.CHECKPOINT, pipe.encode_checkpoint(continuation, durable))
 
     def stats(self, detail: str) -> None:
         self._request(pipe.STATS, detail.encode())
 
-    def progress(self, update: tuple[float, str | None] | None) -> None:
+    def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         if not self._is_closed:
             self._channel.send(pipe.encode_message(pipe.PROGRESS, self.number, pipe.encode_progress(update)))
-
-    def flush_progress(self) -> None:
-        pass  # the worker throttles and flushes progress
 
     def deliver_reply(self, error: JobError | None) -> None:
         """Deliver the worker's reply to the waiting request. None means success."""
@@ -106,10 +103,10 @@ class _Channel:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
         self._send_lock = threading.Lock()
-        self.calls: SimpleQueue[list[tuple[Job, _PipeBackend]]] = SimpleQueue()
+        self.calls: SimpleQueue[list[_ChildJob]] = SimpleQueue()
         """The jobs for each call of a handler. An empty list asks the process to exit."""
-        self._incoming: dict[int, tuple[Job, _PipeBackend]] = {}
-        self._active: dict[int, tuple[Job, _PipeBackend]] = {}
+        self._incoming: dict[int, _ChildJob] = {}
+        self._active: dict[int, _ChildJob] = {}
         threading.Thread(target=self._read, daemon=True, name="telha-pipe").start()
 
     def send(self, message: bytes) -> None:
@@ -119,7 +116,7 @@ class _Channel:
     def current_job_number(self) -> int:
         """Return the current job's number if called from its handler's context, otherwise NO_JOB."""
         record = current_job.get()
-        return next((number for number, (job, _) in self._active.items() if job.record is record), pipe.NO_JOB)
+        return next((number for number, job in self._active.items() if job.record is record), pipe.NO_JOB)
 
     def _read(self) -> None:
         try:
@@ -132,17 +129,16 @@ class _Channel:
 
     def _dispatch(self, tag: bytes, number: int, body: bytes) -> None:
         if tag in (pipe.JOB, pipe.BATCHED_JOB):
-            backend = _PipeBackend(self, number)
-            self._incoming[number] = Job(pipe.decode_job(body), backend), backend
+            self._incoming[number] = _ChildJob(pipe.decode_job(body), self, number)
             if tag == pipe.JOB:
                 self._active, self._incoming = self._incoming, {}
                 self.calls.put(list(self._active.values()))
         elif tag == pipe.CLOSE:
             self.calls.put([])
         elif number in self._active:  # ignore messages about earlier jobs
-            job, backend = self._active[number]
+            job = self._active[number]
             if tag == pipe.REPLY:
-                backend.deliver_reply(pipe.decode_error(body) if body else None)
+                job.deliver_reply(pipe.decode_error(body) if body else None)
             else:
                 job.lost.set(body.decode())
 
@@ -188,17 +184,17 @@ class _Runner:
     def run(self) -> None:
         pid = os.getpid()
         while call := self._channel.calls.get():
-            outcomes = self._call([job for job, _ in call], call[0][1].number)
+            outcomes = self._call(call)
             if os.getpid() != pid:
                 os._exit(0)  # the handler forked and the fork returned; only the original process reports the outcome
             _flush_output()
-            for (_, backend), outcome in zip(call, outcomes, strict=True):
-                backend.close()
-                self._channel.send(pipe.encode_outcome(backend.number, outcome))
+            for job, outcome in zip(call, outcomes, strict=True):
+                job.close()
+                self._channel.send(pipe.encode_outcome(job.number, outcome))
         self._invoker.lifespan.close()
         _flush_output()
 
-    def _call(self, jobs: list[Job], first_number: int) -> list[Outcome]:
+    def _call(self, jobs: list[_ChildJob]) -> list[Outcome]:
         kind, rules = jobs[0].kind, self._settings.rules
         try:
             if kind not in self._tasks:
@@ -211,7 +207,7 @@ class _Runner:
         except ConfigError as error:  # the jobs are not at fault, so the rules do not apply
             return [Failed(f"the process could not start: {format_error(error)}")] * len(jobs)
         if kind in self._settings.timed_kinds:
-            self._channel.send(pipe.encode_message(pipe.HELLO, first_number))
+            self._channel.send(pipe.encode_message(pipe.HELLO, jobs[0].number))
         return self._invoker.call(task, jobs)
 
 

@@ -1,17 +1,17 @@
 """Per-kind outcome counters and duration histograms.
 
-Only the outcome writer's thread updates them. Readers take no lock and may lag by one batch.
+Only the outcome writer updates them, in one thread at a time. Readers take no lock and may lag by one batch.
 """
 
 from __future__ import annotations
 
-from bisect import bisect_left
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
+from telha_queue._internal._worker import Histogram, count_jobs
 from telha_queue.errors import LeaseConflict
 from telha_queue.job import JobRecord, JobState
 from telha_queue.worker.outcome import Done, Failed
-from telha_queue.worker.outcome_writer import OutcomeEntry
+from telha_queue.worker.running_job import RunningJob
 
 BOUNDS_SECS = (0.001, 0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800)
 """Upper bounds of the histogram buckets. One more bucket holds longer durations."""
@@ -26,22 +26,6 @@ unwritten: the outcome could not be written.
 """
 
 
-class Histogram:
-    """A histogram of durations. Buckets are not cumulative."""
-
-    __slots__ = ("buckets", "count", "sum_secs")
-
-    def __init__(self) -> None:
-        self.buckets = [0] * (len(BOUNDS_SECS) + 1)
-        self.count = 0
-        self.sum_secs = 0.0
-
-    def add(self, secs: float) -> None:
-        self.buckets[bisect_left(BOUNDS_SECS, secs)] += 1
-        self.count += 1
-        self.sum_secs += secs
-
-
 class KindCounters:
     """The counters of one job kind."""
 
@@ -49,9 +33,9 @@ class KindCounters:
 
     def __init__(self) -> None:
         self.endings = dict.fromkeys(ENDINGS, 0)
-        self.run = Histogram()
+        self.run = Histogram(BOUNDS_SECS)
         """Handler run time."""
-        self.wait = Histogram()
+        self.wait = Histogram(BOUNDS_SECS)
         """Time from enqueue to lease; first attempts only."""
 
 
@@ -59,36 +43,26 @@ class Counters:
     """The counters of one worker."""
 
     def __init__(self, kinds: Sequence[str]) -> None:
-        self.kinds: Mapping[str, KindCounters] = {kind: KindCounters() for kind in kinds}
+        self.kinds = {kind: KindCounters() for kind in kinds}
 
-    def add(self, batch: Sequence[OutcomeEntry]) -> None:
-        """Count a batch that the outcome writer has processed."""
-        for entry in batch:
-            counters = self.kinds[entry.job.task.kind]
-            endings, result = counters.endings, entry.result
-            if isinstance(result, JobRecord):
-                endings[_written_ending(entry.outcome, result)] += 1
-                if isinstance(entry.outcome, Failed) and entry.outcome.cause != "error":
-                    endings["timeout" if entry.outcome.cause == "timeout" else "crashed"] += 1
-            else:
-                endings[_rejected_ending(entry) if isinstance(result, LeaseConflict) else "unwritten"] += 1
-            if entry.job.started_ns:
-                counters.run.add(entry.run_ns / 1e9)
-            if entry.job.wait_us >= 0:
-                counters.wait.add(entry.job.wait_us / 1e6)
+    def add(self, batch: Sequence[RunningJob]) -> list[RunningJob]:
+        """Count the durations and completions of a written batch. Returns the other jobs, for `add_ending`."""
+        return count_jobs(batch, self.kinds, Done)
+
+    def add_ending(self, job: RunningJob) -> None:
+        """Count a job that was not completed."""
+        endings, outcome = self.kinds[job.task.kind].endings, job.outcome
+        if isinstance(job.result, LeaseConflict):
+            endings["cancelled" if job.lost.reason == "cancelled" else "lost"] += 1
+        elif not isinstance(job.result, JobRecord):
+            endings["unwritten"] += 1
+        elif isinstance(outcome, Failed):
+            endings["dead" if job.result.state is JobState.DEAD else "failed"] += 1
+            if outcome.cause != "error":
+                endings["timeout" if outcome.cause == "timeout" else "crashed"] += 1
+        else:
+            endings["released"] += 1
 
     def total(self, ending: str) -> int:
         """Return the count for one of ENDINGS, summed over all kinds."""
         return sum(kind.endings[ending] for kind in self.kinds.values())
-
-
-def _rejected_ending(entry: OutcomeEntry) -> str:
-    return "cancelled" if entry.job.handle.lost.reason == "cancelled" else "lost"
-
-
-def _written_ending(outcome: object, result: JobRecord) -> str:
-    if isinstance(outcome, Done):
-        return "completed"
-    if isinstance(outcome, Failed):
-        return "dead" if result.state is JobState.DEAD else "failed"
-    return "released"

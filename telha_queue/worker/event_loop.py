@@ -194,7 +194,8 @@ class EventLoop(LoopThread, Generic[T, R]):
     """Runs `handler` on submitted items in a loop that starts on first use. Thread-safe, also in the loop's thread.
 
     `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is still
-    running CANCEL_TIMEOUT_SECS after cancellation. Both callbacks run on the loop.
+    running CANCEL_TIMEOUT_SECS after cancellation. `on_idle` follows the calls of `on_done` from one iteration of the
+    loop. All three run on the loop.
     """
 
     def __init__(
@@ -203,11 +204,14 @@ class EventLoop(LoopThread, Generic[T, R]):
         handler: Callable[[T], Coroutine[Any, Any, R]],
         on_done: Callable[[T, R | None], None],
         on_hang: Callable[[T], None],
+        on_idle: Callable[[], None],
     ) -> None:
         super().__init__(concurrency)
         self._handler = handler
         self._on_done = on_done
         self._on_hang = on_hang
+        self._on_idle = on_idle
+        self._is_idle_due = False
         self._tasks: dict[T, asyncio.Task[R]] = {}
         """Strong references; asyncio keeps only weak ones."""
 
@@ -247,11 +251,32 @@ class EventLoop(LoopThread, Generic[T, R]):
 
     def _spawn(self, loop: asyncio.AbstractEventLoop, items: Sequence[T]) -> None:
         for item in items:
-            task = self._tasks[item] = loop.create_task(self._handler(item), context=Context())
-            task.add_done_callback(partial(self._finish, item))
+            self._tasks[item] = loop.create_task(self._handler(item), context=Context())
+        loop.call_soon(self._watch, items)  # runs after the first step of each task
+
+    def _watch(self, items: Sequence[T]) -> None:
+        """Report the tasks that finished without suspending, which need no callback of their own."""
+        count = len(self._tasks)
+        for item in items:
+            if (task := self._tasks[item]).done():
+                self._finish(item, task)
+            else:
+                task.add_done_callback(partial(self._finish_later, item))
+        if len(self._tasks) < count:
+            self._on_idle()
+
+    def _finish_later(self, item: T, task: asyncio.Task[R]) -> None:
+        self._finish(item, task)
+        if not self._is_idle_due:
+            self._is_idle_due = True
+            task.get_loop().call_soon(self._report_idle)
+
+    def _report_idle(self) -> None:
+        self._is_idle_due = False
+        self._on_idle()
 
     def _finish(self, item: T, task: asyncio.Task[R]) -> None:
-        """Report the result. As a done callback, this runs even if the task was cancelled before it started."""
+        """Report the result, even if the task was cancelled before it started."""
         del self._tasks[item]
         has_result = not task.cancelled() and task.exception() is None
         self._on_done(item, task.result() if has_result else None)

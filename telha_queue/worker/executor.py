@@ -9,20 +9,16 @@ from __future__ import annotations
 import logging
 import random
 import secrets
-import threading
-import time
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 
 from telha_queue.config import QueueConfig
-from telha_queue.job import Exact
 from telha_queue.model.transitions import backoff_us, policy_for
 from telha_queue.worker import tracing
 from telha_queue.worker.batch_collector import RunningBatch
 from telha_queue.worker.event_loop import EventLoop
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker
-from telha_queue.worker.lanes import Share
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.outcome import CANCELLED, DONE, Done, Failed, Outcome, Requeued, format_error, limit_result_size
@@ -40,10 +36,6 @@ log = logging.getLogger("telha_queue.worker")
 
 STARTUP_SECS = 300
 """How long a job with a timeout may wait for its process or the event loop, unless the timeout itself is longer."""
-_MIN_LEASE_BATCH = 6
-"""The number of slots without a running handler at which one batched lease outweighs the handoff to the poller."""
-_HANDOFF_SECS = 0.005
-"""The longest that the poller waits for threads to take a batch."""
 
 
 class Executor:
@@ -64,9 +56,7 @@ class Executor:
         hooks: Hooks,
         jitter: float,
         worker_id: str,
-        batches_leases: bool,
         on_capacity: Callable[[], None],
-        lease_one: Callable[[Share, Sequence[Exact]], RunningJob | None],
     ) -> None:
         self._config = config
         self._concurrency = concurrency
@@ -80,14 +70,14 @@ class Executor:
         self._random = random.Random(secrets.randbits(64))
         self._worker_id = worker_id
         self._on_capacity = on_capacity
-        self._lease_one = lease_one
-        self._batches_leases = batches_leases
-        self._leasing: set[RunningJob] = set()
-        """Finished jobs whose thread is leasing the next one."""
         self._batch_of: dict[RunningJob, RunningBatch] = {}
         """The batch of each job whose timers may be running. An attribute of the job would form a cycle."""
-        self._threads: ThreadPool[RunningJob] = ThreadPool("telha-task", concurrency, self._run_in_thread)
-        self._loop = EventLoop(concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine)
+        self._threads: ThreadPool[RunningJob] = ThreadPool(
+            "telha-task", concurrency, self._run_in_thread, self._on_idle
+        )
+        self._loop = EventLoop(
+            concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._flush
+        )
         self._hung_coroutines = 0
         self._processes = ProcessPool(tasks, rules, hooks)
         self._invoker = Invoker(hooks, rules, worker_id, self._loop)
@@ -122,22 +112,14 @@ class Executor:
             if not job.task.limits.is_async:
                 thread_jobs.append(job)
             elif (skipped := self._prepare(job)) is not None:
-                self._finish_on_loop(job, skipped)
+                self._finish(job, skipped)
+                self._flush()
             else:
                 async_jobs.append(job)
         if thread_jobs:
             self._threads.submit(*thread_jobs)
         if async_jobs:
             self._loop.submit(async_jobs)
-
-    def start_batch(self, jobs: Sequence[RunningJob]) -> None:
-        """Start jobs for the poller, and wait briefly until threads have taken them.
-
-        By then short jobs have freed their slots, so that the next lease fills them all in one write.
-        """
-        self.start(jobs)
-        if self._batches_leases:
-            self._threads.wait_until_taken(_HANDOFF_SECS)
 
     def on_lease_ended(self, job: RunningJob, reason: str) -> None:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
@@ -148,7 +130,7 @@ class Executor:
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
         self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
         for each in expired:
-            each.handle.lost.set(reason)
+            each.lost.set(reason)
         should_stop = bool(expired) if holder is job else _should_stop_batch(holder, reason)
         if should_stop:
             holder.has_outcome = True
@@ -157,7 +139,7 @@ class Executor:
 
     def _claim_outcomes(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
-        return [job for job in jobs if self._slots.claim_outcome(job)]
+        return [job for job in jobs if job.claim()]
 
     def _timeout_failure(self, job: RunningJob, reason: str, is_shared: bool) -> Outcome:
         """A timeout that several jobs share is always retried, in smaller batches, since one may have caused it."""
@@ -177,7 +159,7 @@ class Executor:
         unfinished = self._claim_outcomes(holder.jobs)
         self._limited.put(holder, dict.fromkeys(unfinished, Requeued()))
         for job in unfinished:
-            job.handle.lost.set("stopped")
+            job.lost.set("stopped")
         if unfinished or type(holder) is RunningBatch:
             holder.has_outcome = True
             self._stop_handler(holder)
@@ -206,22 +188,18 @@ class Executor:
             return False
         return True
 
-    def _run_in_thread(self, job: RunningJob) -> None:
-        next_job: RunningJob | None = job
-        while next_job is not None:
-            job = next_job
-            outcomes = self._prepare(job)
-            if outcomes is None:
-                job.thread_id = threading.get_ident()
-                outcomes = self._call(job)
-            next_job = self._finish_in_thread(job, outcomes)
-            if next_job is not None and next_job.task.limits.is_async:
-                self.start([next_job])
-                next_job = None
+    def _run_in_thread(self, holder: RunningJob) -> None:
+        if self._slots.finished and not self._threads.is_waking:  # finished jobs must not wait for this handler
+            self._flush()
+        outcomes = self._prepare(holder)
+        if outcomes is None:
+            holder.enter_thread()
+            outcomes = self._call(holder)
+        self._finish(holder, outcomes)
 
     def _call(self, holder: RunningJob) -> list[Outcome]:
         if not holder.task.limits.is_process:
-            return self._invoker.call(holder.task, [job.handle for job in holder.jobs])
+            return self._invoker.call(holder.task, holder.jobs)
         spans = [ExitStack() for _ in holder.jobs]
         for span, job in zip(spans, holder.jobs, strict=True):
             span.enter_context(tracing.span(job.record, self._worker_id))
@@ -235,7 +213,7 @@ class Executor:
         if holder.has_outcome:  # it timed out or was released while the loop was blocked
             return None
         self._on_handler_start(holder)
-        return await self._invoker.call_async(holder.task, [job.handle for job in holder.jobs])
+        return await self._invoker.call_async(holder.task, holder.jobs)
 
     def _on_handler_start(self, holder: RunningJob) -> None:
         """Replace the startup limit with the task's own timeouts."""
@@ -259,14 +237,15 @@ class Executor:
             else:
                 del self._batch_of[job]
                 self._submit_outcome(job, skipped)
+                self._writer.wake()
         holder.members = runnable
         return None if runnable and not holder.has_outcome else [CANCELLED] * len(runnable)
 
     def _prepare_job(self, job: RunningJob) -> Outcome | None:
         if job.has_outcome:  # shutdown released it before its thread started
             return CANCELLED
-        job.started_ns = time.monotonic_ns()
-        if job.backend.held.over is not None:  # the lease was lost while the job waited for a slot
+        job.start_clock()
+        if job.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
             return Requeued()  # the queue rejects the release, so the job is counted as lost
         try:
@@ -285,66 +264,55 @@ class Executor:
             return Failed(format_error(error))
         return None
 
-    def _finish_on_loop(self, job: RunningJob, outcomes: list[Outcome] | None) -> None:
-        job.is_finishing = True
-        if job.is_hung:
-            job.is_hung = False
+    def _finish_on_loop(self, holder: RunningJob, outcomes: list[Outcome] | None) -> None:
+        if holder.is_hung:
+            holder.is_hung = False
             self._hung_coroutines -= 1
-        self._submit_outcomes(job, outcomes or [CANCELLED] * len(job.jobs))
-        next_job = self._release_slot(job)
-        if next_job is not None:
-            self.start([next_job])
+        self._finish(holder, outcomes or [CANCELLED] * len(holder.jobs))
 
-    def _finish_in_thread(self, job: RunningJob, outcomes: list[Outcome]) -> RunningJob | None:
-        """Finish a job and return the next one for this thread, if any.
-
-        The thread leases that job itself to avoid a handoff, unless the poller can fill many slots in one write.
-        """
-        job.is_finishing = True
-        # An estimate, read without a lock: either choice is correct.
-        idle_slots = job.share.free + self._threads.queued() + len(self._leasing)
-        kinds = () if self._batches_leases and idle_slots >= _MIN_LEASE_BATCH else self._slots.direct_lease_kinds(job)
-        self._submit_outcomes(job, outcomes)
-        if not kinds:
-            return self._release_slot(job)
-        self._leasing.add(job)
-        next_job = self._lease_one(job.share, kinds)
-        self._leasing.discard(job)
-        if next_job is not None:
-            if self._slots.replace(job, next_job):
-                return next_job
-            self._submit_outcome(next_job, Requeued())  # the worker is stopping, or the slot was reassigned
-        return self._release_slot(job)
-
-    def _submit_outcomes(self, holder: RunningJob, outcomes: list[Outcome]) -> None:
-        if type(holder) is not RunningBatch:
+    def _finish(self, holder: RunningJob, outcomes: list[Outcome]) -> None:
+        """Record that a handler has returned. No other thread acts on it before `_flush` or `_on_idle`."""
+        holder.is_finishing = True
+        if type(holder) is RunningBatch:
+            for job, outcome in zip(holder.jobs, outcomes, strict=True):
+                self._submit_outcome(job, outcome)
+                del self._batch_of[job]
+        else:
             self._submit_outcome(holder, outcomes[0])
-            return
-        for job, outcome in zip(holder.jobs, outcomes, strict=True):
-            self._submit_outcome(job, outcome)
-            del self._batch_of[job]
+        self._slots.finished.append(holder)
 
     def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
-        if job.handle.is_completed and not isinstance(outcome, Done):
+        if job.is_completed and not isinstance(outcome, Done):
             log.error("job %s (%s): handler raised after completing the job: %s",
                       job.record.job_id, job.task.kind, getattr(outcome, "error", "Released"))  # fmt: skip
-            outcome = Done()
-        if self._slots.claim_outcome(job):
-            job.backend.flush_progress()
-            if outcome is not DONE:
-                outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
-            self._writer.put(job, outcome)
-        else:
+            outcome = DONE
+        if not job.claim():
             self._limited.submit(job)
+            return
+        if job.has_progress:
+            job._flush_progress()
+        if outcome is not DONE:
+            outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
+        job.set_outcome(outcome)
+        self._slots.outcomes.append(job)
 
-    def _release_slot(self, job: RunningJob) -> RunningJob | None:
-        """Free the job's slot. Returns the prefetched job that takes it over, if any."""
-        next_job = self._slots.release(job)
-        limits = job.task.limits
-        # Even if the slot is taken again, capacity may have been freed under a per-kind or process limit.
-        if next_job is None or limits.is_process or limits.concurrency is not None:
-            self._on_capacity()
-        return next_job
+    def _on_idle(self) -> None:
+        """Pass on the finished jobs from a thread that has nothing else to do."""
+        if self._slots.finished:
+            if self._slots.refills:
+                self._writer.write_here()
+            else:
+                self._flush()
+
+    def _flush(self) -> None:
+        """Have the outcomes of the finished jobs written and their slots freed, without waiting for the write."""
+        if not self._slots.refills:
+            self._reuse_slots(self._slots.release_finished())
+        self._writer.wake()  # last: another thread may rely on this call for a job that it has just finished
+
+    def _reuse_slots(self, next_jobs: list[RunningJob]) -> None:
+        self.start(next_jobs)
+        self._on_capacity()
 
     def _add_jitter(self, job: RunningJob, outcome: Outcome) -> Outcome:
         """Lengthen the backoff of a retryable failure by a random fraction of at most `jitter`."""
@@ -357,31 +325,23 @@ class Executor:
 
     def _abandon_coroutine(self, job: RunningJob) -> None:
         """Reassign the slot of a coroutine that ignored cancellation."""
-        had_slot, next_job = self._slots.evict(job)
-        if not had_slot:
+        if (next_jobs := self._slots.release(job)) is None:
             return
         self._hung_coroutines += 1
         job.is_hung = True
         log.error("job %s (%s): handler ignored cancellation", job.record.job_id, job.task.kind)
-        self._refill_slot(next_job)
-
-    def _refill_slot(self, next_job: RunningJob | None) -> None:
-        if next_job is None:
-            self._on_capacity()
-        else:
-            self.start([next_job])
+        self._reuse_slots(next_jobs)
 
     def _abandon_thread(self, job: RunningJob) -> None:
         """Replace a hung thread, which cannot be killed. At most `concurrency` threads can be abandoned at a time."""
         if not self._threads.may_abandon():
             log.error("job %s (%s): handler is hung and still occupies its slot", job.record.job_id, job.task.kind)
             return
-        had_slot, next_job = self._slots.evict(job)
-        if not had_slot:
+        if (next_jobs := self._slots.release(job)) is None:
             return  # the handler returned in the meantime
         self._threads.abandon(job.thread_id)
         log.error("job %s (%s): handler is hung; abandoning its thread", job.record.job_id, job.task.kind)
-        self._refill_slot(next_job)
+        self._reuse_slots(next_jobs)
 
 
 def _startup_secs(job: RunningJob) -> float:
@@ -398,9 +358,7 @@ def _expired_jobs(holder: RunningJob, job: RunningJob, reason: str) -> Sequence[
     return [
         each
         for each in holder.jobs
-        if each is job
-        or each.backend.held.over == reason
-        or not (job.backend.has_progress or each.backend.has_progress)
+        if each is job or each.held.over == reason or not (job.has_progress or each.has_progress)
     ]
 
 
@@ -408,6 +366,6 @@ def _should_stop_batch(batch: RunningJob, reason: str) -> bool:
     """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
     if batch.has_outcome or batch.is_finishing:
         return False
-    reasons = [job.handle.lost.reason for job in batch.jobs if not job.handle.is_completed]
+    reasons = [job.lost.reason for job in batch.jobs if not job.is_completed]
     has_timed_out = reason != "lost" or "stalled" in reasons
     return has_timed_out and all(reasons)

@@ -128,7 +128,7 @@ def _sum_kinds(documents: Iterable[dict[str, Any]]) -> Counters:
         for ending in ENDINGS:
             total.endings[ending] += values[ending]
         for histogram, part in ((total.run, values["run"]), (total.wait, values["wait"])):
-            histogram.buckets = [sum(pair) for pair in zip(histogram.buckets, part["buckets"], strict=True)]
+            histogram.add_buckets(part["buckets"])
             histogram.count += part["count"]
             # Rounded to exact binary fractions: a sum that fell by a rounding error would look like a counter reset.
             histogram.sum_secs += round(part["count"] * part["mean_secs"] * 2**20) / 2**20

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack
 
-from telha_queue.errors import ConfigError, JobError, LeaseConflict
+from telha_queue.errors import ConfigError, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -32,29 +32,6 @@ CRASH_POINTS = ("leased", "handled", "settled")
 
 class WorkerLost(BaseException):
     """A simulated worker crash. A leased job stays leased until it is reaped."""
-
-
-class _InlineBackend:
-    """`JobBackend` that calls the queue directly."""
-
-    def __init__(self, queue: Queue, record: JobRecord, late: str) -> None:
-        self.queue = queue
-        self.late = late
-        self._record = record
-
-    def checkpoint(self, continuation: bytes, durable: bool) -> None:
-        self.queue.checkpoint(self._record, continuation, durable=durable)
-
-    def stats(self, detail: str) -> None:
-        self.queue.stats(self._record, detail)
-
-    def progress(self, update: tuple[float, str | None] | None) -> None:
-        if update is not None:  # not throttled, so tests do not depend on wall-clock time
-            with suppress(JobError):
-                self.queue.progress(self._record, *update)
-
-    def flush_progress(self) -> None:
-        pass
 
 
 def run_due(
@@ -123,7 +100,7 @@ def run_due(
                     queue.release(record)
             maybe_crash("leased")
             skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
-            jobs = [Job(each, _InlineBackend(queue, each, policy.late)) for each in records if not skips[each.job_id]]
+            jobs = [Job(each, queue, task) for each in records if not skips[each.job_id]]
             outcomes = iter(_run_handler(invoker, loop, task, jobs) if jobs else ())
             maybe_crash("handled")
             for record in records:

@@ -14,6 +14,7 @@ import inspect
 from collections.abc import Coroutine, Iterable, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from contextvars import Context, copy_context
+from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, SupportsIndex, TypeVar
 
 from telha_queue.config import HARD_PAYLOAD_BYTES
@@ -27,6 +28,8 @@ from telha_queue.worker.retry_classification import ErrorRules, Permanent, Relea
 from telha_queue.worker.task import AnyTask
 
 T = TypeVar("T")
+
+_UNSTARTED_TYPES = (CoroutineType, GeneratorType, AsyncGeneratorType)
 
 
 class _Attempt:
@@ -86,20 +89,26 @@ class Invoker:
         [job] = jobs
         current_job.set(job.record)  # no reset needed: the context belongs to this asyncio task and the tasks it starts
         try:
-            with tracing.span(job.record, self._worker_id):
+            if tracing.is_enabled():
+                with tracing.span(job.record, self._worker_id):
+                    value = await task.run(job)
+            else:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
             return [self._classify(error)]
-        return [_outcome_of_value(task, value)]
+        return [_outcome_of_value(task, value) if task.keeps_result else DONE]
 
     def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
         try:
-            with tracing.span(job.record, self._worker_id):
+            if tracing.is_enabled():
+                with tracing.span(job.record, self._worker_id):
+                    value = task.run(job)
+            else:
                 value = task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             return classify_exception(error, self._rules)
-        return DONE if value is None and not task.keeps_result else _outcome_of_return(task, value)
+        return _outcome_of_return(task, value)
 
     async def _call_in_stacks(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         attempts = [_Attempt(job) for job in jobs]
@@ -174,18 +183,16 @@ def job_context() -> Context:
 
 def _outcome_of_return(task: AnyTask, value: object) -> Outcome:
     """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
+    if not isinstance(value, _UNSTARTED_TYPES):
+        return _outcome_of_value(task, value) if task.keeps_result else DONE
     if inspect.iscoroutine(value):
         value.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
-    if inspect.isgenerator(value) or inspect.isasyncgen(value):
-        return Failed("the function returned a generator, so its body did not run", retryable=False)
-    return _outcome_of_value(task, value)
+    return Failed("the function returned a generator, so its body did not run", retryable=False)
 
 
 def _outcome_of_value(task: AnyTask, value: object) -> Outcome:
-    """Build the outcome of a handler that returned, encoding the value if the task has `keeps_result`."""
-    if not task.keeps_result:
-        return DONE
+    """Build the outcome of a handler that returned, for a task with `keeps_result`."""
     try:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code

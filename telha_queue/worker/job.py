@@ -1,6 +1,6 @@
 """The `Job` object that a handler receives.
 
-The same class serves threads, coroutines and child processes; only its `JobBackend` differs.
+It calls the queue directly. Subclasses add a worker's state (`RunningJob`), or forward the calls from a child process.
 """
 
 from __future__ import annotations
@@ -10,35 +10,17 @@ import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import Any, Protocol
+from typing import Any
 from uuid import UUID
 
+from telha_queue._internal._worker import JobBase
 from telha_queue._internal.arguments import progress
-from telha_queue.errors import InvalidArgument
-from telha_queue.job import JobRecord
+from telha_queue.errors import InvalidArgument, JobError
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
 
 _waiters_lock = threading.Lock()
-
-
-class JobBackend(Protocol):
-    """Carries a `Job`'s operations to its queue."""
-
-    def checkpoint(self, continuation: bytes, durable: bool) -> None: ...
-
-    def stats(self, detail: str) -> None: ...
-
-    def progress(self, update: tuple[float, str | None] | None) -> None: ...
-
-    def flush_progress(self) -> None: ...
-
-    @property
-    def queue(self) -> Queue: ...
-
-    @property
-    def late(self) -> str: ...
 
 
 class Resources(Mapping[str, Any]):
@@ -130,21 +112,33 @@ def _wake(future: asyncio.Future[None]) -> None:
         future.set_result(None)
 
 
-class Job:
+class Job(JobBase):
     """A leased job, as seen by its handler. The worker renews the lease automatically."""
 
-    __slots__ = ("_backend", "is_completed", "lost", "record", "resources")
+    __slots__ = ()
 
-    def __init__(self, record: JobRecord, backend: JobBackend) -> None:
-        self.record = record
-        """The job's record at the time of the lease."""
-        self.lost = Lost()
+    @property
+    def lost(self) -> Lost:
         """True once the lease has ended; the handler should then stop. Also: `job.lost.wait(1)`, `await job.lost`."""
-        self.is_completed = False
-        """True after `completing` has committed. The handler's return value or exception then has no effect."""
-        self.resources = NO_RESOURCES
+        if self._lost is None:
+            with _waiters_lock:
+                if self._lost is None:
+                    self._lost = Lost()
+        lost: Lost = self._lost
+        return lost
+
+    @lost.setter
+    def lost(self, lost: Lost) -> None:
+        self._lost = lost
+
+    @property
+    def resources(self) -> Mapping[str, Any]:
         """The resources that the worker's `lifespan` has opened in this process, by name."""
-        self._backend = backend
+        return NO_RESOURCES if self._resources is None else self._resources
+
+    @resources.setter
+    def resources(self, resources: Mapping[str, Any]) -> None:
+        self._resources = resources
 
     @property
     def job_id(self) -> UUID:
@@ -180,7 +174,8 @@ class Job:
     @property
     def queue(self) -> Queue:
         """The job's queue, for enqueuing follow-up jobs. Raises JobError in a task with `process=True`."""
-        return self._backend.queue
+        queue: Queue = self._queue
+        return queue
 
     @contextmanager
     def completing(self, *, result: bytes | None = None) -> Generator[Transaction]:
@@ -191,9 +186,9 @@ class Job:
         unless the worker's `late` setting accepts the completion. Raises JobError in a task with `process=True`.
         """
         with self.queue.transaction() as tx:
-            tx.complete(self.record, result=result, late=self._backend.late)
+            tx.complete(self.record, result=result, late=self._task.limits.late)
             yield tx
-            self._backend.flush_progress()  # progress cannot be written after the commit
+            self._flush_progress()  # progress cannot be written after the commit
         self.is_completed = True
 
     @property
@@ -206,11 +201,12 @@ class Job:
 
         Counts as progress. Raises LeaseConflict if the lease is lost.
         """
-        self._backend.checkpoint(continuation, durable)
+        self.queue.checkpoint(self.record, continuation, durable=durable)
+        self._report_progress(None)
 
     def stats(self, detail: str) -> None:
         """Append a "stats" event to the job's event trail. Raises LeaseConflict if the lease is lost."""
-        self._backend.stats(detail)
+        self.queue.stats(self.record, detail)
 
     def progress(self, fraction: float | None = None, text: str | None = None) -> None:
         """Reset the task's `progress_secs` timer and optionally record the completed fraction, from 0 to 1.
@@ -223,7 +219,15 @@ class Job:
             progress(fraction, text)
         elif text is not None:
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
-        self._backend.progress(None if fraction is None else (fraction, text))
+        self._report_progress(None if fraction is None else (fraction, text))
+
+    def _report_progress(self, update: tuple[float, str | None] | None) -> None:
+        if update is not None:  # not throttled, so that tests with `run_due` do not depend on wall-clock time
+            with suppress(JobError):
+                self.queue.progress(self.record, *update)
+
+    def _flush_progress(self) -> None:
+        """Write the buffered progress, if any."""
 
     def __repr__(self) -> str:
         return f"<Job {self.job_id} ({self.kind}), attempt {self.attempt}>"

@@ -41,7 +41,7 @@ def matches_any(kind: str, patterns: Iterable[str]) -> bool:
     return any(kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in patterns)
 
 
-@dataclass(slots=True)
+@dataclass(slots=True, eq=False)
 class Share:
     """The permits of one lane, or the unreserved ("general") permits."""
 
@@ -76,25 +76,25 @@ class Permits:
         """Return how many jobs the share may start now, counting permits that it can borrow."""
         return share.free + (sum(lane.free for lane in self.lanes if lane.lends) if share is self.general else 0)
 
-    def acquire(self, share: Share) -> None:
-        """Take a permit, borrowing it if necessary. Requires `available(share) > 0`."""
-        if share.free:
-            share.free -= 1
-            return
-        lender = next(lane for lane in self.lanes if lane.lends and lane.free)
-        lender.free -= 1
-        lender.lent += 1
+    def acquire(self, share: Share, count: int) -> None:
+        """Take permits, borrowing them if necessary. Requires `available(share) >= count`."""
+        share.free -= count
+        for lane in self.lanes:
+            if share.free < 0 and lane.lends:
+                borrowed = min(-share.free, lane.free)
+                lane.free -= borrowed
+                lane.lent += borrowed
+                share.free += borrowed
 
-    def release(self, share: Share) -> Share:
-        """Free the permit of a finished job. Returns the share that receives it."""
+    def release(self, share: Share, count: int) -> None:
+        """Free the permits of finished jobs. Borrowed permits are repaid first."""
         if share is self.general:
             for lane in self.lanes:
-                if lane.lent:  # repay borrowed permits first
-                    lane.lent -= 1
-                    lane.free += 1
-                    return lane
-        share.free += 1
-        return share
+                repaid = min(lane.lent, count)
+                lane.lent -= repaid
+                lane.free += repaid
+                count -= repaid
+        share.free += count
 
 
 def _validate(concurrency: int, lanes: Sequence[Lane], kinds: Sequence[str]) -> None:

@@ -39,17 +39,17 @@ class LeaseMonitor:
         """Start monitoring jobs. Must be called before their handlers start."""
         with self._lock:
             for job in jobs:
-                self._jobs[job.backend.held] = job
+                self._jobs[job.held] = job
 
     def set_timeouts(self, job: RunningJob, timeout_secs: float | None, progress_secs: float | None) -> None:
         """Replace the job's unbounded lease renewal with one whose timeouts count from now."""
         limit_secs = UNBOUNDED_SECS if timeout_secs is None else timeout_secs
         [held] = self._keeper.hold([job.record], timeout_secs=limit_secs, progress_secs=progress_secs)
         with self._lock:
-            previous, job.backend.held = job.backend.held, held
+            previous, job.held = job.held, held
             self._jobs.pop(previous, None)
             self._jobs[held] = job
-            job.backend.progressed_at = now = time.monotonic()
+            job.progressed_at = now = time.monotonic()
             job.timeouts = now + (timeout_secs or math.inf), progress_secs or math.inf
             ended_early = held in self._ended_early
             if ended_early:
@@ -63,9 +63,9 @@ class LeaseMonitor:
         """Stop monitoring jobs whose outcomes have been processed."""
         with self._lock:
             for job in jobs:
-                self._jobs.pop(job.backend.held, None)
+                self._jobs.pop(job.held, None)
                 if self._ended_early or self._timed_after_loss:
-                    self._ended_early.discard(job.backend.held)
+                    self._ended_early.discard(job.held)
                     self._timed_after_loss.discard(job)
 
     def _run(self) -> None:
@@ -105,4 +105,4 @@ def _next_timeout(job: RunningJob) -> tuple[float, str]:
     """Return the monotonic time at which the handler must be stopped, and the reason."""
     assert job.timeouts is not None
     timeout_at, progress_secs = job.timeouts
-    return min((timeout_at, "timeout"), (job.backend.progressed_at + progress_secs, "stalled"))
+    return min((timeout_at, "timeout"), (job.progressed_at + progress_secs, "stalled"))

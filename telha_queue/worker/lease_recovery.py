@@ -39,13 +39,16 @@ class LeaseRecovery:
         self._rescan_us = 0
         """Without a check before this time, a lease may begin and be reclaimed unseen."""
 
+    def is_due(self) -> bool:
+        """Return False if the last check is recent and none of its leases has expired since. Thread-safe."""
+        return self._queue.now_us() >= min(self._next_check_us, self._first_expiry_us)
+
     def recover(self) -> None:
-        """Recover the expired leases, unless the last check is recent and none of its leases has expired since."""
-        now_us = self._queue.now_us()
-        if now_us < min(self._next_check_us, self._first_expiry_us):
+        """Recover the expired leases, if a check is due."""
+        if not self.is_due():
             return
         try:
-            self._check(now_us)
+            self._check(self._queue.now_us())
         except PermissionDenied as error:
             log.warning("leaving expired leases to the server's reaper and its backoff: %s", error)
             self._first_expiry_us = self._next_check_us = _NEVER_US

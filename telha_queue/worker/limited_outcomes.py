@@ -33,7 +33,7 @@ class LimitedOutcomes:
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
-        running = [job for job in outcomes if job.started_ns and not job.is_starting and not job.handle.lost]
+        running = [job for job in outcomes if job.started_ns and not job.is_starting and not job.lost]
         limited = self._limited(running) if running else []
         for job, outcome in outcomes.items():
             if job not in limited:

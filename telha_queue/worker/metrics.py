@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from telha_queue._internal._worker import Histogram
 from telha_queue._internal.extras import import_extra
-from telha_queue.worker.counters import BOUNDS_SECS, ENDINGS, Histogram
+from telha_queue.worker.counters import BOUNDS_SECS, ENDINGS
 from telha_queue.worker.group_status import GroupStatus
 from telha_queue.worker.status import WorkerView
 

@@ -1,5 +1,8 @@
 """Writes outcomes to the queue, batching those that arrive during the previous write.
 
+Completions, results and failures share one call with the lease that refills their slots. A handler thread that has run
+out of jobs makes that call itself, which saves two thread switches; otherwise the writer's own thread does.
+
 After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
 does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure.
 """
@@ -9,23 +12,18 @@ from __future__ import annotations
 import logging
 import threading
 import time
+from collections import deque
 from collections.abc import Callable, Sequence
-from queue import Empty, SimpleQueue
+from queue import SimpleQueue
+from typing import Any
 
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.errors import (
-    CorruptionError,
-    JobError,
-    JobNotFound,
-    LeaseConflict,
-    StorageError,
-    StoreClosed,
-    TooBusy,
-)
+from telha_queue.errors import CorruptionError, JobError, LeaseConflict, StorageError, StoreClosed, TooBusy
 from telha_queue.job import Failure, JobRecord, JobState
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
-from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
+from telha_queue.worker.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
+from telha_queue.worker.poller import Refill
 from telha_queue.worker.running_job import RunningJob
 
 log = logging.getLogger("telha_queue.worker")
@@ -36,38 +34,37 @@ _LINGER_SECS = 0.002
 """With prefetch, how long to wait for more outcomes before writing a batch."""
 
 
-class OutcomeEntry:
-    """A job's outcome and, after the write, its `result`: the updated record or the error."""
-
-    __slots__ = ("job", "outcome", "result", "run_ns")
-
-    def __init__(self, job: RunningJob, outcome: Outcome) -> None:
-        self.job = job
-        self.outcome = outcome
-        self.result: JobRecord | JobError | None = None
-        self.run_ns = time.monotonic_ns() - job.started_ns if job.started_ns else 0
-
-
-WriteFunction = Callable[[Sequence[OutcomeEntry]], Sequence[JobRecord | JobError]]
+WriteFunction = Callable[[Sequence[RunningJob]], object]
 
 
 class OutcomeWriter:
-    """The thread that writes outcomes. `put` is thread-safe."""
+    """Writes the outcomes of the jobs in `outcomes`, one batch at a time, and sets their `result`. Thread-safe."""
 
     def __init__(
         self,
         queue: Queue,
         keeper: LeaseKeeper,
+        outcomes: deque[RunningJob],
+        *,
         late: str,
         linger: bool,
-        on_batch_done: Callable[[Sequence[OutcomeEntry]], None],
+        begin_refill: Callable[[], Refill | None],
+        end_refill: Callable[[Refill, Sequence[JobRecord]], None],
+        on_batch_done: Callable[[Sequence[RunningJob]], None],
     ) -> None:
         self._queue = queue
+        self._keeper = keeper
+        self._outcomes = outcomes
         self._late = late
         self._linger = linger
-        self._keeper = keeper
+        self._begin_refill = begin_refill
+        self._end_refill = end_refill
         self._on_batch_done = on_batch_done
-        self._inbox: SimpleQueue[OutcomeEntry | None] = SimpleQueue()
+        self._writing = threading.Lock()
+        self._wakeups: SimpleQueue[None] = SimpleQueue()
+        self._is_woken = False
+        self._is_stopping = False
+        self._is_broken = False
         self._stop_retrying = threading.Event()
         self._thread = threading.Thread(target=self._run, name="telha-outcomes", daemon=True)
 
@@ -76,15 +73,37 @@ class OutcomeWriter:
 
     @property
     def is_alive(self) -> bool:
-        return self._thread.is_alive()
+        return self._thread.is_alive() and not self._is_broken
 
     def put(self, job: RunningJob, outcome: Outcome) -> None:
-        """Submit an outcome without blocking. The caller must have claimed it through `Slots`."""
-        self._inbox.put(OutcomeEntry(job, outcome))
+        """Submit an outcome without blocking. The caller must have claimed it."""
+        job.set_outcome(outcome)
+        self._outcomes.append(job)
+        self.wake()
+
+    def wake(self) -> None:
+        """Make the writer's thread write the next batch."""
+        if not self._is_woken:
+            self._is_woken = True
+            self._wakeups.put(None)
+
+    def write_here(self) -> None:
+        """Write the next batch in the calling thread, or leave it to the writer's thread if a write is in progress."""
+        if not self._writing.acquire(blocking=False):
+            self.wake()
+            return
+        try:
+            self._write_batch()
+        except BaseException:
+            self._is_broken = True
+            raise
+        finally:
+            self._writing.release()
 
     def stop(self, deadline: float, should_abort: Callable[[], bool]) -> None:
         """Flush pending outcomes and stop. Failed writes are retried until the monotonic `deadline` or an abort."""
-        self._inbox.put(None)
+        self._is_stopping = True
+        self._wakeups.put(None)
         while self._thread.is_alive() and time.monotonic() < deadline and not should_abort():
             self._thread.join(_MIN_RETRY_SECS)
         self._stop_retrying.set()
@@ -92,138 +111,133 @@ class OutcomeWriter:
 
     def _run(self) -> None:
         is_last = False
-        while not is_last:
-            batch: list[OutcomeEntry] = []
-            entry = self._inbox.get()
+        while not is_last or self._outcomes:
+            self._wakeups.get()
             if self._linger:
                 time.sleep(_LINGER_SECS)
-            try:
-                while entry is not None:
-                    batch.append(entry)
-                    if len(batch) == MAX_BATCH_JOBS:
-                        break
-                    entry = self._inbox.get_nowait()
-                else:
-                    is_last = True
-            except Empty:
-                pass
-            if batch:
-                self._write_batch(batch)
+            with self._writing:
+                self._is_woken, is_last = False, self._is_stopping
+                self._write_batch()
 
-    def _write_batch(self, batch: list[OutcomeEntry]) -> None:
-        done: list[OutcomeEntry] = []
-        with_result: list[OutcomeEntry] = []
-        failed: list[OutcomeEntry] = []
-        for entry in batch:
-            if entry.job.handle.is_completed:
-                continue
-            if type(outcome := entry.outcome) is Done:
-                (done if outcome.result is None else with_result).append(entry)
-            elif type(outcome) is Failed:
-                failed.append(entry)
-        self._write(done, self._complete)
-        self._write(with_result, self._complete_with_results)
-        self._write(failed, self._fail)
-        for entry in batch:
-            if type(entry.result) is JobRecord:
-                continue
-            if entry.job.handle.is_completed:
-                entry.outcome = Done()  # `Job.completing` has committed; ignore any later error or timeout
-                entry.result = self._read_back(entry)
-            elif isinstance(entry.outcome, Requeued):
-                self._write([entry], self._release)
-            if type(entry.result) is not JobRecord and isinstance(entry.result, REJECTIONS):
-                entry.outcome = rejection_failure(entry.outcome, entry.result)
-                self._write([entry], self._fail)
-        self._keeper.end([entry.job.backend.held for entry in batch])
+    def _write_batch(self) -> None:
+        refill = self._begin_refill()  # first, so that the batch has the outcome of every job whose slot is refilled
+        take = self._outcomes.popleft
+        batch = [take() for _ in range(min(len(self._outcomes), MAX_BATCH_JOBS))]
+        if self._outcomes:
+            self.wake()
+        jobs = [job for job in batch if type(job.outcome) is not Requeued and not job.is_completed]
+        if refill is None:
+            self._write(jobs, self._finish)
+        else:
+            self._write_and_lease(jobs, refill)
+        for job in batch:
+            if type(job.result) is not JobRecord:
+                self._settle(job)
+        self._keeper.end([job.held for job in batch])
         self._on_batch_done(batch)
 
-    def _fail(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
-        return self._queue.fail_many([_to_failure(entry) for entry in entries])
-
-    def _release(self, entries: Sequence[OutcomeEntry]) -> list[JobRecord | JobError]:
-        [entry] = entries
-        assert isinstance(entry.outcome, Requeued)
-        return [self._queue.release(entry.job.record, delay_secs=entry.outcome.delay_secs)]
-
-    def _complete(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
-        return self._queue.complete_many([entry.job.record for entry in entries], late=self._late)
-
-    def _complete_with_results(self, entries: Sequence[OutcomeEntry]) -> Sequence[JobRecord | JobError]:
-        """Write several results in one transaction. One lost lease aborts it, and `_write` then takes them singly."""
-        if len(entries) > 1:
-            with self._queue.transaction() as tx:
-                for entry in entries:
-                    tx.complete(entry.job.record, result=_result_of(entry), late=self._late)
-            return tx.jobs
-        [entry] = entries
+    def _write_and_lease(self, jobs: Sequence[RunningJob], refill: Refill) -> None:
+        """Try once. After an error, which may concern only the lease, write the outcomes alone."""
         try:
-            return [self._queue.complete(entry.job.record, result=_result_of(entry), late=self._late)]
-        except (LeaseConflict, JobNotFound) as error:  # return these errors, as complete_many does
-            return [error]
+            leased = self._finish(jobs, **refill.arguments)
+        except Exception as error:  # noqa: BLE001  # `_write` handles it if it recurs
+            self._end_refill(refill, ())
+            self._write(jobs, self._finish, _may_have_applied(error))
+        else:
+            self._end_refill(refill, leased)
 
-    def _write(self, entries: Sequence[OutcomeEntry], write: WriteFunction, maybe_applied: bool = False) -> None:
-        """Call `write` and set each entry's result, retrying transient errors with exponential backoff."""
+    def _settle(self, job: RunningJob) -> None:
+        """Write or look up an outcome that the batch has not stored."""
+        if job.is_completed:
+            job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
+            job.result = self._read_back(job)
+        elif isinstance(job.outcome, Requeued):
+            self._write([job], self._release)
+        if isinstance(job.result, REJECTIONS):
+            job.set_outcome(rejection_failure(job.outcome, job.result))
+            self._write([job], self._finish)
+
+    def _finish(self, jobs: Sequence[RunningJob], **lease: Any) -> Sequence[JobRecord]:
+        """Complete or fail the jobs in one write. Returns the jobs that it has leased."""
+        done = [job for job in jobs if type(job.outcome) is Done]
+        failed = [job for job in jobs if type(job.outcome) is Failed] if len(done) < len(jobs) else []
+        results, leased = self._queue.finish_many(
+            [job.record for job in done],
+            [job.outcome.result for job in done],  # type: ignore[union-attr]
+            [_to_failure(job) for job in failed],
+            late=self._late,
+            **lease,
+        )
+        for job, result in zip(done + failed, results, strict=True):
+            job.result = result
+        return leased
+
+    def _release(self, jobs: Sequence[RunningJob]) -> None:
+        [job] = jobs
+        assert isinstance(job.outcome, Requeued)
+        job.result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
+
+    def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
+        """Call `write`, which sets each job's result, retrying transient errors with exponential backoff."""
         retry_secs = 0.0
-        while entries:
+        while jobs:
             try:
-                results = write(entries)
+                write(jobs)
             except (CorruptionError, StoreClosed) as error:
-                self._isolate_error(entries, write, error)
+                self._isolate_error(jobs, write, error)
                 return
             except (StorageError, TooBusy, MemoryError) as error:
                 if self._stop_retrying.is_set():
-                    self._isolate_error(entries[:1], write, error)
-                    entries = entries[1:]
+                    self._isolate_error(jobs[:1], write, error)
+                    jobs = jobs[1:]
                     continue
                 if not retry_secs:
-                    log.error("could not write %d outcomes; retrying: %s", len(entries), error)
+                    log.error("could not write %d outcomes; retrying: %s", len(jobs), error)
                 retry_secs = min(max(2 * retry_secs, _MIN_RETRY_SECS), _MAX_RETRY_SECS)
-                maybe_applied = maybe_applied or getattr(error, "outcome", "none") == "unknown"
+                maybe_applied = maybe_applied or _may_have_applied(error)
                 self._stop_retrying.wait(retry_secs)
-                entries = self._drop_lost(entries)
+                jobs = self._drop_lost(jobs)
             except Exception as error:  # noqa: BLE001  # one job's error must not block the other outcomes
-                self._isolate_error(entries, write, error, maybe_applied)
+                self._isolate_error(jobs, write, error, maybe_applied)
                 return
             else:
-                for entry, result in zip(entries, results, strict=True):
-                    entry.result = (
-                        self._read_back(entry) if maybe_applied and isinstance(result, LeaseConflict) else result
-                    )
+                for job in jobs if maybe_applied else ():
+                    if isinstance(job.result, LeaseConflict):
+                        job.result = self._read_back(job)
                 return
 
     def _isolate_error(
-        self, entries: Sequence[OutcomeEntry], write: WriteFunction, error: Exception, maybe_applied: bool = False
+        self, jobs: Sequence[RunningJob], write: WriteFunction, error: Exception, maybe_applied: bool = False
     ) -> None:
-        """Retry a failed batch one entry at a time, so that only the entries that cause the error receive it."""
-        if len(entries) > 1:
-            for entry in entries:
-                self._write([entry], write, maybe_applied)
+        """Retry a failed batch one job at a time, so that only the jobs that cause the error receive it."""
+        if len(jobs) > 1:
+            for job in jobs:
+                self._write([job], write, maybe_applied)
             return
-        entries[0].result = error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
+        jobs[0].result = error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
 
-    def _drop_lost(self, entries: Sequence[OutcomeEntry]) -> list[OutcomeEntry]:
-        """Set the result of entries whose lease is known to be lost, and return the others."""
+    def _drop_lost(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
+        """Set the result of jobs whose lease is known to be lost, and return the others."""
         held = []
-        for entry in entries:
-            if entry.job.backend.held.over == "lost":
-                entry.result = self._read_back(entry)
+        for job in jobs:
+            if job.held.over == "lost":
+                job.result = self._read_back(job)
             else:
-                held.append(entry)
+                held.append(job)
         return held
 
-    def _read_back(self, entry: OutcomeEntry) -> JobRecord | JobError:
+    def _read_back(self, job: RunningJob) -> JobRecord | JobError:
         """Return the stored record if it shows that the outcome was applied, otherwise an error.
 
         A retry gets LeaseConflict when an earlier write reported an unknown outcome but actually succeeded.
         """
-        record = entry.job.record
+        record = job.record
         try:
             stored = self._queue.get(record.scope, record.job_id)
         except JobError as error:
             return error
         last = stored.events[-1].transition
-        is_applied = last == "completed" if isinstance(entry.outcome, Done) else last in ("failed", "dead", "released")
+        is_applied = last == "completed" if isinstance(job.outcome, Done) else last in ("failed", "dead", "released")
         if is_applied and stored.lease_generation == record.lease_generation and stored.state is not JobState.LEASED:
             return stored
         return LeaseConflict(
@@ -235,13 +249,12 @@ class OutcomeWriter:
         )
 
 
-def _result_of(entry: OutcomeEntry) -> bytes | None:
-    assert isinstance(entry.outcome, Done)
-    return entry.outcome.result
+def _may_have_applied(error: BaseException) -> bool:
+    return getattr(error, "outcome", "none") == "unknown"
 
 
-def _to_failure(entry: OutcomeEntry) -> Failure:
-    outcome = entry.outcome
+def _to_failure(job: RunningJob) -> Failure:
+    outcome = job.outcome
     assert isinstance(outcome, Failed)
-    limit = entry.job.task.limits.default_max_attempts
-    return Failure(entry.job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause, limit)
+    limit = job.task.limits.default_max_attempts
+    return Failure(job.record, outcome.error, outcome.retryable, outcome.delay_secs, outcome.cause, limit)

@@ -1,14 +1,19 @@
-"""Leases jobs into free slots, reserved lanes first. Sleeps while there are no jobs or no free slots."""
+"""Leases jobs into free slots, reserved lanes first. Sleeps while there are no jobs or no free slots.
+
+While the queue has a backlog, the thread stays asleep: each write of outcomes also leases the jobs that take over their
+slots. This is a *refill*.
+"""
 
 from __future__ import annotations
 
 import logging
 import threading
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
+from typing import Any, NamedTuple
 
 from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, StoreClosed, Unauthenticated
-from telha_queue.job import Exact
+from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -29,6 +34,18 @@ _ERROR_RETRY_SECS = 1.0
 _LIMITS_REFRESH_SECS = 1.0
 _JOIN_SECS = 0.1
 _OVERDUE_JOINS = 50
+_REFILL_WAIT_SECS = 0.05
+"""The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
+
+
+class Refill(NamedTuple):
+    """A lease that accompanies a write of outcomes."""
+
+    share: Share
+    arguments: dict[str, Any]
+    """Keyword arguments of `Queue.finish_many`."""
+    needs_poll: bool
+    """Whether other capacity was freed as well."""
 
 
 class Poller:
@@ -41,7 +58,7 @@ class Poller:
         monitor: LeaseMonitor,
         slots: Slots,
         scheduler: PeriodicScheduler,
-        tasks: Mapping[str, AnyTask],
+        tasks: dict[str, AnyTask],
         *,
         scope: Scope | None,
         worker_id: str,
@@ -58,13 +75,17 @@ class Poller:
         self._slots = slots
         self._tasks = tasks
         self._scope = scope
-        self._worker_id = worker_id
-        self._ttl_secs = lease_ttl_secs
+        self._lease_options: dict[str, Any] = {"worker_id": worker_id, "lease_ttl_secs": lease_ttl_secs}
         self._recovery = recovery
         self._reaps = reaps
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
         self._start_jobs = start
+        self._release = release
+        self._leasing = threading.Lock()
+        """Held from reading a share's capacity until the leased jobs have their slots."""
+        self._saturated: set[Share] = set()
+        """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
         has_batches = any(task.limits.batch is not None for task in tasks.values())
         self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
         self._on_error = on_error
@@ -145,6 +166,8 @@ class Poller:
         try:
             self._poll_until_stopped()
         finally:
+            with self._leasing:  # also waits for a refill in progress
+                self._saturated.clear()
             if self._batches is not None:
                 self._batches.release_all()
 
@@ -162,6 +185,7 @@ class Poller:
                 if self._is_store_up:
                     log.error("cannot lease jobs; retrying every second: %s", error)
                 self._is_store_up = False
+                self._saturated.clear()
                 self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
                 if self._batches is not None:
                     self._batches.start_due()
@@ -201,23 +225,32 @@ class Poller:
         unfilled_kinds: list[Exact] = []
         found_jobs = self._batches is not None and self._batches.top_up()
         for share in self._slots.shares:
-            self._admit(share, [])  # start prefetched jobs first
-            limit, kinds = self._slots.lease_capacity(share)
             leased = 0
-            while limit and not self._stopping.is_set():
-                jobs = self._lease(share, limit, kinds)
-                self._admit(share, jobs)
-                found_jobs = found_jobs or bool(jobs)
-                if len(jobs) < limit:
+            while True:
+                limit, kinds, count = self._fill(share)
+                found_jobs = found_jobs or count > 0
+                if count < limit:
                     unfilled_kinds += [kind for kind in kinds if kind not in unfilled_kinds]
+                leased += count
+                # Short jobs must not starve other shares or the scheduler. The next poll follows at once.
+                if not 0 < limit == count or (leased >= share.total and self._slots.version != version):
                     break
-                leased += limit
-                if leased >= share.total and self._slots.version != version:
-                    break  # short jobs must not starve other shares or the scheduler; the next poll follows at once
-                limit, kinds = self._slots.lease_capacity(share)
         if self._batches is not None:
             unfilled_kinds += [kind for kind in self._batches.open_kinds if kind not in unfilled_kinds]
         return found_jobs, unfilled_kinds
+
+    def _fill(self, share: Share) -> tuple[int, Sequence[Exact], int]:
+        """Make one lease for a share. Returns how many jobs it asked for, of which kinds, and how many it got."""
+        with self._leasing:
+            if self._slots.prefetches:
+                self._admit(share, [])  # start prefetched jobs first
+            limit, kinds = self._slots.lease_capacity(share)
+            if not limit or self._stopping.is_set():
+                return 0, (), 0
+            jobs = self._lease(share, limit, kinds)
+            (self._saturated.add if len(jobs) == limit else self._saturated.discard)(share)
+            self._admit(share, jobs)
+            return limit, kinds, len(jobs)
 
     def _interval_secs(self) -> float:
         return _ERROR_RETRY_SECS if self._scheduler.has_refused_ticks else POLL_INTERVAL_SECS
@@ -254,16 +287,47 @@ class Poller:
     def _must_stay_awake(self) -> bool:
         return self._stopping.is_set() or self._poll_requested
 
-    def lease_one(self, share: Share, kinds: Sequence[Exact]) -> RunningJob | None:
-        """Lease one job for a handler thread, without assigning a slot. Returns None if there is no job or on error."""
-        if self._stopping.is_set():
+    def begin_refill(self) -> Refill | None:
+        """Free the slots of finished jobs, and return the lease that fills them. It must be passed to `end_refill`.
+
+        Returns None, and leaves the slots to the poller, unless the queue is likely to have jobs for them.
+        """
+        if not (self._slots.refills and self._slots.finished):
             return None
+        is_due = self._recovery is not None and self._recovery.is_due()
+        if self._saturated and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
+            share, needs_poll = self._slots.release_for_refill()
+            if share is not None and share in self._saturated and not self._stopping.is_set():
+                limit, kinds = self._slots.lease_capacity(share)
+                if limit:
+                    n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
+                    arguments = {**self._lease_options, "scope": self._scope, "n": n, "kinds": kinds}
+                    return Refill(share, arguments, needs_poll)
+            self._leasing.release()
+        self._slots.release_finished()
+        self.on_capacity()
+        return None
+
+    def end_refill(self, refill: Refill, records: Sequence[JobRecord]) -> None:
+        """Start the jobs that a refill has leased, and wake the poller if slots remain free."""
+        share, is_full = refill.share, False
         try:
-            jobs = self._lease(share, 1, kinds)
+            jobs = self._track(share, records)
+            if self._stopping.is_set():
+                for job in jobs:
+                    self._release(job)
+            else:
+                self._admit(share, jobs)
+            is_full = len(jobs) == refill.arguments["n"]
         except JobError:
-            self.interrupt()  # the next poll hits the same error and reports it
-            return None
-        return jobs[0] if jobs else None
+            pass  # the next poll hits the same error and reports it
+        finally:
+            if not is_full:
+                self._saturated.discard(share)
+            self._leasing.release()
+        if refill.needs_poll or share.free:
+            self._slots.notify()
+            self.on_capacity()
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         if self._batches is not None:
@@ -272,16 +336,14 @@ class Poller:
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
-        records = self._queue.lease_many(
-            self._scope, limit, kinds, worker_id=self._worker_id, lease_ttl_secs=self._ttl_secs
-        )
+        return self._track(share, self._queue.lease_many(self._scope, limit, kinds, **self._lease_options))
+
+    def _track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
+        """Start renewing and monitoring new leases."""
         if not records:
             return []
-        now_ns, now_us = time.monotonic_ns(), self._queue.now_us()
-        leases = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
-        jobs = [
-            RunningJob(self._queue, record, self._tasks[record.kind], held, share, now_ns, now_us)
-            for record, held in zip(records, leases, strict=True)
-        ]
+        holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
+        jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
         self._monitor.register(jobs)
+        self._slots.count_leases(len(jobs))
         return jobs

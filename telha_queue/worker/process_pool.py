@@ -292,7 +292,7 @@ class _Child:
             tag = pipe.JOB if number == self._job_number else pipe.BATCHED_JOB
             self._outbox.put(pipe.encode_message(tag, number, bodies[job]))
         for number, job in jobs.items():
-            job.handle.lost.on_set(partial(self._send_lost, job, number))
+            job.lost.on_set(partial(self._send_lost, job, number))
         return jobs
 
     def _receive(
@@ -321,14 +321,15 @@ class _Child:
 
     def _handle_request(self, job: RunningJob, number: int, tag: bytes, content: bytes) -> None:
         if tag == pipe.PROGRESS:
-            job.progress(pipe.decode_progress(content))
+            job._report_progress(pipe.decode_progress(content))
             return
         if tag not in (pipe.CHECKPOINT, pipe.STATS):
             raise ValueError(f"no message begins with {tag!r}")
         error = b""
         try:
             if tag == pipe.CHECKPOINT:
-                job.checkpoint(*pipe.decode_checkpoint(content))
+                continuation, durable = pipe.decode_checkpoint(content)
+                job.checkpoint(continuation, durable=durable)
             else:
                 job.stats(content.decode())
         except JobError as rejection:
@@ -336,7 +337,7 @@ class _Child:
         self._outbox.put(pipe.encode_message(pipe.REPLY, number, error))
 
     def _send_lost(self, job: RunningJob, number: int) -> None:
-        self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.handle.lost.reason or "lost").encode()))
+        self._outbox.put(pipe.encode_message(pipe.LOST, number, (job.lost.reason or "lost").encode()))
 
     def _write(self) -> None:
         while (message := self._outbox.get()) is not None:

@@ -1,15 +1,14 @@
 """Tracks running and prefetched jobs, and computes how many more the worker may lease.
 
 A running job occupies a slot, which is backed by a permit from one share (see `lanes.py`). With `prefetch`, leased
-jobs that have no slot yet wait in their share's backlog. A thread that finishes a job takes the next one from the
-backlog with the same permit, so a busy worker needs no handoff between threads.
+jobs that have no slot yet wait in their share's backlog. Slots are assigned and freed for many jobs at once.
 """
 
 from __future__ import annotations
 
 import threading
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
 from typing import NamedTuple
 
@@ -20,8 +19,8 @@ from telha_queue.worker.lanes import Lane, Permits, Share
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.task import AnyTask
 
-MAX_PENDING_OUTCOMES = 2000
-"""Backpressure: leasing pauses while this many outcomes are waiting to be written."""
+MAX_WAITING_OUTCOMES = 1000
+"""Backpressure: leasing pauses while this many outcomes are waiting behind the write in progress."""
 
 
 class Load(NamedTuple):
@@ -34,7 +33,7 @@ class Load(NamedTuple):
 
 
 class Slots:
-    """Capacity accounting for one worker. Thread-safe: one lock guards all state."""
+    """Capacity accounting for one worker. Thread-safe: one lock guards all state except the two deques."""
 
     def __init__(
         self, tasks: Sequence[AnyTask], lanes: Iterable[Lane], concurrency: int, prefetch: int, processes: int
@@ -46,24 +45,32 @@ class Slots:
         self._prefetch = prefetch
         self.prefetches = prefetch > 0
         self._batch_kinds = {task.kind for task in tasks if task.limits.batch is not None}
-        self._needs_poller = self.prefetches or bool(self._batch_kinds)
+        self.refills = not (self.prefetches or self._batch_kinds)
+        """Whether slots are freed, and filled again, by the write of their jobs' outcomes."""
+        self.finished: deque[RunningJob] = deque()
+        """The jobs whose handlers have returned and whose slots are not yet free."""
+        self.outcomes: deque[RunningJob] = deque()
+        """The jobs whose outcomes are waiting for the writer."""
         self._shares_without_prefetch: set[str] = set()
         self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
         self._limits = _limits_by_kind(tasks, processes)
         self._running: set[RunningJob] = set()
-        self._pending_outcomes = 0
+        self._leases = 0
+        """The number of leased jobs whose outcomes have not been written or dropped."""
         self._is_stopping = False
         self._changed = threading.Condition(self._lock)
         self._drained = threading.Condition(self._lock)
         self._version = 0
-        self.jobs_added = 0
+        self._is_backlogged = False
+        self.jobs_leased = 0
         self.shares: Sequence[Share] = self._permits.shares
         self.suspend_prefetch(set())
 
     def lease_capacity(self, share: Share) -> tuple[int, tuple[Exact, ...]]:
         """Return how many more jobs the share may lease now, and of which kinds."""
         with self._lock:
-            if self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES:
+            if self._is_stopping or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
+                self._is_backlogged = True
                 return 0, ()
             count, waiting = self._permits.available(share), len(self._backlogs[share.name])
             # Refill in batches, once the backlog is half empty.
@@ -85,89 +92,62 @@ class Slots:
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
+    def count_leases(self, count: int) -> None:
+        """Record new leases. Each must later be passed to `finish_outcomes`."""
+        with self._lock:
+            self._leases += count
+            self.jobs_leased += count
+
     def add(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
         with self._lock:
-            self.jobs_added += len(jobs)
-            if self._limits:
-                for job in jobs:
-                    for limit in self._limits.get(job.task.kind, ()):
-                        limit.free -= 1
-            backlog = self._backlogs[share.name]
-            backlog.extend(jobs)
-            started: list[RunningJob] = []
-            if backlog and not self._is_stopping:
-                for _ in range(min(len(backlog), self._permits.available(share))):
-                    self._permits.acquire(share)
-                    started.append(backlog.popleft())
-            self._running.update(started)
-            return started
+            self._adjust_limits(jobs, -1)
+            self._backlogs[share.name].extend(jobs)
+            return self._assign_locked(share, self._permits.available(share))
 
-    def claim_outcome(self, job: RunningJob) -> bool:
-        """Claim the exclusive right to submit the job's outcome. Returns False if another caller already has."""
+    def release_finished(self) -> list[RunningJob]:
+        """Free the slots of the `finished` jobs. Returns the prefetched jobs that take them over."""
         with self._lock:
-            if job.has_outcome:
-                return False
-            job.has_outcome = True
-            self._pending_outcomes += 1
-            return True
+            return self._release_locked(self._take_finished_locked())
 
-    def release(self, job: RunningJob) -> RunningJob | None:
-        """Free a job's slot and return the prefetched job that takes it over, if any.
+    def release_for_refill(self) -> tuple[Share | None, bool]:
+        """Free the slots of the `finished` jobs, without waking the poller unless the worker is stopping.
 
-        Does nothing if the job was evicted.
+        Returns the first share that has received a permit, if any, and whether other capacity may have been freed.
         """
         with self._lock:
-            return self._release_locked(job) if job in self._running else None
+            free = [share.free for share in self.shares]
+            self._free_locked(self._take_finished_locked())
+            if self._is_stopping:
+                self._notify_locked()
+            freed = [share for share, count in zip(self.shares, free, strict=True) if share.free > count]
+            return freed[0] if freed else None, len(freed) > 1 or bool(self._limits)
 
-    def direct_lease_kinds(self, job: RunningJob) -> tuple[Exact, ...]:
-        """Return the kinds from which the thread finishing `job` may lease its next job, keeping the same slot.
+    def release(self, job: RunningJob) -> list[RunningJob] | None:
+        """Free the slot of a job that is hung or never started. Returns the prefetched jobs that take it over.
 
-        Empty if the poller has to decide: during shutdown or backpressure, with `prefetch` (which leases in batches),
-        when the permit is owed to a lane, or when any kind has a concurrency limit or runs in batches.
+        Returns None, and does nothing, if the job has no slot or its handler has returned.
         """
-        share = job.share
         with self._lock:
-            is_busy = self._is_stopping or self._pending_outcomes >= MAX_PENDING_OUTCOMES or self._needs_poller
-            is_owed = share is self._permits.general and any(lane.lent for lane in self._permits.lanes)
-            if is_busy or is_owed or self._limits or job not in self._running:
-                return ()
-            return share.kinds
-
-    def replace(self, job: RunningJob, next_job: RunningJob) -> bool:
-        """Pass a finished job's slot to `next_job`. Returns False if the job was evicted or the worker is stopping."""
-        with self._lock:
-            if self._is_stopping or job not in self._running:
-                return False
-            self.jobs_added += 1
-            self._running.discard(job)
-            self._running.add(next_job)
-            return True
-
-    def evict(self, job: RunningJob) -> tuple[bool, RunningJob | None]:
-        """Free a hung job's slot. Returns whether it still had one, and the prefetched job that takes it over."""
-        with self._lock:
-            return (True, self._release_locked(job)) if job in self._running else (False, None)
+            return self._release_locked({job}) if job in self._running and not job.is_finishing else None
 
     def finish_outcomes(self, count: int) -> None:
         """Record that `count` outcomes were written or dropped."""
         with self._lock:
-            if self._pending_outcomes >= MAX_PENDING_OUTCOMES:
+            self._leases -= count
+            if self._is_backlogged:
+                self._is_backlogged = False
                 self._notify_locked()
-            self._pending_outcomes -= count
-            if not self._running and not self._pending_outcomes:
+            elif not self._leases:
                 self._drained.notify_all()
 
     def stop(self) -> list[RunningJob]:
         """Stop assigning slots. Returns the prefetched jobs, which the caller must release to the queue."""
         with self._lock:
             self._is_stopping = True
-            waiting = [job for backlog in self._backlogs.values() for job in backlog]
+            waiting = [job for backlog in self._backlogs.values() for job in backlog if job.claim()]
             for backlog in self._backlogs.values():
                 backlog.clear()
-            self._pending_outcomes += len(waiting)
-            for job in waiting:
-                job.has_outcome = True
             self._notify_locked()
             return waiting
 
@@ -197,7 +177,7 @@ class Slots:
         Returns False if the monotonic `deadline` passes or `should_abort` returns True first.
         """
         with self._lock:
-            while self._running or self._pending_outcomes:
+            while self._running or self._leases:
                 remaining_secs = deadline - time.monotonic()
                 if remaining_secs <= 0 or should_abort():
                     return False
@@ -217,27 +197,45 @@ class Slots:
                 for share in self.shares
             }
 
-    def _release_locked(self, job: RunningJob) -> RunningJob | None:
-        self._running.discard(job)
-        if self._limits:
-            for limit in self._limits.get(job.task.kind, ()):
-                limit.free += 1
-        share = self._permits.release(job.share)
+    def _take_finished_locked(self) -> set[RunningJob]:
+        """Omits the jobs that have already lost their slots because they were hung."""
+        take = self.finished.popleft
+        return self._running.intersection([take() for _ in range(len(self.finished))])
+
+    def _assign_locked(self, share: Share, permits: int) -> list[RunningJob]:
         backlog = self._backlogs[share.name]
-        if backlog and not self._is_stopping:
-            self._permits.acquire(share)
-            next_job = backlog.popleft()
-            self._running.add(next_job)
-            if len(backlog) == self._prefetch // 2 or self._limits:
-                self._notify_locked()
-            return next_job
-        self._notify_locked()
-        return None
+        count = 0 if self._is_stopping else min(len(backlog), permits)
+        self._permits.acquire(share, count)
+        started = [backlog.popleft() for _ in range(count)]
+        self._running.update(started)
+        return started
+
+    def _free_locked(self, jobs: set[RunningJob]) -> None:
+        self._running -= jobs
+        self._adjust_limits(jobs, 1)
+        if self._permits.lanes:
+            for share, count in Counter(job.share for job in jobs).items():
+                self._permits.release(share, count)
+        else:
+            self._permits.general.free += len(jobs)
+
+    def _release_locked(self, jobs: set[RunningJob]) -> list[RunningJob]:
+        self._free_locked(jobs)
+        started = [job for share in self.shares for job in self._assign_locked(share, share.free)]
+        if self._limits or any(len(backlog) <= self._prefetch // 2 for backlog in self._backlogs.values()):
+            self._notify_locked()
+        return started
+
+    def _adjust_limits(self, jobs: Iterable[RunningJob], change: int) -> None:
+        if self._limits:
+            for job in jobs:
+                for limit in self._limits.get(job.task.kind, ()):
+                    limit.free += change
 
     def _notify_locked(self) -> None:
         self._version += 1
         self._changed.notify_all()
-        if not self._running and not self._pending_outcomes:
+        if not self._leases:
             self._drained.notify_all()
 
 

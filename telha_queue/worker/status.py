@@ -9,9 +9,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import Any, Protocol
 
+from telha_queue._internal._worker import Histogram
 from telha_queue.errors import JobError, StorageError
 from telha_queue.queue import Queue
-from telha_queue.worker.counters import Counters, Histogram
+from telha_queue.worker.counters import Counters
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Load
 

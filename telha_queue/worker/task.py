@@ -21,6 +21,7 @@ from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
+from telha_queue._internal._worker import Binder
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, Unique
@@ -172,7 +173,9 @@ class _Task(Generic[R]):
         return spec if context is None else spec._replace(headers={**(spec.headers or {}), **context})
 
     def _enqueue(self, queue: Queue, scope: Scope, payload: bytes) -> JobRecord:
-        return queue.enqueue(scope, **self._spec(payload)._asdict())
+        if tracing.is_enabled():
+            return queue.enqueue(scope, **self._spec(payload)._asdict())
+        return queue.enqueue(scope, self.kind, payload, **self.defaults)
 
     def __repr__(self) -> str:
         return f"<task {self.kind}: {self.__module__}.{self.__qualname__}>"
@@ -217,6 +220,7 @@ class Task(_Task[R], Generic[P, R]):
     ) -> None:
         super().__init__(kind, function, limits, defaults, keeps_result)
         self._signature = payload_signature(function, is_batch=limits.batch is not None)
+        self._binder = Binder(self._signature)
         if isinstance(codec, CodecFactory):
             codec = codec.for_handler(self._annotated_function(), self._signature.parameters.keys())
         self.codec = codec
@@ -241,10 +245,8 @@ class Task(_Task[R], Generic[P, R]):
             raise
         except Exception as error:  # a custom codec can raise anything
             raise BadPayload(f"not {self.codec.name}: {error}") from error
-        if type(arguments) is dict and arguments.keys() == self._signature.parameters.keys():  # binding is slow
-            return arguments
         try:
-            self._signature.bind(**arguments)
+            self._binder.check(arguments)
         except TypeError as error:
             raise BadPayload(f"the arguments do not fit {self.__qualname__}: {error}") from None
         return arguments
@@ -264,14 +266,11 @@ class Task(_Task[R], Generic[P, R]):
 
     def spec(self, *args: P.args, **kwargs: P.kwargs) -> JobSpec:
         """Build a `JobSpec` for `Queue.enqueue_many`. Raises TypeError if the arguments do not match the handler."""
-        return self._spec(self._payload(args, kwargs))
+        return self._spec(self.codec.encode(self._binder.bind(args, kwargs)))
 
     def enqueue(self, queue: Queue, scope: Scope, *args: P.args, **kwargs: P.kwargs) -> JobRecord:
         """Enqueue a job; see `Queue.enqueue`. Raises TypeError if the arguments do not match the handler."""
-        return self._enqueue(queue, scope, self._payload(args, kwargs))
-
-    def _payload(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> bytes:
-        return self.codec.encode(self._signature.bind(*args, **kwargs).arguments)
+        return self._enqueue(queue, scope, self.codec.encode(self._binder.bind(args, kwargs)))
 
 
 class BytesBatchTask(BytesTask[R]):

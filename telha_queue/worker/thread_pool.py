@@ -6,50 +6,50 @@ counts toward the pool size, and exits if its handler ever returns.
 
 from __future__ import annotations
 
+import logging
 import threading
+from collections import deque
 from collections.abc import Callable
 from contextvars import Context
 from queue import SimpleQueue
 from typing import Generic, TypeVar
 
+log = logging.getLogger("telha_queue.worker")
+
 T = TypeVar("T")
 
 
 class ThreadPool(Generic[T]):
-    """Calls `run` on submitted items in up to `max_threads` threads. Thread-safe."""
+    """Calls `run` on submitted items in up to `max_threads` threads. Thread-safe.
 
-    def __init__(self, name: str, max_threads: int, run: Callable[[T], None]) -> None:
+    One thread is woken at a time, and it wakes the next before it runs an item if more are queued. A run of short
+    items therefore needs no thread switch, and no item waits for a slow one. A thread that finds no item calls
+    `on_idle` before it sleeps.
+    """
+
+    def __init__(
+        self, name: str, max_threads: int, run: Callable[[T], None], on_idle: Callable[[], None] = lambda: None
+    ) -> None:
         self._name = name
         self._max_threads = max_threads
         self._run = run
-        self._work: SimpleQueue[T | None] = SimpleQueue()
+        self._on_idle = on_idle
+        self._items: deque[T] = deque()
+        self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._lock = threading.Lock()
-        self._all_taken = threading.Condition(self._lock)
-        self._spare = 0
-        """Idle threads minus queued items. Negative while items wait for a thread."""
+        self.is_waking = False
+        """True while a thread is on its way to take an item or to call `on_idle`."""
+        self._is_stopped = False
         self._count = 0
+        self._sleeping = 0
         self._last_number = 0
         self._busy_ids: set[int] = set()
         self._abandoned_ids: set[int] = set()
 
     def submit(self, *items: T) -> None:
         """Run each item in an idle or new thread, or queue it if the pool is full."""
-        with self._lock:
-            for item in items:
-                if self._spare <= 0 and self._count < self._max_threads:
-                    self._add_thread_locked()
-                self._spare -= 1
-                self._work.put(item)
-
-    def queued(self) -> int:
-        """Return the number of submitted items that no thread has taken yet."""
-        return self._work.qsize()
-
-    def wait_until_taken(self, timeout_secs: float) -> None:
-        """Block until threads have taken all submitted items, or the timeout expires."""
-        with self._lock:
-            if not self._work.empty():
-                self._all_taken.wait(timeout_secs)
+        self._items.extend(items)
+        self._wake_one()
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""
@@ -62,8 +62,7 @@ class ThreadPool(Generic[T]):
                 return
             self._abandoned_ids.add(ident)
             self._count -= 1
-            if self._spare < 0:
-                self._add_thread_locked()
+        self._wake_one()
 
     @property
     def abandoned(self) -> int:
@@ -73,32 +72,65 @@ class ThreadPool(Generic[T]):
     def stop(self) -> None:
         """Ask each thread to exit once it is idle. Does not wait."""
         with self._lock:
-            count = self._count
-        for _ in range(count):
-            self._work.put(None)
+            self._is_stopped = True
+            for _ in range(self._sleeping):
+                self._wakeups.put(None)
+            self._sleeping = 0
 
-    def _add_thread_locked(self) -> None:
+    def _wake_one(self) -> None:
+        with self._lock:
+            if self.is_waking or not self._items:
+                return
+            if self._sleeping:
+                self._sleeping -= 1
+                self._wakeups.put(None)
+                self.is_waking = True
+            elif self._count < self._max_threads:
+                self.is_waking = self._add_thread_locked()
+
+    def _add_thread_locked(self) -> bool:
         self._last_number += 1
         name = f"{self._name}-{self._last_number}"
-        # On free-threaded Python, a thread would otherwise inherit the context variables of its creator.
-        threading.Thread(target=Context().run, args=(self._thread_main,), name=name, daemon=True).start()
+        try:
+            # On free-threaded Python, a thread would otherwise inherit the context variables of its creator.
+            threading.Thread(target=Context().run, args=(self._thread_main,), name=name, daemon=True).start()
+        except RuntimeError as error:
+            if not self._count:
+                raise
+            log.warning("%s; the job waits for one of the %d existing threads", error, self._count)
+            return False
         self._count += 1
-        self._spare += 1
+        return True
 
     def _thread_main(self) -> None:
         ident = threading.get_ident()
-        while (item := self._work.get()) is not None:
-            self._busy_ids.add(ident)
-            if self._work.empty():
-                with self._lock:
-                    self._all_taken.notify_all()
-            self._run(item)
-            del item  # an idle thread must not keep a payload or result alive
+        while True:
             with self._lock:
-                self._busy_ids.discard(ident)
-                if ident in self._abandoned_ids:
-                    self._abandoned_ids.discard(ident)
-                    return
-                self._spare += 1
-        with self._lock:
-            self._count -= 1
+                self.is_waking = False
+                self._busy_ids.add(ident)
+            while ident in self._busy_ids:
+                self._run_items(ident)
+                self._on_idle()
+                with self._lock:
+                    if ident in self._abandoned_ids:
+                        self._abandoned_ids.discard(ident)
+                        self._busy_ids.discard(ident)
+                        return
+                    if not self._items:
+                        self._busy_ids.discard(ident)
+                        if self._is_stopped:
+                            self._count -= 1
+                            return
+                        self._sleeping += 1
+            self._wakeups.get()
+
+    def _run_items(self, ident: int) -> None:
+        items = self._items
+        while items and ident not in self._abandoned_ids:
+            try:
+                item = items.popleft()
+            except IndexError:  # another thread was faster
+                return
+            if items and not self.is_waking:
+                self._wake_one()
+            self._run(item)

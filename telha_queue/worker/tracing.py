@@ -21,7 +21,7 @@ _NO_SPAN = nullcontext()
 
 def current_headers() -> dict[str, str] | None:
     """Return the current trace context as job headers, or None if there is none."""
-    if not _is_enabled():
+    if not is_enabled():
         return None
     from opentelemetry import propagate
 
@@ -35,12 +35,12 @@ def current_headers() -> dict[str, str] | None:
 
 def span(record: JobRecord, worker_id: str | None) -> AbstractContextManager[None]:
     """Return a span to wrap a handler in, or a no-op if tracing is inactive or `worker_id` is None."""
-    return _consumer_span(record, worker_id) if worker_id is not None and _is_enabled() else _NO_SPAN
+    return _consumer_span(record, worker_id) if worker_id is not None and is_enabled() else _NO_SPAN
 
 
 def record_outcome(outcome: Outcome) -> None:
     """Mark the current span as failed if a child process failed, which raises nothing here."""
-    if isinstance(outcome, Failed) and _is_enabled():
+    if isinstance(outcome, Failed) and is_enabled():
         from opentelemetry import trace
 
         summary = outcome.error.partition("\n")[0]
@@ -52,7 +52,8 @@ def record_outcome(outcome: Outcome) -> None:
         current.set_status(trace.Status(trace.StatusCode.ERROR, summary))
 
 
-def _is_enabled() -> bool:
+def is_enabled() -> bool:
+    """Return True if the application has imported OpenTelemetry."""
     return "opentelemetry.trace" in sys.modules
 
 

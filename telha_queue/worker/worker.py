@@ -5,7 +5,7 @@ A job passes through these components:
     Poller          leases it when `Slots` reports free capacity
     BatchCollector  adds it to a batch, if its task has `batch`
     Executor        runs its handler in the `ThreadPool`, on the `EventLoop` or in the `ProcessPool`
-    OutcomeWriter   completes, fails or releases it
+    OutcomeWriter   completes, fails or releases it, and in the same write leases the next job for its slot
 
 Meanwhile the queue's lease keeper renews leases without the GIL, and `LeaseMonitor` reports lost leases and timeouts
 to the executor. `Announcer` keeps the worker in `Queue.workers`.
@@ -54,7 +54,7 @@ from telha_queue.worker.lease_recovery import LeaseRecovery
 from telha_queue.worker.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.outcome import Failed, Requeued
-from telha_queue.worker.outcome_writer import OutcomeEntry, OutcomeWriter
+from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import DEFAULT_LATE, resolve_policy
 from telha_queue.worker.poller import Poller
@@ -168,7 +168,16 @@ class Worker:
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
         reserve_standard_descriptors()
         self._keeper = queue.keeper()
-        self._writer = OutcomeWriter(queue, self._keeper, policy.late, prefetch > 0, self._on_batch_done)
+        self._writer = OutcomeWriter(
+            queue,
+            self._keeper,
+            self._slots.outcomes,
+            late=policy.late,
+            linger=prefetch > 0,
+            begin_refill=lambda: self._poller.begin_refill(),
+            end_refill=lambda refill, records: self._poller.end_refill(refill, records),
+            on_batch_done=self._on_batch_done,
+        )
         self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
         ttl_secs = policy.lease_ttl_secs(lease_ttl_secs, queue.config)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
@@ -185,10 +194,6 @@ class Worker:
             concurrency=concurrency,
             is_healthy=lambda: self.is_healthy,
         )
-        reaps = self._reaper and queue.config.lease_grace_secs > 0
-        # Leases from many threads overlap their network round trips, which batches from one poller do not.
-        # A poll is also too expensive if it reaps.
-        batches_leases = not (capabilities.networked or reaps)
         self._executor: Executor = Executor(
             tasks,
             queue.config,
@@ -202,9 +207,7 @@ class Worker:
             hooks=hooks,
             jitter=jitter,
             worker_id=self.worker_id,
-            batches_leases=batches_leases,
             on_capacity=lambda: self._poller.on_capacity(),
-            lease_one=lambda share, kinds: self._poller.lease_one(share, kinds),
         )
         self._poller: Poller = Poller(
             queue,
@@ -217,8 +220,8 @@ class Worker:
             worker_id=self.worker_id,
             lease_ttl_secs=ttl_secs,
             recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
-            reaps=reaps,
-            start=self._executor.start_batch,
+            reaps=self._reaper and queue.config.lease_grace_secs > 0,
+            start=self._executor.start,
             release=self._executor.requeue,
             on_error=self._set_store_error,
         )
@@ -343,7 +346,7 @@ class Worker:
                 )
                 for job in self._limited.jobs.copy():
                     self._limited.give_up(job)
-            # The writer must outlive threads that are still submitting an outcome or leasing their next job.
+            # The writer must outlive threads that are still submitting an outcome.
             all_submitted = self._slots.wait_for_finishing(_FINISH_TIMEOUT_SECS)
             self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
@@ -369,13 +372,11 @@ class Worker:
         """
         deadline = time.monotonic() + timeout_secs
         while self._poller.is_alive and self._slots.wait_drained(deadline, should_abort=self._should_abort):
-            jobs_added, remaining_secs = self._slots.jobs_added, deadline - time.monotonic()
+            jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:
                 return False
             found_jobs = self._poller.poll_now(remaining_secs)
-            if (
-                not found_jobs and self._slots.jobs_added == jobs_added
-            ):  # the count catches a poll that was already in progress
+            if not found_jobs and self._slots.jobs_leased == jobs_leased:  # an earlier poll may have been in progress
                 return self._poller.is_alive
         return False
 
@@ -463,17 +464,20 @@ class Worker:
 
     # Callbacks from the components
 
-    def _on_batch_done(self, batch: Sequence[OutcomeEntry]) -> None:
-        self._monitor.unregister([entry.job for entry in batch])
-        for entry in batch:
-            if isinstance(entry.result, JobRecord):
-                if isinstance(entry.outcome, Failed):
-                    _log_failure(entry.result, entry.outcome)
-            elif isinstance(entry.result, StorageError) and not isinstance(entry.result, StoreClosed):
-                log.error("job %s: could not write outcome: %s", entry.job.record.job_id, entry.result)
-            elif isinstance(entry.result, Exception):
-                _report_rejection(entry.job, entry.result)
-        self.counters.add(batch)
+    def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
+        self._monitor.unregister(batch)
+        for job in self.counters.add(batch):
+            if isinstance(job.result, JobRecord):
+                if isinstance(job.outcome, Failed):
+                    _log_failure(job.result, job.outcome)
+            elif isinstance(job.result, StorageError) and not isinstance(job.result, StoreClosed):
+                log.error("job %s: could not write outcome: %s", job.record.job_id, job.result)
+            elif isinstance(job.result, Exception):
+                _report_rejection(job, job.result)
+                if isinstance(job.result, (Unauthenticated, PermissionDenied)):
+                    self._poller.interrupt()  # its next lease shows whether the worker can continue
+            self.counters.add_ending(job)
+            job.result = None  # the traceback of an error refers to the job
         self._slots.finish_outcomes(len(batch))
 
     def _set_store_error(self, error: StorageError | None) -> None:
@@ -505,7 +509,7 @@ def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
 
 def _report_rejection(job: RunningJob, error: Exception) -> None:
     job.mark_lost()
-    if job.handle.lost.reason == "cancelled":
+    if job.lost.reason == "cancelled":
         log.warning("job %s (%s) was cancelled while it ran", job.record.job_id, job.task.kind)
     else:
         reason = str(error).removeprefix(f"job {job.record.job_id}").lstrip(": ")

@@ -180,7 +180,7 @@ def test_job_cancelled_while_collected_is_not_passed_to_the_handler(queue, clock
     wait_until(lambda: worker.status()["scopes"] == {"acme": 2})
     queue.cancel(ACME, cancelled.job_id)
     clock.advance(secs=101)
-    wait_until(lambda: worker._slots.running()[0].jobs[0].handle.lost)
+    wait_until(lambda: worker._slots.running()[0].jobs[0].lost)
     enqueue(queue, "embed", 1)
     assert worker.wait_idle()
     assert (sizes, worker.counters.total("completed"), worker.counters.total("cancelled")) == ([2], 2, 1)
@@ -244,7 +244,7 @@ def test_hung_handler_is_stopped(queue, clock, start_worker, wait_until, mode, e
         if ending == "cancel_then_timeout":
             queue.cancel(ACME, jobs[0].job_id)
             clock.advance(secs=101)
-            wait_until(lambda: worker._slots.running()[0].jobs[0].handle.lost)
+            wait_until(lambda: worker._slots.running()[0].jobs[0].lost)
         clock.advance(secs=200 if ending == "timeout" else 99)
         wait_until(lambda: worker.load()["general"].used == 0 and worker.counters.total("timeout"))
         assert queue.find(jobs[1].job_id).events[-1].detail == "timeout: the handler ran longer than 200 s"

@@ -6,36 +6,98 @@ from itertools import count
 import pytest
 
 from telha_queue import JobState, QueueConfig, Scope
+from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Job, Lane, Worker, task
+from telha_queue.worker import Job, Lane, Permanent, Worker, poller, task
 
 ACME = Scope.named("acme")
 
 
+def record_calls(monkeypatch, queue):
+    """Return a list that receives the numbers of outcomes and of leased jobs for each call that changes any."""
+    calls, lease_many, finish_many = [], queue.lease_many, queue.finish_many
+
+    def lease(*args, **kwargs):
+        if jobs := lease_many(*args, **kwargs):
+            calls.append((0, len(jobs)))
+        return jobs
+
+    def finish(*args, **kwargs):
+        outcomes, jobs = finish_many(*args, **kwargs)
+        calls.append((len(outcomes), len(jobs)))
+        return outcomes, jobs
+
+    monkeypatch.setattr(queue, "lease_many", lease)
+    monkeypatch.setattr(queue, "finish_many", finish)
+    return calls
+
+
 @pytest.mark.parametrize("durability", ["os", "sync"])
 @pytest.mark.parametrize("lanes", [[], [Lane("lane", ["other"], 1)]], ids=["no_lanes", "idle_lane"])
-def test_slots_freed_during_a_lease_are_filled_by_one_call(monkeypatch, wait_until, durability, lanes):
-    other = task("other")(lambda job: None)
-    quick, limits, proceed = task("quick")(lambda job: None), [], threading.Event()
+def test_slots_freed_during_a_write_are_filled_by_one_call(monkeypatch, wait_until, durability, lanes):
+    other, quick = task("other")(lambda job: None), task("quick")(lambda job: None)
     with memory_queue(QueueConfig(durability=durability)) as queue:
         queue.enqueue_many(ACME, [quick.spec()] * 100)
-        lease_many = queue.lease_many
-
-        def block_after_first_call(scope, limit, kinds, **kwargs):
-            if "quick" not in kinds:
-                return []
-            limits.append(limit)
-            if len(limits) > 1:
-                proceed.wait(20)
-            return lease_many(scope, limit, kinds, **kwargs)
-
-        monkeypatch.setattr(queue, "lease_many", block_after_first_call)
-        with Worker(queue, tasks=[quick, other], concurrency=32 + len(lanes), lanes=lanes) as worker:
-            wait_until(lambda: worker.counters.total("completed") == 32 and worker.load()["general"].used < 30)
-            proceed.set()
-            assert worker.wait_idle()
-        assert max(limits[1:]) > 1
+        calls = record_calls(monkeypatch, queue)
+        worker = Worker(queue, tasks=[quick, other], concurrency=32 + len(lanes), lanes=lanes)
+        monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+        with worker._writer._writing:
+            worker.start()
+            wait_until(lambda: len(worker._slots.finished) == 32)
+        assert worker.wait_idle()
+        assert worker.stop()
+        assert calls[:2] == [(0, 32), (32, 32)]
         assert queue.counts()[JobState.COMPLETED] == 100
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_results_and_failures_share_a_call_with_the_next_lease(queue, start_worker, monkeypatch, wait_until, is_async):
+    def handler(job: Job) -> bytes:
+        if job.payload == b"bad":
+            raise Permanent("bad")
+        return job.payload
+
+    async def async_handler(job: Job) -> bytes:
+        return handler(job)
+
+    x = task("x", keeps_result=True)(async_handler if is_async else handler)
+    jobs = [x.enqueue(queue, ACME, payload) for payload in (b"1", b"bad", b"3")]
+    calls = record_calls(monkeypatch, queue)
+    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+    start_worker(x, concurrency=1)
+    wait_until(lambda: len(calls) == 4)
+    assert calls == [(0, 1), (1, 1), (1, 1), (1, 0)]
+    assert [queue.get(ACME, job.job_id).result for job in jobs] == [b"1", None, b"3"]
+
+
+@pytest.mark.parametrize("error", [InvalidArgument("no such kind"), StorageError("full"), MemoryError()])
+def test_error_of_a_refill_is_not_blamed_on_the_outcomes(queue, start_worker, monkeypatch, error):
+    finish_many = queue.finish_many
+
+    def reject_leases(*args, n=0, **kwargs):
+        if n:
+            raise error
+        return finish_many(*args, **kwargs)
+
+    monkeypatch.setattr(queue, "finish_many", reject_leases)
+    x = task("x")(lambda job: None)
+    queue.enqueue_many(ACME, [x.spec()] * 10)
+    worker = start_worker(x, concurrency=2)
+    assert worker.wait_idle()
+    assert (worker.counters.total("completed"), worker.load()["general"]) == (10, (2, 0, 0))
+
+
+@pytest.mark.parametrize("prefetch", [0, 10])
+@pytest.mark.parametrize("concurrency", [2, 16])
+def test_outcome_does_not_wait_for_the_next_handler_of_its_thread(
+    start_worker, queue, wait_until, concurrency, prefetch
+):
+    proceed = threading.Event()
+    x = task("x")(lambda job: job.payload and proceed.wait(60))
+    queue.enqueue_many(ACME, [x.spec()] + [x.spec(b"slow")] * concurrency)
+    worker = start_worker(x, concurrency=concurrency, prefetch=prefetch)
+    wait_until(lambda: worker.counters.total("completed") == 1 and worker.load()["general"].used == concurrency)
+    proceed.set()
 
 
 def test_slow_handlers_hold_only_their_own_jobs(queue, start_worker, wait_until):

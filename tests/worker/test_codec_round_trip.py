@@ -1,12 +1,15 @@
 """What the JSON and MSGPACK codecs deliver, convert and reject."""
 
+import inspect
 import json
 import math
 from http import HTTPStatus
+from itertools import permutations
 
 import pytest
 
 from telha_queue import JobState, Scope
+from telha_queue._internal._worker import Binder
 from telha_queue.errors import InvalidArgument
 from telha_queue.testing import memory_queue, run_due
 from telha_queue.worker import JSON, MSGPACK, task
@@ -96,3 +99,26 @@ def test_json_decodes_what_other_producers_write(text, encoding):
 def test_json_rejects_a_malformed_payload(payload):
     with pytest.raises(ValueError, match=r"Expecting value|Extra data|a map of arguments|can't decode"):
         JSON.decode(payload)
+
+
+@pytest.mark.parametrize(
+    "function", [lambda: 0, lambda a, b: 0, lambda a, b=1: 0, lambda a=1, *, b, c=2: 0, lambda *, c, a=1: 0]
+)
+def test_binder_agrees_with_inspect(function):
+    def outcome(call, *args):
+        try:
+            return list((call(*args) or {}).items())  # the order determines the payload
+        except TypeError as error:
+            return str(error)
+
+    def bind(args, kwargs):
+        return signature.bind(*args, **kwargs).arguments
+
+    signature = inspect.signature(function)
+    binder = Binder(signature)
+    for names in (names for count in range(4) for names in permutations("abcd", count)):
+        kwargs = {name: name for name in names}
+        for args in ((), (1,), (1, 2), (1, 2, 3)):
+            assert outcome(binder.bind, args, kwargs) == outcome(bind, args, kwargs)
+        expected = outcome(bind, (), kwargs)
+        assert outcome(binder.check, kwargs) == (expected if isinstance(expected, str) else [])

@@ -26,6 +26,17 @@ def test_prefetched_async_jobs_run(queue, start_worker):
     assert worker.load()["general"].used == 0
 
 
+def test_handler_cancelled_before_its_first_step_fails(queue, start_worker):
+    @task("x", max_attempts=1)
+    async def x(job: Job) -> None:
+        for other in asyncio.all_tasks() - {asyncio.current_task()}:
+            other.cancel()
+
+    queue.enqueue_many(ACME, [x.spec()] * 2)
+    assert start_worker(x).wait_idle()
+    assert [job.last_error for job in queue.list(state=JobState.DEAD)] == ["the handler was cancelled"]
+
+
 def test_blocked_loop_does_not_delay_threads_or_shutdown(queue, start_worker, wait_until):
     started, proceed = threading.Event(), threading.Event()
 

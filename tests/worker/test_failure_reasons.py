@@ -91,7 +91,12 @@ def test_rejected_outcome_fails_the_job_at_once(queue, start_worker, monkeypatch
     def reject(*args, **kwargs):
         raise error
 
+    def reject_completions(completed, *args, **kwargs):
+        return reject() if completed else finish_many(completed, *args, **kwargs)
+
+    finish_many = queue.finish_many
     monkeypatch.setattr(queue, method, reject)
+    monkeypatch.setattr(queue, "finish_many", reject_completions)
     handler.enqueue(queue, ACME)
     assert run_due(queue, [handler]) if inline else start_worker(handler).wait_idle()
     [job] = queue.list()

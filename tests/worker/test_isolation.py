@@ -156,3 +156,20 @@ def test_full_pool_replaces_an_abandoned_thread(queued_first):
     assert started.get(timeout=20) != ident
     hung.set()
     pool.stop()
+
+
+def test_pool_that_cannot_start_a_thread_uses_those_it_has(monkeypatch, caplog):
+    def refuse(thread):
+        raise RuntimeError("can't start new thread")
+
+    started, proceed = SimpleQueue(), threading.Event()
+    pool = ThreadPool("test", 4, lambda item: (started.put(item), proceed.wait(20)))
+    pool.submit(1)
+    assert started.get(timeout=20) == 1
+    with monkeypatch.context() as patch:
+        patch.setattr(threading.Thread, "start", refuse)
+        pool.submit(2, 3)
+        proceed.set()
+        assert [started.get(timeout=20) for _ in range(2)] == [2, 3]
+    pool.stop()
+    assert "can't start new thread" in caplog.text

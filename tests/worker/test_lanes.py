@@ -38,12 +38,12 @@ class Simulation:
         for share in self.permits.shares:
             while self.permits.available(share) and (kind := next((k for k in self.waiting if k in share.kinds), None)):
                 self.waiting.remove(kind)
-                self.permits.acquire(share)
+                self.permits.acquire(share, 1)
                 self.running.append((share, kind))
 
     def finish(self, number):
         share, _ = self.running.pop(number % len(self.running))
-        self.permits.release(share)
+        self.permits.release(share, 1)
 
 
 @given(

@@ -112,24 +112,18 @@ def test_stop_before_start_frees_socket_and_keeper(queue, tmp_path):
 
 
 def test_stop_releases_a_job_that_a_handler_thread_is_leasing(queue, monkeypatch):
-    leased, proceed = threading.Event(), threading.Event()
+    leased = threading.Event()
     jobs = [queue.enqueue(Scope.SYSTEM, "quick") for _ in range(2)]
     worker = Worker(queue, tasks=[task("quick")(lambda job: None)], concurrency=1)
-    lease_one, wait_for = worker._executor._lease_one, worker._slots._changed.wait_for
+    finish_many = queue.finish_many
 
-    def lease_slowly(*args):
-        job = lease_one(*args)
+    def lease_slowly(*args, **kwargs):
+        reply = finish_many(*args, **kwargs)
         leased.set()
-        proceed.wait(20)
-        return job
+        worker._poller._stopping.wait(20)
+        return reply
 
-    def proceed_once_stop_waits(*args):
-        if threading.current_thread() is threading.main_thread():
-            proceed.set()
-        return wait_for(*args)
-
-    monkeypatch.setattr(worker._executor, "_lease_one", lease_slowly)
-    monkeypatch.setattr(worker._slots._changed, "wait_for", proceed_once_stop_waits)
+    monkeypatch.setattr(queue, "finish_many", lease_slowly)
     worker.start()
     assert leased.wait(20)
     is_drained = worker.stop(0)

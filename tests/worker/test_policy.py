@@ -103,7 +103,7 @@ def test_preset_grace_holds_whoever_reaps(make_queue, clock, start_worker, queue
     handler = task("x")(lambda job: (started.set(), proceed.wait(20)))
     worker = start_worker(handler, queue=queue, preset="fail-fast", reaper=False, concurrency=1, **settings)
     assert started.wait(20)
-    worker._keeper.end([held.backend.held for held in worker._slots.running()])  # no more heartbeats
+    worker._keeper.end([job.held for job in worker._slots.running()])  # no more heartbeats
     states = []
     for secs in (held_secs - 1, 1):
         clock.advance(secs=secs)

@@ -34,7 +34,7 @@ def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_unti
         wait_until(lambda: not worker._poller.is_alive)
 
 
-def test_failed_lease_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until):
+def test_rejected_call_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until):
     finish, revoked = threading.Event(), Unauthenticated("revoked")
 
     def reject(*args, **kwargs):
@@ -46,5 +46,6 @@ def test_failed_lease_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until)
         with Worker(queue, tasks=[task("x")(lambda job: finish.wait())], concurrency=2) as worker:
             wait_until(lambda: worker._poller._is_asleep)
             monkeypatch.setattr(Queue, "lease_many", reject)
+            monkeypatch.setattr(Queue, "finish_many", reject)
             finish.set()
             wait_until(lambda: worker._poller.rejection is revoked)

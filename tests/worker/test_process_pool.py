@@ -39,7 +39,7 @@ def lease_job():
         job = task.enqueue(queue, ACME, *args, **kwargs)
         [record] = queue.lease_many(ACME, 1, worker_id="w")
         assert record.job_id == job.job_id
-        return RunningJob(queue, record, task, keeper.hold([record], timeout_secs=3600)[0], None, 0, 0)
+        return RunningJob.of_leases(queue, [record], keeper.hold([record]), {task.kind: task}, None, 0)[0]
 
     yield lease
     keeper.close()
@@ -118,7 +118,7 @@ def test_lease_loss_reaches_only_the_affected_job(pool, lease_job, wait_until, t
         thread = threading.Thread(target=pool.run, args=(job,))
         thread.start()
         wait_until(lambda job=job: stats_details(job))
-        lost.handle.lost.set("lost")
+        lost.lost.set("lost")
         (tmp_path / name).touch()
         thread.join()
     assert (stats_details(second)[-1], stats_details(third)[-1]) == ("lost: None", "lost: lost")
@@ -210,7 +210,7 @@ def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
     thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
     thread.start()
     wait_until(lambda: job.stop)
-    job.handle.lost.set("timeout")  # must not block: the lease monitor's thread makes this call
+    job.lost.set("timeout")  # must not block: the lease monitor's thread makes this call
     job.stop()
     thread.join(20)
     assert [outcome.error for outcome in outcomes] == ["the process of the handler died: signal SIGKILL"]

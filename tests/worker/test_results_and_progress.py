@@ -12,7 +12,6 @@ from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, InvalidArgument, LeaseConflict, StorageError
 from telha_queue.worker import JSON, MSGPACK, Retry, task
 from telha_queue.worker.inline import run_due
-from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.running_job import ProgressThrottle
 
 ACME = Scope.named("acme")
@@ -213,26 +212,28 @@ def test_throttle_is_thread_safe(queue, lease):
 
 @pytest.mark.parametrize("trouble", [None, "lost lease", "unknown outcome"])
 def test_results_share_a_write_but_not_their_fate(queue, start_worker, wait_until, monkeypatch, trouble):
-    transact, sizes = queue._commit, []
+    finish_many, sizes, all_started = queue.finish_many, [], threading.Barrier(4)
 
-    def commit(work, *args, **kwargs):
-        sizes.append(len(work.changes))
-        if trouble == "lost lease":
+    def finish(completed, *args, **kwargs):
+        sizes.append(len(completed))
+        if trouble == "lost lease" and len(sizes) == 1:
             queue.cancel(ACME, jobs[1].job_id)
-        committed = transact(work, *args, **kwargs)
-        if trouble == "unknown outcome":
+        reply = finish_many(completed, *args, **kwargs)
+        if trouble == "unknown outcome" and len(sizes) == 1:
             raise StorageError("the reply was lost", outcome="unknown")
-        return committed
+        return reply
+
+    @task("echo", keeps_result=True)
+    def echo(job):
+        all_started.wait(20)
+        return job.payload
 
     jobs = [queue.enqueue(ACME, "echo", b"%d" % number) for number in range(3)]
-    echo = task("echo", keeps_result=True)(lambda job: job.payload)
-    monkeypatch.setattr(queue, "_commit", commit)
-    # The writer starts when all three outcomes are waiting.
-    run, has_all = OutcomeWriter._run, threading.Event()
-    monkeypatch.setattr(OutcomeWriter, "_run", lambda writer: has_all.wait(20) and run(writer))
+    monkeypatch.setattr(queue, "finish_many", finish)
     worker = start_worker(echo)
-    wait_until(lambda: worker._writer._inbox.qsize() == 3)
-    has_all.set()
+    with worker._writer._writing:  # the write starts when all three outcomes are waiting
+        all_started.wait(20)
+        wait_until(lambda: len(worker._slots.outcomes) == 3)
     assert worker.wait_idle()
     expected = [b"0", None if trouble == "lost lease" else b"1", b"2"]
     assert [queue.get(ACME, job.job_id).result for job in jobs] == expected

@@ -106,11 +106,11 @@ class FailingOperation:
         self.recovered = threading.Event()
         self.calls = 0
 
-    def __call__(self, leases, **kwargs):
+    def __call__(self, leases, *args, **kwargs):
         self.calls += 1
         if not self.recovered.is_set() and any(map(self._is_bad, leases)):
             raise self._error
-        return self._operation(leases, **kwargs)
+        return self._operation(leases, *args, **kwargs)
 
 
 @pytest.fixture
@@ -122,8 +122,8 @@ def quick():
 
 
 def test_outcome_write_is_retried_until_store_recovers(queue, start_worker, wait_until, quick, monkeypatch):
-    failing = FailingOperation(queue.complete_many, StorageError("full", outcome="unknown"))
-    monkeypatch.setattr(queue, "complete_many", failing)
+    failing = FailingOperation(queue.finish_many, StorageError("full", outcome="unknown"))
+    monkeypatch.setattr(queue, "finish_many", failing)
     quick.enqueue(queue, ACME)
     worker = start_worker(quick)
     wait_until(lambda: failing.calls > 2)
@@ -135,8 +135,8 @@ def test_outcome_write_is_retried_until_store_recovers(queue, start_worker, wait
 def test_corrupt_job_does_not_block_other_outcomes(queue, start_worker, wait_until, quick, monkeypatch):
     jobs = [quick.enqueue(queue, ACME) for _ in range(20)]
     bad = jobs[7].job_id
-    failing = FailingOperation(queue.complete_many, CorruptionError("damaged"), lambda lease: lease.job_id == bad)
-    monkeypatch.setattr(queue, "complete_many", failing)
+    failing = FailingOperation(queue.finish_many, CorruptionError("damaged"), lambda lease: lease.job_id == bad)
+    monkeypatch.setattr(queue, "finish_many", failing)
     worker = start_worker(quick, prefetch=20)
     wait_until(lambda: worker.counters.total("completed") == 19)
     wait_until(lambda: worker.counters.total("unwritten") == 1)
@@ -144,8 +144,8 @@ def test_corrupt_job_does_not_block_other_outcomes(queue, start_worker, wait_unt
 
 
 def test_stop_returns_false_with_unwritten_outcomes(queue, start_worker, wait_until, quick, monkeypatch):
-    failing = FailingOperation(queue.complete_many, StorageError("full"))
-    monkeypatch.setattr(queue, "complete_many", failing)
+    failing = FailingOperation(queue.finish_many, StorageError("full"))
+    monkeypatch.setattr(queue, "finish_many", failing)
     quick.enqueue(queue, ACME)
     worker = start_worker(quick)
     wait_until(lambda: failing.calls)
@@ -173,16 +173,3 @@ def test_wait_idle_returns_false_after_queue_closes(queue, start_worker, wait_un
     queue.close()
     wait_until(lambda: not worker._poller.is_alive)
     assert worker.wait_idle(timeout_secs=5) is False
-
-
-def test_directly_leased_job_without_slot_is_released(queue, start_worker, quick, monkeypatch):
-    jobs = [quick.enqueue(queue, ACME) for _ in range(10)]
-    worker = start_worker(quick, concurrency=1)
-    monkeypatch.setattr(worker._slots, "replace", lambda job, next_job: False)
-    assert worker.wait_idle()
-    jobs += [quick.enqueue(queue, ACME) for _ in range(10)]
-    assert worker.wait_idle()
-    assert worker.load()["general"] == (1, 0, 0)
-    after = [queue.get(ACME, job.job_id) for job in jobs]
-    assert {(job.state, job.attempts) for job in after} == {(JobState.COMPLETED, 0)}
-    assert worker.stop() is True

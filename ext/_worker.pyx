@@ -1,0 +1,191 @@
+# cython: freethreading_compatible=True
+"""The state of a job in a worker, and the bookkeeping that runs for every job. Does not link RocksDB.
+
+Nothing here decides what happens to a job: errors, timeouts, lanes and shutdown are handled in telha_queue/worker/.
+"""
+
+cimport cython
+from libc.stdint cimport int64_t
+from libcpp.vector cimport vector
+
+from record.record cimport RecordView
+from telha_queue._internal._codec cimport JobRecord
+
+cdef extern from "Python.h":
+    unsigned long PyThread_get_thread_ident() noexcept
+
+cdef extern from "<chrono>" nogil:
+    int64_t monotonic_ns "[] { return std::chrono::steady_clock::now().time_since_epoch().count(); }"() noexcept
+
+
+cdef class JobBase:
+    """The attributes of `telha_queue.worker.Job`. Those that few handlers use are None until then."""
+
+    cdef public JobRecord record
+    """The job's record at the time of the lease."""
+    cdef public bint is_completed
+    """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    cdef public object _queue
+    cdef public object _task
+    cdef public object _lost
+    cdef public object _resources
+
+    def __init__(self, JobRecord record not None, queue=None, task=None):
+        self.record, self._queue, self._task = record, queue, task
+
+
+cdef class RunningJobBase(JobBase):
+    """The attributes of `RunningJob`, which are described in _worker.pyi."""
+
+    cdef public object held
+    cdef public object share
+    cdef public object timeouts
+    cdef public object stop
+    cdef public object result
+    cdef public object _throttle
+    cdef readonly object outcome
+    cdef readonly int64_t started_ns
+    cdef readonly unsigned long thread_id
+    cdef public double progressed_at
+    cdef public bint has_outcome
+    cdef public bint has_progress
+    cdef public bint is_finishing
+    cdef public bint is_hung
+    cdef public bint is_starting
+    cdef int64_t _run_ns
+    cdef int64_t _wait_us  # from enqueue to lease on the first attempt; -1 on retries
+
+    @classmethod
+    def of_leases(cls, queue, records, holds, dict tasks not None, share, int64_t now_us):
+        cdef RunningJobBase job
+        cdef JobRecord record
+        cdef const RecordView* view
+        cdef list jobs = []
+        for record, held in zip(records, holds, strict=True):
+            job = <RunningJobBase?>cls.__new__(cls)
+            job._task = tasks[(<object>record).kind]
+            job.record, job._queue, job.held, job.share = record, queue, held, share
+            view = record.view()
+            job._wait_us = max(now_us - <int64_t>view.created_at, 0) if view.attempts == 0 else -1
+            jobs.append(job)
+        return jobs
+
+    @property
+    def task(self):
+        return self._task
+
+    def enter_thread(self):
+        self.thread_id = PyThread_get_thread_ident()
+
+    def start_clock(self):
+        self.started_ns = monotonic_ns()
+
+    def claim(self):
+        with cython.critical_section(self):
+            had_outcome, self.has_outcome = self.has_outcome, True
+        return not had_outcome
+
+    def set_outcome(self, outcome):
+        if self.outcome is None and self.started_ns:
+            self._run_ns = monotonic_ns() - self.started_ns
+        self.outcome = outcome
+
+
+@cython.final
+cdef class Histogram:
+    """A histogram of durations. Buckets are not cumulative, and the last holds those above every bound."""
+
+    cdef vector[double] _bounds_secs
+    cdef vector[int64_t] _buckets
+    cdef public int64_t count
+    cdef public double sum_secs
+
+    def __cinit__(self, bounds_secs):
+        self._bounds_secs = bounds_secs
+        self._buckets.resize(self._bounds_secs.size() + 1)
+
+    @property
+    def buckets(self):
+        return self._buckets
+
+    def add_buckets(self, counts):
+        for i, count in zip(range(self._buckets.size()), counts, strict=True):
+            self._buckets[i] += count
+
+    cdef void add(self, double secs) noexcept:
+        cdef size_t i = 0
+        while i < self._bounds_secs.size() and self._bounds_secs[i] < secs:
+            i += 1
+        self._buckets[i] += 1
+        self.count += 1
+        self.sum_secs += secs
+
+
+def count_jobs(jobs, dict counters_by_kind not None, done_type):
+    cdef RunningJobBase job
+    cdef list others = []
+    task = counters = None
+    for item in jobs:
+        job = <RunningJobBase?>item
+        if counters is None or job._task is not task:
+            task = job._task
+            counters = counters_by_kind[task.kind]
+            endings, run, wait = counters.endings, <Histogram?>counters.run, <Histogram?>counters.wait
+        if job.started_ns:
+            run.add(<double>job._run_ns / 1e9)
+        if job._wait_us >= 0:
+            wait.add(<double>job._wait_us / 1e6)
+        if type(job.outcome) is done_type and type(job.result) is JobRecord:
+            endings["completed"] += 1
+        else:
+            others.append(job)
+    return others
+
+
+@cython.final
+cdef class Binder:
+    """Matches arguments to a signature that has no variadic or positional-only parameter."""
+
+    cdef object _signature
+    cdef tuple _names
+    cdef frozenset _required
+    cdef Py_ssize_t _max_positional
+
+    def __cinit__(self, signature):
+        parameters = signature.parameters.values()
+        self._signature = signature
+        self._names = tuple(signature.parameters)
+        self._required = frozenset([each.name for each in parameters if each.default is each.empty])
+        self._max_positional = sum([each.kind is not each.KEYWORD_ONLY for each in parameters])
+
+    def __reduce__(self):
+        return Binder, (self._signature,)
+
+    def bind(self, tuple args not None, dict kwargs not None):
+        cdef dict arguments = {}
+        cdef Py_ssize_t i
+        if len(args) <= self._max_positional:
+            for i, name in enumerate(self._names):
+                if i < len(args):
+                    arguments[name] = args[i]
+                elif name in kwargs:
+                    arguments[name] = kwargs[name]
+                elif name in self._required:
+                    break
+            else:
+                if len(arguments) == len(args) + len(kwargs):
+                    return arguments
+        return self._signature.bind(*args, **kwargs).arguments  # raises TypeError with Python's own text
+
+    def check(self, arguments):
+        cdef Py_ssize_t found = 0
+        if type(arguments) is dict:
+            for name in self._names:
+                if name in <dict>arguments:
+                    found += 1
+                elif name in self._required:
+                    break
+            else:
+                if found == len(<dict>arguments):
+                    return
+        self._signature.bind(**arguments)

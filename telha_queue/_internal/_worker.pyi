@@ -1,0 +1,92 @@
+"""Type stubs for ext/_worker.pyx: the state of a job in a worker, and the bookkeeping that runs for every job."""
+
+import inspect
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, Self, TypeVar, final
+
+from typing_extensions import disjoint_base
+
+from telha_queue.job import JobRecord
+
+_Job = TypeVar("_Job", bound=RunningJobBase)
+
+@disjoint_base
+class JobBase:
+    record: JobRecord
+    """The job's record at the time of the lease."""
+    is_completed: bool
+    """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    _queue: Any
+    _task: Any
+    _lost: Any
+    _resources: Any
+    def __init__(self, record: JobRecord, queue: Any = None, task: Any = None) -> None: ...
+
+@disjoint_base
+class RunningJobBase(JobBase):
+    task: Any
+    held: Any
+    share: Any
+    outcome: Any
+    result: Any
+    """After the write of the outcome, the updated record or the error."""
+    timeouts: tuple[float, float] | None
+    """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
+    stop: Callable[[], object] | None
+    """Kills the handler's child process, if it has one."""
+    started_ns: int
+    """The monotonic time of `start_clock`, or 0."""
+    thread_id: int
+    """The thread that called `enter_thread`, or 0."""
+    progressed_at: float
+    """The monotonic time of the last progress. It replaces the keeper's once the lease is lost."""
+    has_progress: bool
+    has_outcome: bool
+    """True once the handler, a timeout or shutdown has claimed the outcome."""
+    is_finishing: bool
+    """True once the handler has returned."""
+    is_hung: bool
+    """True while a cancelled coroutine keeps running past the cancellation timeout."""
+    is_starting: bool
+    """True while a job with a timeout waits for its child process or for the event loop."""
+    _throttle: Any
+    @classmethod
+    def of_leases(
+        cls,
+        queue: Any,
+        records: Iterable[JobRecord],
+        holds: Iterable[Any],
+        tasks: dict[str, Any],
+        share: Any,
+        now_us: int,
+    ) -> list[Self]:
+        """Create a job for each new lease and its hold. `tasks` has a task for each kind."""
+
+    def enter_thread(self) -> None: ...
+    def start_clock(self) -> None: ...
+    def claim(self) -> bool:
+        """Claim the exclusive right to submit the outcome. Returns False if another caller already has. Atomic."""
+
+    def set_outcome(self, outcome: Any) -> None:
+        """Set or replace the outcome. The first call ends the job's run time."""
+
+@final
+class Histogram:
+    count: int
+    sum_secs: float
+    def __new__(cls, bounds_secs: Sequence[float]) -> Self: ...
+    @property
+    def buckets(self) -> list[int]: ...
+    def add_buckets(self, counts: Iterable[int]) -> None: ...
+
+def count_jobs(jobs: Iterable[_Job], counters_by_kind: dict[str, Any], done_type: type) -> list[_Job]:
+    """Add the durations of jobs to their kinds' counters, and count those that were completed. Returns the others."""
+
+@final
+class Binder:
+    def __new__(cls, signature: inspect.Signature) -> Self: ...
+    def bind(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any]:
+        """Return the given arguments by name, in the order of the parameters. Raises TypeError."""
+
+    def check(self, arguments: Mapping[str, Any]) -> None:
+        """Raise TypeError unless the arguments can be passed by name."""
