@@ -120,7 +120,7 @@ cdef inline Status _write_together(
             ).ok()
     following.needs_second_write = leases.would_block
     if batch.Count() > 0:
-        if leases.would_block and kind == FINISH_RECEIPT:
+        if kind == FINISH_RECEIPT and (leases.would_block or not thread_finished_jobs().is_empty()):
             following.owes_sync = store.defer_sync()
         put_receipt(store, batch, kind, out, NULL)
         status = store.commit(batch)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -10,7 +11,9 @@ from sync_mark import read_sync_mark
 
 from telha_queue import Queue, Scope
 from telha_queue.errors import CorruptionError
+from tests.torture import trace
 from tests.torture.crash.live_copy import copy_live_directory
+from tests.torture.shim import Shim
 
 ACME = Scope.named("acme")
 BLOCK_BYTES = 32 * 1024
@@ -47,6 +50,40 @@ def test_writes_share_one_fsync(queue, path):
     assert is_synced(path)
     queue.enqueue(ACME, "x")
     assert is_synced(path)
+
+
+def test_finish_many_takes_one_fsync(run_child, tmp_path, path):
+    """In all cases but the first two, the call takes several writes."""
+    program = """
+from telha_queue import Failure
+def finish(case, n=4, delay_secs=60):
+    queue.enqueue_many(ACME, [JobSpec(case)] * 8)
+    *done, failed = queue.lease_many(ACME, 4, case, worker_id="w")
+    if "dependent" in case:
+        queue.enqueue(ACME, case, depends_on=done)
+    failures = [Failure(failed, "no", delay_secs=delay_secs)]
+    emit("begin")
+    _, leased = queue.finish_many(done, [None, b"r", b"r" * 5000], failures, n=n, kinds=case, worker_id="w")
+    emit("end")
+    assert len(leased) == n
+    queue.complete_many(leased)
+with Queue.open(PATH) as queue:
+    finish("plain")
+    finish("no lease", n=0)
+    finish("due at once", delay_secs=0)
+    finish("dependent")
+    finish("only a dependent", n=0)
+    queue.set_limit("four", running=4)
+    finish("limited")
+"""
+    run_child(program, extra_env=Shim(tmp_path, path).environment(trace=tmp_path / "trace"))
+    paths, events = {}, b""
+    for call in trace.read(tmp_path / "trace"):
+        if call.kind == b"O":
+            paths[call.fd] = call.path
+        elif call.kind == b"A" or (call.kind == b"S" and paths[call.fd].endswith(".log")):
+            events += call.data or b"fsync\n"
+    assert re.findall(rb"begin\n(.*?)end", events, re.DOTALL) == [b"fsync\n"] * 6
 
 
 @pytest.mark.parametrize("operation", ["list", "counts", "flush", "duplicate", "write"])

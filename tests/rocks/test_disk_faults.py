@@ -256,3 +256,38 @@ queue.close()
         durability,
         error_code,
     )
+
+
+@pytest.mark.parametrize("fault", ["write", "sync"])
+@pytest.mark.parametrize("writes", [1, 2])
+@pytest.mark.matrix(keep=["2-sync"])
+def test_failed_finish_many_is_reported_and_can_be_repeated(run_with_disk_faults, fault, writes):
+    run_with_disk_faults(
+        """
+if sys.argv[4] == "2":
+    queue.set_limit("two", running=2)
+done, failed = queue.lease_many(ACME, 2, worker_id="w")
+def finish():
+    return queue.finish_many([done], [b"r" * 5000], [(failed, "no")], n=2, worker_id="w")
+def states():
+    return [queue.find(job.job_id).state.name for job in (done, failed)]
+set_faults(**{sys.argv[3]: errno.ENOSPC})
+try:
+    finish()
+except StorageFull as error:
+    outcome = error.outcome
+set_faults()
+queue.reopen()
+if states() == ["LEASED"] * 2:
+    assert queue.counts()[JobState.LEASED] == 2
+    assert len(finish()[1]) == 2
+else:
+    assert outcome == "unknown"
+    assert [type(each) for each in finish()[0]] == [LeaseConflict] * 2
+assert (states(), queue.find(done.job_id).result) == (["COMPLETED", "PENDING"], b"r" * 5000)
+assert outcome in ("none", "unknown") and not queue.fsck().findings
+""",
+        "sync",
+        fault,
+        writes,
+    )
