@@ -81,6 +81,8 @@ def test_full_data_disk_raises_storage_full_and_loses_nothing():
         assert "the server's disk is full" in str(error)
         with pytest.raises(StorageFull):
             queue.complete(held, result=Random(0).randbytes(FREE_BYTES))
+        with pytest.raises(StorageFull):
+            queue.finish_many([held], [Random(0).randbytes(FREE_BYTES)], n=1, worker_id="w")
         assert queue.get(SCOPE, held.job_id) == held
         assert queue.counts(SCOPE)[JobState.PENDING] == batches * BATCH_JOBS
 

@@ -106,6 +106,9 @@ class Client:
             case 3 | 4:
                 if following := self._queue.complete_and_lease(job):
                     self._finish(following, rng)
+            case 5:
+                for following in self._queue.finish_many([job], n=2, worker_id=job.worker_id)[1]:
+                    self._finish(following, rng)
             case _:
                 self._queue.complete(job)
 

@@ -1,11 +1,12 @@
 """Short job life cycles with a deterministic outcome. Each yields once per acknowledged call, with what it returned.
 
 A scenario runs in a scope that no other client uses and leaves no job pending there. `tag` is unique to the run.
+Every lease must find a job: an empty one leaves no receipt, so its delayed duplicate could lease a later job.
 """
 
 from __future__ import annotations
 
-from telha_queue import JobSpec, Scope, Unique
+from telha_queue import Failure, JobSpec, Scope, Unique
 
 CONTENDED = Scope.named("contended")
 TABLE = "effects"
@@ -28,6 +29,18 @@ def batch(queue, scope, tag):
     yield queue.complete(job)
     yield (jobs := queue.lease_many(scope, 2, worker_id="w"))
     yield queue.complete_many(jobs, atomic=True)
+
+
+def worker_cycle(queue, scope, tag):
+    """Finish from the cached rows, and then with a lost lease, which needs the rules."""
+    terms = {"scope": scope, "n": 2, "worker_id": "w"}
+    yield queue.enqueue_many(scope, [JobSpec(f"cycle {number}", tag) for number in range(4)])
+    yield (first := queue.lease_many(scope, 2, worker_id="w"))
+    outcomes, second = queue.finish_many(first[:1], [LARGE], [Failure(first[1], "failed", delay_secs=0)], **terms)
+    yield outcomes + second
+    (conflict, *outcomes), rest = queue.finish_many([first[0], *second], [None, tag, None], **terms)
+    yield [type(conflict).__name__, *outcomes, *rest]
+    yield queue.finish_many(rest)[0]
 
 
 def failing(queue, scope, tag):
@@ -76,4 +89,4 @@ def contended(queue, scope, tag):
     yield queue.complete(job).state
 
 
-SCENARIOS = (plain, batch, failing, keyed, dependent, transactional, contended, contended)
+SCENARIOS = (plain, batch, worker_cycle, failing, keyed, dependent, transactional, contended, contended)
