@@ -477,13 +477,13 @@ cdef class QueueBase:
     ) -> tuple[Outcomes, JobRecords]:
         """Complete and fail up to 1,000 jobs, and lease up to `n` more, in one write.
 
-        Returns the outcomes and the leased jobs. There is a JobRecord, LeaseConflict or JobNotFound for each completed
-        job and then for each failed one; a lost lease affects only its own item. The call does not wait for jobs. Once
+        Returns the outcomes and the leased jobs. There is a JobRecord or an error for each completed job and then for
+        each failed one; a lost lease or a corrupt row affects only its own item. The call does not wait for jobs. Once
         the outcomes are stored, an error that concerns only the lease is not raised, and fewer jobs or none are leased.
 
         Args:
             completed: The leases of the jobs to complete.
-            results: A result or None for each of those jobs, 16 MiB in total.
+            results: A result or None for each of those jobs. The results of several jobs may total 16 MiB.
             failed: The failed attempts, as for `fail_many`.
             late: As for `complete`.
             scope: The scope to lease from, or None for any scope.

@@ -680,7 +680,7 @@ def results_of(results: Iterable[bytes | None], count: int, max_payload_bytes: i
         raise InvalidArgument(f"results has {len(items)} items for {count} completed jobs; use None for no result")
     valid = [None if item is None else blob(f"result {i}", item, max_payload_bytes) for i, item in enumerate(items)]
     size_bytes = sum(map(len, filter(None, valid)))
-    if size_bytes > MAX_BATCH_BYTES:
+    if size_bytes > MAX_BATCH_BYTES and count > 1:
         raise PayloadTooLarge("the batch", size_bytes=size_bytes, limit_bytes=MAX_BATCH_BYTES)
     return valid
 

@@ -37,7 +37,7 @@ from telha_queue.engines.interface import (
     TransactionResult,
     Weights,
 )
-from telha_queue.engines.separate_calls import finish_separately
+from telha_queue.engines.separate_calls import finish_in_halves, finish_separately
 from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFound, NotEnded, UnsupportedByEngine
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
@@ -56,6 +56,10 @@ _PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
 _MAX_CACHED_SCOPES = 1024
 _NO_JOB = bytes(16)
+_LEASE_BYTES = 256
+"""The most that a lease, and the other fields of its completion or failure, add to a request."""
+_TERMS_BYTES = 10 << 10
+"""The most that a lease's scope, kind filter and worker id add to a request."""
 _MAX_WAIT_US = 60_000_000
 _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 """The bits above a server ticket hold the low bits of this client's wake count."""
@@ -173,7 +177,10 @@ class ServerEngine:
         now_us: int,
     ) -> FinishResult:
         args = tokens, results, failures, accept_late, n, terms, now_us
-        if FINISH_FEATURE in self.transport.greeting.features:  # reconnecting refreshes the greeting, as does its age
+        greeting = self.transport.greeting  # reconnecting refreshes it, as does its age
+        if _needs_splitting(len(tokens), results, failures, greeting.max_message_bytes):
+            return finish_in_halves(self, *args)
+        if FINISH_FEATURE in greeting.features:
             try:
                 return self._finish_together(*args)
             except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
@@ -696,6 +703,16 @@ def _timestamp(reply: Any) -> int | None:
 
 def _finding_counts(reply: Any) -> dict[FindingKind, int]:
     return {kind: reply[kind] for kind in FindingKind if kind in reply}
+
+
+def _needs_splitting(count: int, results: Results, failures: Sequence[FailureInfo], limit_bytes: int) -> bool:
+    """Whether outcomes may exceed the request size limit together, while each fits alone.
+
+    If one does not fit, sending them all together raises PayloadTooLarge before any is stored.
+    """
+    sizes = [*map(len, filter(None, results or ())), *(len(failure.detail.encode()) for failure in failures)]
+    room_bytes = limit_bytes - _TERMS_BYTES
+    return sum(sizes) + count * _LEASE_BYTES > room_bytes >= max(sizes, default=0) + _LEASE_BYTES
 
 
 def _lease_fields(n: int, scope: bytes | None, kinds: Kinds, worker_id: str, ttl_us: int) -> dict[str, Any]:

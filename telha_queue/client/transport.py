@@ -147,7 +147,8 @@ class Transport:
                 except grpc.RpcError as rpc_error:
                     self.reconnect(reconnect_count, rpc_error, may_have_written=not call.is_idempotent)
                 if not call.is_idempotent:
-                    if len(data) > self.greeting.max_message_bytes:  # PayloadTooLarge would imply that nothing changed
+                    # Another server may lack the call or have a lower size limit. Both imply that nothing changed.
+                    if self.greeting.server_id != server_id:
                         raise StorageError("the server restarted; whether the call ran is unknown", outcome="unknown")
                     retry_headers = (headers.repeated(server_id, time.monotonic() - started_at),)
 

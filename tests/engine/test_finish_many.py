@@ -5,6 +5,8 @@ from __future__ import annotations
 import threading
 from uuid import UUID
 
+import pytest
+
 from telha_queue import Exact, Failure, JobRecord, JobSpec, JobState, Lease, Queue, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, InvalidType, JobNotFound, LeaseConflict, PayloadTooLarge
 
@@ -53,6 +55,14 @@ def test_stores_results_of_current_leases(queue):
     outcomes, leased = queue.finish_many(start(queue, 3, 2), results, n=5, worker_id="w")
     assert [queue.get(ACME, job.job_id).result for job in outcomes] == results
     assert numbers(leased) == [3, 4]
+
+
+@pytest.mark.matrix(keep=["memory"])
+def test_single_result_may_exceed_the_batch_limit(engines, clock):
+    config = QueueConfig(durability="os", max_payload_bytes=17 * 2**20)
+    queue, result = engines.queue(engines.open(config), config, clock), bytes(config.max_payload_bytes)
+    [done], _ = queue.finish_many(start(queue, 1), [result])
+    assert done.result == result
 
 
 def test_lease_follows_scope_kinds_and_priority(queue):

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from telha_queue._internal._facade import token
 from telha_queue.config import QueueConfig
+from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import CorruptionError, CorruptRecord, UnsupportedVersion
 from telha_queue.job import JobState, Lease
 from telha_queue.queue import Queue
@@ -134,6 +136,8 @@ def test_batch_and_blocking_operations_handle_corrupt_row(open_corrupted, ldb, c
         queue.extend_many([stale]),
         queue.complete_many([stale]),
         queue.fail_many([(stale, "e")]),
+        queue.finish_many([stale], [b"r"], n=1, worker_id="w")[0],
+        finish_separately(queue._engine, [token(stale)] * 2, [b"r"] * 2, [], False, 0, None, clock())[0][1:],
     ):
         assert [type(outcome) for outcome in outcomes] in ([CorruptRecord], [UnsupportedVersion])
     for call in (

@@ -144,10 +144,19 @@ def _finish_many(caller: Caller, request: Any) -> Any:
     else:
         (completed,), kwargs = caller.arguments(request, "completed")
     outcomes, leased = caller.session.finish_many(completed, **kwargs)
-    reply = messages.Finished(outcomes=outcomes_message(outcomes, caller.as_rows))
-    with suppress(StorageError):  # a payload is unreadable, but the outcomes are stored, so the call must not fail
-        reply.leased.CopyFrom(jobs_message(leased, caller.as_rows, with_blobs=True))
-    return reply
+    try:
+        jobs = jobs_message(leased, caller.as_rows, with_blobs=True)
+    except JobError:  # the outcomes are stored, so the call must not fail
+        jobs = jobs_message([*filter(_has_readable_payload, leased)], caller.as_rows, with_blobs=True)
+    return messages.Finished(outcomes=outcomes_message(outcomes, caller.as_rows), leased=jobs)
+
+
+def _has_readable_payload(job: JobRecord) -> bool:
+    try:
+        job.payload  # noqa: B018
+    except JobError:
+        return False
+    return True
 
 
 def _extend(caller: Caller, request: Any) -> Any:
