@@ -1,5 +1,5 @@
 # cython: freethreading_compatible=True
-"""The state of a job in a worker, and the bookkeeping that runs for every job. Does not link RocksDB.
+"""What the task layer does for every job: keep its state, count it and bind its arguments. Does not link RocksDB.
 
 Nothing here decides what happens to a job: errors, timeouts, lanes and shutdown are handled in telha_queue/worker/.
 """
@@ -8,11 +8,8 @@ cimport cython
 from libc.stdint cimport int64_t
 from libcpp.vector cimport vector
 
-from record.record cimport RecordView
+from record.record cimport RecordView, is_nil
 from telha_queue._internal._codec cimport JobRecord
-
-cdef extern from "Python.h":
-    unsigned long PyThread_get_thread_ident() noexcept
 
 cdef extern from "<chrono>" nogil:
     int64_t monotonic_ns "[] { return std::chrono::steady_clock::now().time_since_epoch().count(); }"() noexcept
@@ -40,12 +37,12 @@ cdef class RunningJobBase(JobBase):
     cdef public object held
     cdef public object share
     cdef public object timeouts
-    cdef public object stop
-    cdef public object result
+    cdef public object kill_process
+    cdef public object write_result
     cdef public object _throttle
     cdef readonly object outcome
     cdef readonly int64_t started_ns
-    cdef readonly unsigned long thread_id
+    cdef public size_t thread_id
     cdef public double progressed_at
     cdef public bint has_outcome
     cdef public bint has_progress
@@ -74,21 +71,64 @@ cdef class RunningJobBase(JobBase):
     def task(self):
         return self._task
 
-    def enter_thread(self):
-        self.thread_id = PyThread_get_thread_ident()
-
     def start_clock(self):
         self.started_ns = monotonic_ns()
 
-    def claim(self):
+    def start_if_plain(self, frozenset plain_tasks not None):
+        if self.has_outcome or self._task not in plain_tasks or self.held.over is not None:
+            return False
+        if self.record is None or not is_nil(self.record.view().headers):
+            return False
+        self.started_ns = monotonic_ns()
+        return True
+
+    cpdef bint claim_outcome(self):
         with cython.critical_section(self):
             had_outcome, self.has_outcome = self.has_outcome, True
         return not had_outcome
 
-    def set_outcome(self, outcome):
+    cpdef set_outcome(self, outcome):
         if self.outcome is None and self.started_ns:
             self._run_ns = monotonic_ns() - self.started_ns
         self.outcome = outcome
+
+    def finish_if_plain(self, outcome):
+        self.is_finishing = True
+        if self.has_progress or not self.claim_outcome():
+            return False
+        self.set_outcome(outcome)
+        return True
+
+
+def split_completions(jobs, done_type):
+    cdef RunningJobBase job
+    cdef list done = [], records = [], results = [], others = []
+    for item in jobs:
+        job = <RunningJobBase?>item
+        if job.is_completed:
+            continue
+        if type(job.outcome) is done_type:
+            done.append(job)
+            records.append(job.record)
+            results.append(job.outcome.result)
+        else:
+            others.append(job)
+    return done, records, results, others
+
+
+def set_write_results(jobs, results):
+    for job, result in zip(jobs, results, strict=True):
+        (<RunningJobBase?>job).write_result = result
+
+
+def split_stored(jobs):
+    cdef list stored = [], others = []
+    for job in jobs:
+        if type((<RunningJobBase?>job).write_result) is JobRecord:
+            stored.append(job)
+        else:
+            others.append(job)
+    return stored, others
 
 
 @cython.final
@@ -135,7 +175,7 @@ def count_jobs(jobs, dict counters_by_kind not None, done_type):
             run.add(<double>job._run_ns / 1e9)
         if job._wait_us >= 0:
             wait.add(<double>job._wait_us / 1e6)
-        if type(job.outcome) is done_type and type(job.result) is JobRecord:
+        if type(job.outcome) is done_type and type(job.write_result) is JobRecord:
             endings["completed"] += 1
         else:
             others.append(job)

@@ -1,4 +1,4 @@
-"""Type stubs for ext/_worker.pyx: the state of a job in a worker, and the bookkeeping that runs for every job."""
+"""Type stubs for ext/_worker.pyx: a job's state in a worker, its counters, and the binding of task arguments."""
 
 import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -28,16 +28,16 @@ class RunningJobBase(JobBase):
     held: Any
     share: Any
     outcome: Any
-    result: Any
+    write_result: Any
     """After the write of the outcome, the updated record or the error."""
     timeouts: tuple[float, float] | None
     """The monotonic time at which `timeout_secs` elapses, and `progress_secs`. Either may be infinite."""
-    stop: Callable[[], object] | None
+    kill_process: Callable[[], object] | None
     """Kills the handler's child process, if it has one."""
     started_ns: int
     """The monotonic time of `start_clock`, or 0."""
     thread_id: int
-    """The thread that called `enter_thread`, or 0."""
+    """The thread that runs the handler, or 0."""
     progressed_at: float
     """The monotonic time of the last progress. It replaces the keeper's once the lease is lost."""
     has_progress: bool
@@ -62,13 +62,27 @@ class RunningJobBase(JobBase):
     ) -> list[Self]:
         """Create a job for each new lease and its hold. `tasks` has a task for each kind."""
 
-    def enter_thread(self) -> None: ...
     def start_clock(self) -> None: ...
-    def claim(self) -> bool:
+    def start_if_plain(self, plain_tasks: frozenset[Any]) -> bool:
+        """Call `start_clock` and return True if the job has one of these tasks, a valid lease and no headers."""
+
+    def claim_outcome(self) -> bool:
         """Claim the exclusive right to submit the outcome. Returns False if another caller already has. Atomic."""
 
     def set_outcome(self, outcome: Any) -> None:
         """Set or replace the outcome. The first call ends the job's run time."""
+
+    def finish_if_plain(self, outcome: Any) -> bool:
+        """Set `is_finishing`. Claim and set the outcome, and return True, unless it is claimed or there is progress."""
+
+def split_completions(
+    jobs: Iterable[_Job], done_type: type
+) -> tuple[list[_Job], list[JobRecord], list[bytes | None], list[_Job]]:
+    """Return the jobs to complete, their records, their results and the other jobs. Omits those with `is_completed`."""
+
+def set_write_results(jobs: Iterable[RunningJobBase], results: Iterable[object]) -> None: ...
+def split_stored(jobs: Iterable[_Job]) -> tuple[list[_Job], list[_Job]]:
+    """Return the jobs whose `write_result` is a record, and the others."""
 
 @final
 class Histogram:

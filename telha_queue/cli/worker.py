@@ -40,7 +40,7 @@ MAX_PROCESSES = 512
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
 @click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
 @click.option("--concurrency", default=16, show_default=True, help="Maximum number of running jobs per process.")
-@click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful for short jobs.")
+@click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful when writes are slow.")
 @click.option(
     "--grace-secs",
     type=arguments.secs,

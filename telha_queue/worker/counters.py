@@ -52,12 +52,12 @@ class Counters:
     def add_ending(self, job: RunningJob) -> None:
         """Count a job that was not completed."""
         endings, outcome = self.kinds[job.task.kind].endings, job.outcome
-        if isinstance(job.result, LeaseConflict):
+        if isinstance(job.write_result, LeaseConflict):
             endings["cancelled" if job.lost.reason == "cancelled" else "lost"] += 1
-        elif not isinstance(job.result, JobRecord):
+        elif not isinstance(job.write_result, JobRecord):
             endings["unwritten"] += 1
         elif isinstance(outcome, Failed):
-            endings["dead" if job.result.state is JobState.DEAD else "failed"] += 1
+            endings["dead" if job.write_result.state is JobState.DEAD else "failed"] += 1
             if outcome.cause != "error":
                 endings["timeout" if outcome.cause == "timeout" else "crashed"] += 1
         else:

@@ -94,6 +94,7 @@ class LoopThread:
         self._executor = LoopExecutor(concurrency)
         self._lock = threading.Lock()
         self._loop: asyncio.AbstractEventLoop | None = None
+        self._thread_id = 0
         self._is_stopped = False
         self._entered: set[asyncio.Task[Any]] = set()
         """The tasks that hold a context manager for `enter`."""
@@ -183,6 +184,7 @@ class LoopThread:
             return self._loop
 
     def _run(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._thread_id = threading.get_ident()
         asyncio.set_event_loop(loop)
         try:
             loop.run_forever()
@@ -194,8 +196,8 @@ class EventLoop(LoopThread, Generic[T, R]):
     """Runs `handler` on submitted items in a loop that starts on first use. Thread-safe, also in the loop's thread.
 
     `on_done` receives the handler's result, or None if it was cancelled. `on_hang` is called if the handler is still
-    running CANCEL_TIMEOUT_SECS after cancellation. `on_idle` follows the calls of `on_done` from one iteration of the
-    loop. All three run on the loop.
+    running CANCEL_TIMEOUT_SECS after cancellation. `after_done` follows one or more calls of `on_done`, before any
+    other handler continues, and is told whether no handler remains. All three run on the loop.
     """
 
     def __init__(
@@ -204,14 +206,13 @@ class EventLoop(LoopThread, Generic[T, R]):
         handler: Callable[[T], Coroutine[Any, Any, R]],
         on_done: Callable[[T, R | None], None],
         on_hang: Callable[[T], None],
-        on_idle: Callable[[], None],
+        after_done: Callable[[bool], None],
     ) -> None:
         super().__init__(concurrency)
         self._handler = handler
         self._on_done = on_done
         self._on_hang = on_hang
-        self._on_idle = on_idle
-        self._is_idle_due = False
+        self._after_done = after_done
         self._tasks: dict[T, asyncio.Task[R]] = {}
         """Strong references; asyncio keeps only weak ones."""
 
@@ -228,7 +229,10 @@ class EventLoop(LoopThread, Generic[T, R]):
     def submit(self, items: Sequence[T]) -> None:
         """Schedule one asyncio task per item, waking the loop only once."""
         loop = self._ensure_started()
-        loop.call_soon_threadsafe(self._spawn, loop, items)
+        if threading.get_ident() == self._thread_id:  # under gevent, the running loop would be the same in all threads
+            self._spawn(loop, items)
+        else:
+            loop.call_soon_threadsafe(self._spawn, loop, items)
 
     def cancel(self, item: T) -> None:
         """Cancel the handler of an item, unless it has finished or was not submitted."""
@@ -263,17 +267,11 @@ class EventLoop(LoopThread, Generic[T, R]):
             else:
                 task.add_done_callback(partial(self._finish_later, item))
         if len(self._tasks) < count:
-            self._on_idle()
+            self._after_done(not self._tasks)
 
     def _finish_later(self, item: T, task: asyncio.Task[R]) -> None:
         self._finish(item, task)
-        if not self._is_idle_due:
-            self._is_idle_due = True
-            task.get_loop().call_soon(self._report_idle)
-
-    def _report_idle(self) -> None:
-        self._is_idle_due = False
-        self._on_idle()
+        self._after_done(not self._tasks)
 
     def _finish(self, item: T, task: asyncio.Task[R]) -> None:
         """Report the result, even if the task was cancelled before it started."""

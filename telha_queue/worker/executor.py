@@ -9,6 +9,7 @@ from __future__ import annotations
 import logging
 import random
 import secrets
+import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 
@@ -54,6 +55,7 @@ class Executor:
         concurrency: int,
         rules: ErrorRules,
         hooks: Hooks,
+        is_networked: bool,
         jitter: float,
         worker_id: str,
         on_capacity: Callable[[], None],
@@ -70,18 +72,21 @@ class Executor:
         self._random = random.Random(secrets.randbits(64))
         self._worker_id = worker_id
         self._on_capacity = on_capacity
+        self._plain_tasks = frozenset(filter(_is_plain, tasks))
         self._batch_of: dict[RunningJob, RunningBatch] = {}
         """The batch of each job whose timers may be running. An attribute of the job would form a cycle."""
         self._threads: ThreadPool[RunningJob] = ThreadPool(
             "telha-task", concurrency, self._run_in_thread, self._on_idle
         )
         self._loop = EventLoop(
-            concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._flush
+            concurrency, self._call_async, self._finish_on_loop, self._abandon_coroutine, self._after_coroutines
         )
         self._hung_coroutines = 0
         self._processes = ProcessPool(tasks, rules, hooks)
         self._invoker = Invoker(hooks, rules, worker_id, self._loop)
         self._has_hooks = not hooks.is_empty
+        self._may_write_on_loop = not (self._has_hooks or is_networked)
+        """Hooks use the loop between handlers, and a write to a server may block for long while other calls succeed."""
 
     @property
     def abandoned(self) -> int:
@@ -107,19 +112,24 @@ class Executor:
 
     def start(self, jobs: Sequence[RunningJob]) -> None:
         """Start jobs that already hold a slot."""
+        while self._dispatch(jobs):  # a loop, because any number of prefetched jobs may skip their handlers in a row
+            jobs = self._hand_off_finished()
+
+    def _dispatch(self, jobs: Sequence[RunningJob]) -> bool:
+        """Pass jobs to the threads or the event loop. Returns True if an async job has finished without running."""
         thread_jobs, async_jobs = [], []
         for job in jobs:
             if not job.task.limits.is_async:
                 thread_jobs.append(job)
-            elif (skipped := self._prepare(job)) is not None:
-                self._finish(job, skipped)
-                self._flush()
-            else:
+            elif job.start_if_plain(self._plain_tasks) or (skipped := self._prepare(job)) is None:
                 async_jobs.append(job)
+            else:
+                self._finish(job, skipped)
         if thread_jobs:
             self._threads.submit(*thread_jobs)
         if async_jobs:
             self._loop.submit(async_jobs)
+        return len(thread_jobs) + len(async_jobs) < len(jobs)
 
     def on_lease_ended(self, job: RunningJob, reason: str) -> None:
         """Notify a handler that its lease has ended. On a timeout, also fail the attempt and stop the handler."""
@@ -139,7 +149,7 @@ class Executor:
 
     def _claim_outcomes(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Claim every job before notifying any, or a batch handler that returns early would complete the others."""
-        return [job for job in jobs if job.claim()]
+        return [job for job in jobs if job.claim_outcome()]
 
     def _timeout_failure(self, job: RunningJob, reason: str, is_shared: bool) -> Outcome:
         """A timeout that several jobs share is always retried, in smaller batches, since one may have caused it."""
@@ -182,18 +192,20 @@ class Executor:
         """Cancel the coroutine or kill the process of a job that has an outcome. Returns False if it has neither."""
         if job.task.limits.is_async:
             self._loop.cancel(job)  # if it is not submitted yet, `_call_async` will skip the handler
-        elif job.stop is not None:
-            job.stop()
+        elif job.kill_process is not None:
+            job.kill_process()
         else:
             return False
         return True
 
     def _run_in_thread(self, holder: RunningJob) -> None:
-        if self._slots.finished and not self._threads.is_waking:  # finished jobs must not wait for this handler
-            self._flush()
-        outcomes = self._prepare(holder)
-        if outcomes is None:
-            holder.enter_thread()
+        if self._slots.finished and not self._threads.has_standby:  # finished jobs must not wait for this handler
+            self._continue()
+        holder.thread_id = threading.get_ident()
+        outcomes: list[Outcome] | None
+        if holder.start_if_plain(self._plain_tasks):
+            outcomes = self._invoker.call(holder.task, (holder,))
+        elif (outcomes := self._prepare(holder)) is None:
             outcomes = self._call(holder)
         self._finish(holder, outcomes)
 
@@ -212,7 +224,8 @@ class Executor:
     async def _call_async(self, holder: RunningJob) -> list[Outcome] | None:
         if holder.has_outcome:  # it timed out or was released while the loop was blocked
             return None
-        self._on_handler_start(holder)
+        if holder.task not in self._plain_tasks:
+            self._on_handler_start(holder)
         return await self._invoker.call_async(holder.task, holder.jobs)
 
     def _on_handler_start(self, holder: RunningJob) -> None:
@@ -271,13 +284,16 @@ class Executor:
         self._finish(holder, outcomes or [CANCELLED] * len(holder.jobs))
 
     def _finish(self, holder: RunningJob, outcomes: list[Outcome]) -> None:
-        """Record that a handler has returned. No other thread acts on it before `_flush` or `_on_idle`."""
-        holder.is_finishing = True
+        """Record that a handler has returned. No other thread acts on it before `_continue` or `_on_idle`."""
         if type(holder) is RunningBatch:
+            holder.is_finishing = True
             for job, outcome in zip(holder.jobs, outcomes, strict=True):
                 self._submit_outcome(job, outcome)
                 del self._batch_of[job]
+        elif outcomes[0] is DONE and holder.finish_if_plain(DONE):
+            self._slots.outcomes.append(holder)
         else:
+            holder.is_finishing = True
             self._submit_outcome(holder, outcomes[0])
         self._slots.finished.append(holder)
 
@@ -286,11 +302,10 @@ class Executor:
             log.error("job %s (%s): handler raised after completing the job: %s",
                       job.record.job_id, job.task.kind, getattr(outcome, "error", "Released"))  # fmt: skip
             outcome = DONE
-        if not job.claim():
+        if not job.claim_outcome():
             self._limited.submit(job)
             return
-        if job.has_progress:
-            job._flush_progress()
+        job._flush_progress()
         if outcome is not DONE:
             outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
         job.set_outcome(outcome)
@@ -302,13 +317,27 @@ class Executor:
             if self._slots.refills:
                 self._writer.write_here()
             else:
-                self._flush()
+                self._continue()
 
-    def _flush(self) -> None:
-        """Have the outcomes of the finished jobs written and their slots freed, without waiting for the write."""
+    def _after_coroutines(self, is_idle: bool) -> None:
+        if is_idle and self._may_write_on_loop:
+            self._on_idle()
+        else:
+            self._continue()
+
+    def _continue(self) -> None:
+        """Pass on the finished jobs without waiting for their write, and start those that take over their slots."""
+        if next_jobs := self._hand_off_finished():
+            self.start(next_jobs)
+
+    def _hand_off_finished(self) -> list[RunningJob]:
+        """Wake the writer, and free the slots unless it does. Returns the prefetched jobs that take them over."""
+        next_jobs = []
         if not self._slots.refills:
-            self._reuse_slots(self._slots.release_finished())
+            next_jobs = self._slots.release_finished()
+            self._on_capacity()
         self._writer.wake()  # last: another thread may rely on this call for a job that it has just finished
+        return next_jobs
 
     def _reuse_slots(self, next_jobs: list[RunningJob]) -> None:
         self.start(next_jobs)
@@ -342,6 +371,13 @@ class Executor:
         self._threads.abandon(job.thread_id)
         log.error("job %s (%s): handler is hung; abandoning its thread", job.record.job_id, job.task.kind)
         self._reuse_slots(next_jobs)
+
+
+def _is_plain(task: AnyTask) -> bool:
+    """Whether a job without headers, which cannot be a periodic tick, can go straight to the `Invoker`."""
+    limits = task.limits
+    settings = (limits.timeout_secs, limits.progress_secs, limits.default_max_attempts, limits.batch)
+    return not limits.is_process and all(setting is None for setting in settings)
 
 
 def _startup_secs(job: RunningJob) -> float:

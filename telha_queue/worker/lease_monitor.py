@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 import threading
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 
 from telha_queue.errors import StoreClosed
 from telha_queue.keeper import Held, LeaseKeeper
@@ -13,13 +13,19 @@ from telha_queue.worker.running_job import RunningJob
 
 UNBOUNDED_SECS = 366 * 86_400
 """How long the keeper renews the lease of a job that has no timeout."""
-_WAIT_SECS = 5.0
+_WAIT_SECS = 0.5
 
 
 class LeaseMonitor:
-    """A thread that maps the lease keeper's notifications to jobs. It exits when the keeper is closed."""
+    """A thread that maps the lease keeper's notifications to jobs. It exits when the keeper is closed.
 
-    def __init__(self, keeper: LeaseKeeper, on_lease_ended: Callable[[RunningJob, str], None]) -> None:
+    It also calls `on_tick` about twice per second.
+    """
+
+    def __init__(
+        self, keeper: LeaseKeeper, on_lease_ended: Callable[[RunningJob, str], None], on_tick: Callable[[], None]
+    ) -> None:
+        self._on_tick = on_tick
         self._keeper = keeper
         self._on_lease_ended = on_lease_ended
         self._lock = threading.Lock()
@@ -35,11 +41,10 @@ class LeaseMonitor:
     def is_alive(self) -> bool:
         return self._thread.is_alive()
 
-    def register(self, jobs: Iterable[RunningJob]) -> None:
+    def register(self, holds: Iterable[Held], jobs: Iterable[RunningJob]) -> None:
         """Start monitoring jobs. Must be called before their handlers start."""
         with self._lock:
-            for job in jobs:
-                self._jobs[job.held] = job
+            self._jobs.update(zip(holds, jobs, strict=True))
 
     def set_timeouts(self, job: RunningJob, timeout_secs: float | None, progress_secs: float | None) -> None:
         """Replace the job's unbounded lease renewal with one whose timeouts count from now."""
@@ -59,17 +64,18 @@ class LeaseMonitor:
         if ended_early and held.over is not None:
             self._on_lease_ended(job, held.over)
 
-    def unregister(self, jobs: Iterable[RunningJob]) -> None:
+    def unregister(self, jobs: Sequence[RunningJob]) -> None:
         """Stop monitoring jobs whose outcomes have been processed."""
         with self._lock:
             for job in jobs:
                 self._jobs.pop(job.held, None)
-                if self._ended_early or self._timed_after_loss:
-                    self._ended_early.discard(job.held)
-                    self._timed_after_loss.discard(job)
+            if self._ended_early or self._timed_after_loss:
+                self._ended_early.difference_update(job.held for job in jobs)
+                self._timed_after_loss.difference_update(jobs)
 
     def _run(self) -> None:
         while True:
+            self._on_tick()
             try:
                 ended_leases = self._keeper.wait(self._report_timeouts_after_loss())
             except StoreClosed:

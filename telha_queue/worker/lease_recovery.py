@@ -40,7 +40,7 @@ class LeaseRecovery:
         """Without a check before this time, a lease may begin and be reclaimed unseen."""
 
     def is_due(self) -> bool:
-        """Return False if the last check is recent and none of its leases has expired since. Thread-safe."""
+        """Return True if the check interval has passed or a known lease has expired. Thread-safe."""
         return self._queue.now_us() >= min(self._next_check_us, self._first_expiry_us)
 
     def recover(self) -> None:

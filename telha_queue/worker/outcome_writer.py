@@ -1,7 +1,8 @@
 """Writes outcomes to the queue, batching those that arrive during the previous write.
 
-Completions, results and failures share one call with the lease that refills their slots. A handler thread that has run
-out of jobs makes that call itself, which saves two thread switches; otherwise the writer's own thread does.
+Completions, results and failures share one call with the lease that refills their slots. A handler thread or event
+loop that has run out of jobs makes that call itself, which saves two thread switches. The writer's own thread makes all
+other calls.
 
 After a transient storage error, a write is retried until it succeeds or the lease is lost, so that a briefly full disk
 does not cause finished work to run again. An outcome that is permanently rejected is replaced with a failure.
@@ -10,6 +11,7 @@ does not cause finished work to run again. An outcome that is permanently reject
 from __future__ import annotations
 
 import logging
+import math
 import threading
 import time
 from collections import deque
@@ -17,6 +19,7 @@ from collections.abc import Callable, Sequence
 from queue import SimpleQueue
 from typing import Any
 
+from telha_queue._internal._worker import set_write_results, split_completions, split_stored
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import CorruptionError, JobError, LeaseConflict, StorageError, StoreClosed, TooBusy
 from telha_queue.job import Failure, JobRecord, JobState
@@ -30,6 +33,7 @@ log = logging.getLogger("telha_queue.worker")
 
 _MIN_RETRY_SECS = 0.05
 _MAX_RETRY_SECS = 1.0
+_OVERDUE_SECS = 0.25
 _LINGER_SECS = 0.002
 """With prefetch, how long to wait for more outcomes before writing a batch."""
 
@@ -38,7 +42,7 @@ WriteFunction = Callable[[Sequence[RunningJob]], object]
 
 
 class OutcomeWriter:
-    """Writes the outcomes of the jobs in `outcomes`, one batch at a time, and sets their `result`. Thread-safe."""
+    """Writes the jobs in `outcomes`, one batch at a time, and sets their `write_result`. Thread-safe."""
 
     def __init__(
         self,
@@ -62,6 +66,11 @@ class OutcomeWriter:
         self._on_batch_done = on_batch_done
         self._writing = threading.Lock()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
+        self._busy_since = math.inf
+        self._unstored: list[RunningJob] = []
+        """The jobs of the last batch whose outcomes its one call has not stored."""
+        self._maybe_applied = False
+        """Whether that call failed with an unknown outcome."""
         self._is_woken = False
         self._is_stopping = False
         self._is_broken = False
@@ -74,6 +83,11 @@ class OutcomeWriter:
     @property
     def is_alive(self) -> bool:
         return self._thread.is_alive() and not self._is_broken
+
+    @property
+    def is_overdue(self) -> bool:
+        """True while a batch is taking far longer than a write should."""
+        return time.monotonic() - self._busy_since > _OVERDUE_SECS
 
     def put(self, job: RunningJob, outcome: Outcome) -> None:
         """Submit an outcome without blocking. The caller must have claimed it."""
@@ -88,12 +102,15 @@ class OutcomeWriter:
             self._wakeups.put(None)
 
     def write_here(self) -> None:
-        """Write the next batch in the calling thread, or leave it to the writer's thread if a write is in progress."""
+        """Write the next batch in the calling thread, or leave it to the writer's thread if another is unfinished."""
         if not self._writing.acquire(blocking=False):
             self.wake()
             return
         try:
-            self._write_batch()
+            if not self._unstored:
+                self._write_batch()
+            else:
+                self.wake()
         except BaseException:
             self._is_broken = True
             raise
@@ -117,65 +134,70 @@ class OutcomeWriter:
                 time.sleep(_LINGER_SECS)
             with self._writing:
                 self._is_woken, is_last = False, self._is_stopping
+                self._resolve_unstored()
                 self._write_batch()
+                self._resolve_unstored()
 
     def _write_batch(self) -> None:
+        """Make one call, and leave whatever it does not store to the writer's thread."""
+        self._busy_since = time.monotonic()
         refill = self._begin_refill()  # first, so that the batch has the outcome of every job whose slot is refilled
         take = self._outcomes.popleft
         batch = [take() for _ in range(min(len(self._outcomes), MAX_BATCH_JOBS))]
-        if self._outcomes:
+        leased: Sequence[JobRecord] = ()
+        self._maybe_applied = False
+        try:
+            leased = self._finish(batch) if refill is None else self._finish(batch, **refill.arguments)
+        except Exception as error:  # noqa: BLE001  # it may concern only the lease; `_write` handles it if it recurs
+            self._maybe_applied = _may_have_applied(error)
+        if refill is not None:
+            self._end_refill(refill, leased)
+        stored, self._unstored = split_stored(batch)
+        self._conclude(stored)
+        if self._unstored or self._outcomes:
             self.wake()
-        jobs = [job for job in batch if type(job.outcome) is not Requeued and not job.is_completed]
-        if refill is None:
-            self._write(jobs, self._finish)
-        else:
-            self._write_and_lease(jobs, refill)
+
+    def _resolve_unstored(self) -> None:
+        """Retry, release or look up the jobs that `_write_batch` has left."""
+        batch, self._unstored = self._unstored, []
+        if not batch:
+            return
+        self._busy_since = time.monotonic()
+        unwritten = [
+            job
+            for job in batch
+            if job.write_result is None and type(job.outcome) is not Requeued and not job.is_completed
+        ]
+        self._write(unwritten, self._finish, self._maybe_applied)
         for job in batch:
-            if type(job.result) is not JobRecord:
-                self._settle(job)
+            if job.is_completed and type(job.write_result) is not JobRecord:
+                job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
+                job.write_result = self._read_back(job)
+            elif isinstance(job.outcome, Requeued):
+                self._write([job], self._release)
+            if isinstance(job.write_result, REJECTIONS):
+                job.set_outcome(rejection_failure(job.outcome, job.write_result))
+                self._write([job], self._finish)
+        self._conclude(batch)
+
+    def _conclude(self, batch: Sequence[RunningJob]) -> None:
+        self._busy_since = math.inf
         self._keeper.end([job.held for job in batch])
         self._on_batch_done(batch)
 
-    def _write_and_lease(self, jobs: Sequence[RunningJob], refill: Refill) -> None:
-        """Try once. After an error, which may concern only the lease, write the outcomes alone."""
-        try:
-            leased = self._finish(jobs, **refill.arguments)
-        except Exception as error:  # noqa: BLE001  # `_write` handles it if it recurs
-            self._end_refill(refill, ())
-            self._write(jobs, self._finish, _may_have_applied(error))
-        else:
-            self._end_refill(refill, leased)
-
-    def _settle(self, job: RunningJob) -> None:
-        """Write or look up an outcome that the batch has not stored."""
-        if job.is_completed:
-            job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
-            job.result = self._read_back(job)
-        elif isinstance(job.outcome, Requeued):
-            self._write([job], self._release)
-        if isinstance(job.result, REJECTIONS):
-            job.set_outcome(rejection_failure(job.outcome, job.result))
-            self._write([job], self._finish)
-
     def _finish(self, jobs: Sequence[RunningJob], **lease: Any) -> Sequence[JobRecord]:
-        """Complete or fail the jobs in one write. Returns the jobs that it has leased."""
-        done = [job for job in jobs if type(job.outcome) is Done]
-        failed = [job for job in jobs if type(job.outcome) is Failed] if len(done) < len(jobs) else []
-        results, leased = self._queue.finish_many(
-            [job.record for job in done],
-            [job.outcome.result for job in done],  # type: ignore[union-attr]
-            [_to_failure(job) for job in failed],
-            late=self._late,
-            **lease,
-        )
-        for job, result in zip(done + failed, results, strict=True):
-            job.result = result
+        """Store the completions and failures among the jobs in one write. Returns the jobs that it has leased."""
+        done, records, results, others = split_completions(jobs, Done)
+        failed = [job for job in others if type(job.outcome) is Failed]
+        failures = [_to_failure(job) for job in failed]
+        written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
+        set_write_results(done + failed, written)
         return leased
 
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         assert isinstance(job.outcome, Requeued)
-        job.result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
+        job.write_result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
 
     def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
         """Call `write`, which sets each job's result, retrying transient errors with exponential backoff."""
@@ -202,26 +224,28 @@ class OutcomeWriter:
                 return
             else:
                 for job in jobs if maybe_applied else ():
-                    if isinstance(job.result, LeaseConflict):
-                        job.result = self._read_back(job)
+                    if isinstance(job.write_result, LeaseConflict):
+                        job.write_result = self._read_back(job)
                 return
 
     def _isolate_error(
         self, jobs: Sequence[RunningJob], write: WriteFunction, error: Exception, maybe_applied: bool = False
     ) -> None:
-        """Retry a failed batch one job at a time, so that only the jobs that cause the error receive it."""
+        """Retry a failed or oversized batch in halves, so that only the jobs that cause the error receive it."""
         if len(jobs) > 1:
-            for job in jobs:
-                self._write([job], write, maybe_applied)
+            for half in (jobs[: len(jobs) // 2], jobs[len(jobs) // 2 :]):
+                self._write(half, write, maybe_applied)
             return
-        jobs[0].result = error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
+        jobs[0].write_result = (
+            error if isinstance(error, JobError) else StorageError(f"{type(error).__name__}: {error}")
+        )
 
     def _drop_lost(self, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Set the result of jobs whose lease is known to be lost, and return the others."""
         held = []
         for job in jobs:
             if job.held.over == "lost":
-                job.result = self._read_back(job)
+                job.write_result = self._read_back(job)
             else:
                 held.append(job)
         return held

@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import logging
 import struct
+import sys
 from importlib import import_module
 from uuid import UUID
 
@@ -167,6 +168,12 @@ def task_path(task: AnyTask) -> tuple[str, str]:
     module, name = task.__module__, task.__qualname__
     if "<" in name:
         raise ConfigError(f"{task!r}: a task with process=True must be defined at module level")
+    namespace = getattr(sys.modules.get(module), "__dict__", {})
+    if namespace.get(name) is task.function:  # as in `resize = task("resize", process=True)(resize_image)`
+        for alias, value in namespace.items():
+            if isinstance(value, type(task)) and (value.kind, value.function) == (task.kind, task.function):
+                return module, alias
+        raise ConfigError(f"{task!r}: a task with process=True must have a name in the module of its function")
     return module, name
 
 

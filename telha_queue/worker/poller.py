@@ -81,10 +81,11 @@ class Poller:
         self._scheduler = scheduler
         self._scheduled_at = self._limits_read_at = float("-inf")
         self._start_jobs = start
-        self._release = release
         self._leasing = threading.Lock()
         """Held from reading a share's capacity until the leased jobs have their slots."""
-        self._saturated: set[Share] = set()
+        self._open_refills: list[Refill] = []
+        """At most one. The thread that removes it releases `_leasing`."""
+        self._refillable: set[Share] = set()
         """The shares whose last lease got all the jobs that it asked for. Only these are refilled."""
         has_batches = any(task.limits.batch is not None for task in tasks.values())
         self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
@@ -167,7 +168,7 @@ class Poller:
             self._poll_until_stopped()
         finally:
             with self._leasing:  # also waits for a refill in progress
-                self._saturated.clear()
+                self._refillable.clear()
             if self._batches is not None:
                 self._batches.release_all()
 
@@ -185,7 +186,7 @@ class Poller:
                 if self._is_store_up:
                     log.error("cannot lease jobs; retrying every second: %s", error)
                 self._is_store_up = False
-                self._saturated.clear()
+                self._refillable.clear()
                 self._on_error(error if isinstance(error, StorageError) else StorageError(str(error) or "no memory"))
                 if self._batches is not None:
                     self._batches.start_due()
@@ -248,7 +249,7 @@ class Poller:
             if not limit or self._stopping.is_set():
                 return 0, (), 0
             jobs = self._lease(share, limit, kinds)
-            (self._saturated.add if len(jobs) == limit else self._saturated.discard)(share)
+            (self._refillable.add if len(jobs) == limit else self._refillable.discard)(share)
             self._admit(share, jobs)
             return limit, kinds, len(jobs)
 
@@ -292,17 +293,20 @@ class Poller:
 
         Returns None, and leaves the slots to the poller, unless the queue is likely to have jobs for them.
         """
+        if not self._slots.refills:
+            self._slots.resume_refills()
         if not (self._slots.refills and self._slots.finished):
             return None
         is_due = self._recovery is not None and self._recovery.is_due()
-        if self._saturated and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
+        if self._refillable and not is_due and self._leasing.acquire(timeout=_REFILL_WAIT_SECS):
             share, needs_poll = self._slots.release_for_refill()
-            if share is not None and share in self._saturated and not self._stopping.is_set():
+            if share is not None and share in self._refillable and not self._stopping.is_set():
                 limit, kinds = self._slots.lease_capacity(share)
                 if limit:
                     n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
                     arguments = {**self._lease_options, "scope": self._scope, "n": n, "kinds": kinds}
-                    return Refill(share, arguments, needs_poll)
+                    self._open_refills.append(refill := Refill(share, arguments, needs_poll))
+                    return refill
             self._leasing.release()
         self._slots.release_finished()
         self.on_capacity()
@@ -310,24 +314,47 @@ class Poller:
 
     def end_refill(self, refill: Refill, records: Sequence[JobRecord]) -> None:
         """Start the jobs that a refill has leased, and wake the poller if slots remain free."""
+        if not self._close_refill():
+            self._give_back(records)
+            return
         share, is_full = refill.share, False
         try:
-            jobs = self._track(share, records)
             if self._stopping.is_set():
-                for job in jobs:
-                    self._release(job)
+                self._give_back(records)
             else:
-                self._admit(share, jobs)
-            is_full = len(jobs) == refill.arguments["n"]
-        except JobError:
-            pass  # the next poll hits the same error and reports it
+                self._admit(share, self._track(share, records))
+                is_full = len(records) == refill.arguments["n"]
+        except JobError:  # the next poll hits the same error and reports it
+            self._give_back(records)
         finally:
             if not is_full:
-                self._saturated.discard(share)
+                self._refillable.discard(share)
             self._leasing.release()
         if refill.needs_poll or share.free:
             self._slots.notify()
             self.on_capacity()
+
+    def take_over(self) -> None:
+        """Lease without the writer until its next write, because this one is overdue. It may wait for one job's row."""
+        if self._close_refill():
+            self._leasing.release()
+        if self._slots.refills:
+            self._slots.suspend_refills()
+            self.on_capacity()
+
+    def _close_refill(self) -> bool:
+        try:
+            self._open_refills.pop()
+        except IndexError:
+            return False
+        return True
+
+    def _give_back(self, records: Sequence[JobRecord]) -> None:
+        for record in records:
+            try:
+                self._queue.release(record)
+            except JobError as error:
+                log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, error)
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         if self._batches is not None:
@@ -344,6 +371,6 @@ class Poller:
             return []
         holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
         jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
-        self._monitor.register(jobs)
+        self._monitor.register(holds, jobs)
         self._slots.count_leases(len(jobs))
         return jobs

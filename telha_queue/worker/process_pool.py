@@ -214,7 +214,7 @@ class _Child:
         """Run one job or batch, and add to `outcomes`. Raises any exception if the child dies or sends bad data."""
         with self._lock:
             self._job = holder
-        holder.stop = lambda: self._stop(holder)
+        holder.kill_process = lambda: self._stop(holder)
         try:
             if not holder.has_outcome:  # a timeout or shutdown may have decided the outcome before `stop` was set
                 self._receive(self._send(bodies), outcomes, partial(on_start, holder))

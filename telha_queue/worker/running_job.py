@@ -6,6 +6,7 @@ import logging
 import threading
 import time
 from collections.abc import Sequence
+from typing import Self
 
 from telha_queue._internal._worker import RunningJobBase
 from telha_queue.errors import JobError, LeaseConflict
@@ -35,7 +36,10 @@ class RunningJob(RunningJobBase, Job):
     held: Held
     share: Share
     outcome: Outcome
-    result: JobRecord | JobError | None
+    write_result: JobRecord | JobError | None
+
+    def __copy__(self) -> Self:
+        return self
 
     @property
     def jobs(self) -> Sequence[RunningJob]:

@@ -1,4 +1,4 @@
-"""Tracks running and prefetched jobs, and computes how many more the worker may lease.
+"""Tracks prefetched, running and finished jobs, and computes how many more the worker may lease.
 
 A running job occupies a slot, which is backed by a permit from one share (see `lanes.py`). With `prefetch`, leased
 jobs that have no slot yet wait in their share's backlog. Slots are assigned and freed for many jobs at once.
@@ -45,7 +45,7 @@ class Slots:
         self._prefetch = prefetch
         self.prefetches = prefetch > 0
         self._batch_kinds = {task.kind for task in tasks if task.limits.batch is not None}
-        self.refills = not (self.prefetches or self._batch_kinds)
+        self._may_refill = self.refills = not (self.prefetches or self._batch_kinds)
         """Whether slots are freed, and filled again, by the write of their jobs' outcomes."""
         self.finished: deque[RunningJob] = deque()
         """The jobs whose handlers have returned and whose slots are not yet free."""
@@ -110,16 +110,24 @@ class Slots:
         with self._lock:
             return self._release_locked(self._take_finished_locked())
 
+    def suspend_refills(self) -> None:
+        """Free the slots of finished jobs at once, until `resume_refills`."""
+        with self._lock:
+            self._suspend_refills_locked()
+
+    def resume_refills(self) -> None:
+        """Leave the slots of finished jobs to the writer again, if the worker's settings allow it."""
+        with self._lock:
+            self.refills = self._may_refill and not self._is_stopping
+
     def release_for_refill(self) -> tuple[Share | None, bool]:
-        """Free the slots of the `finished` jobs, without waking the poller unless the worker is stopping.
+        """Free the slots of the `finished` jobs, without waking the poller.
 
         Returns the first share that has received a permit, if any, and whether other capacity may have been freed.
         """
         with self._lock:
             free = [share.free for share in self.shares]
             self._free_locked(self._take_finished_locked())
-            if self._is_stopping:
-                self._notify_locked()
             freed = [share for share, count in zip(self.shares, free, strict=True) if share.free > count]
             return freed[0] if freed else None, len(freed) > 1 or bool(self._limits)
 
@@ -145,7 +153,8 @@ class Slots:
         """Stop assigning slots. Returns the prefetched jobs, which the caller must release to the queue."""
         with self._lock:
             self._is_stopping = True
-            waiting = [job for backlog in self._backlogs.values() for job in backlog if job.claim()]
+            self._suspend_refills_locked()
+            waiting = [job for backlog in self._backlogs.values() for job in backlog if job.claim_outcome()]
             for backlog in self._backlogs.values():
                 backlog.clear()
             self._notify_locked()
@@ -197,6 +206,11 @@ class Slots:
                 for share in self.shares
             }
 
+    def _suspend_refills_locked(self) -> None:
+        if self.refills:
+            self.refills = False
+            self._release_locked(self._take_finished_locked())
+
     def _take_finished_locked(self) -> set[RunningJob]:
         """Omits the jobs that have already lost their slots because they were hung."""
         take = self.finished.popleft
@@ -213,11 +227,9 @@ class Slots:
     def _free_locked(self, jobs: set[RunningJob]) -> None:
         self._running -= jobs
         self._adjust_limits(jobs, 1)
-        if self._permits.lanes:
-            for share, count in Counter(job.share for job in jobs).items():
-                self._permits.release(share, count)
-        else:
-            self._permits.general.free += len(jobs)
+        counts = Counter(job.share for job in jobs) if self._permits.lanes else {self._permits.general: len(jobs)}
+        for share, count in counts.items():
+            self._permits.release(share, count)
 
     def _release_locked(self, jobs: set[RunningJob]) -> list[RunningJob]:
         self._free_locked(jobs)

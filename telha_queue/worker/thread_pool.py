@@ -8,15 +8,21 @@ from __future__ import annotations
 
 import logging
 import threading
+import time
 from collections import deque
 from collections.abc import Callable
 from contextvars import Context
-from queue import SimpleQueue
+from queue import Empty, SimpleQueue
 from typing import Generic, TypeVar
 
 log = logging.getLogger("telha_queue.worker")
 
 T = TypeVar("T")
+
+_NAP_SECS = 0.002
+"""The longest that an item waits behind the first slow one after a run of quick ones."""
+_QUICK_ITEM_SECS = 50e-6
+_MIN_QUICK_RUN = 4
 
 
 class ThreadPool(Generic[T]):
@@ -25,6 +31,9 @@ class ThreadPool(Generic[T]):
     One thread is woken at a time, and it wakes the next before it runs an item if more are queued. A run of short
     items therefore needs no thread switch, and no item waits for a slow one. A thread that finds no item calls
     `on_idle` before it sleeps.
+
+    Even that one wakeup costs as much as several items of a few microseconds. While the pool runs only such items, its
+    threads wake no other. Instead, one idle thread naps, and takes over if it finds items waiting.
     """
 
     def __init__(
@@ -37,8 +46,11 @@ class ThreadPool(Generic[T]):
         self._items: deque[T] = deque()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._lock = threading.Lock()
-        self.is_waking = False
-        """True while a thread is on its way to take an item or to call `on_idle`."""
+        self.has_standby = False
+        """True if a thread is about to take an item or to call `on_idle` without being woken."""
+        self._is_waking = False
+        self._is_napping = False
+        self._quick_until = 0.0
         self._is_stopped = False
         self._count = 0
         self._sleeping = 0
@@ -49,7 +61,8 @@ class ThreadPool(Generic[T]):
     def submit(self, *items: T) -> None:
         """Run each item in an idle or new thread, or queue it if the pool is full."""
         self._items.extend(items)
-        self._wake_one()
+        if not (self.has_standby and threading.get_ident() in self._busy_ids):
+            self._wake_one()
 
     def may_abandon(self) -> bool:
         """Return True while fewer than `max_threads` threads are abandoned."""
@@ -79,14 +92,14 @@ class ThreadPool(Generic[T]):
 
     def _wake_one(self) -> None:
         with self._lock:
-            if self.is_waking or not self._items:
+            if self._is_waking or not self._items:
                 return
             if self._sleeping:
                 self._sleeping -= 1
                 self._wakeups.put(None)
-                self.is_waking = True
-            elif self._count < self._max_threads:
-                self.is_waking = self._add_thread_locked()
+                self.has_standby = self._is_waking = True
+            elif self._count < self._max_threads and self._add_thread_locked():
+                self.has_standby = self._is_waking = True
 
     def _add_thread_locked(self) -> bool:
         self._last_number += 1
@@ -106,7 +119,7 @@ class ThreadPool(Generic[T]):
         ident = threading.get_ident()
         while True:
             with self._lock:
-                self.is_waking = False
+                self.has_standby = self._is_waking = False
                 self._busy_ids.add(ident)
             while ident in self._busy_ids:
                 self._run_items(ident)
@@ -122,15 +135,37 @@ class ThreadPool(Generic[T]):
                             self._count -= 1
                             return
                         self._sleeping += 1
-            self._wakeups.get()
+                        naps = not self._is_napping and time.monotonic() < self._quick_until
+                        if naps:
+                            self.has_standby = self._is_napping = True
+            if naps:
+                self._nap()
+            else:
+                self._wakeups.get()
+
+    def _nap(self) -> None:
+        try:
+            self._wakeups.get(timeout=_NAP_SECS)
+        except Empty:
+            with self._lock:
+                if self._sleeping:
+                    self._sleeping -= 1
+                else:
+                    self._wakeups.get()  # it was sent just after the timeout
+        self._is_napping = False
 
     def _run_items(self, ident: int) -> None:
-        items = self._items
+        items, count, started_at = self._items, 0, time.monotonic()
         while items and ident not in self._abandoned_ids:
             try:
                 item = items.popleft()
             except IndexError:  # another thread was faster
-                return
-            if items and not self.is_waking:
+                break
+            if items and not self.has_standby:
                 self._wake_one()
             self._run(item)
+            count += 1
+        if count:
+            now = time.monotonic()
+            is_quick = count >= _MIN_QUICK_RUN and now - started_at < count * _QUICK_ITEM_SECS
+            self._quick_until = now + _NAP_SECS if is_quick else 0

@@ -82,7 +82,7 @@ class Worker:
 
     scope: the scope to lease from; None means all scopes.
     concurrency: maximum number of running jobs; a batch counts as one. `lanes` reserve part of it for particular kinds.
-    prefetch: number of extra jobs to lease in advance; useful when a job takes less time than a write. It is
+    prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It is
         suspended for lanes that serve a kind under a rate limit, or a batch task.
     processes: maximum number of child processes; defaults to the CPU count.
     rules: which exceptions are retried.
@@ -178,7 +178,9 @@ class Worker:
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,
         )
-        self._monitor = LeaseMonitor(self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason))
+        self._monitor = LeaseMonitor(
+            self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._check_writer
+        )
         ttl_secs = policy.lease_ttl_secs(lease_ttl_secs, queue.config)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
         scheduler = PeriodicScheduler(
@@ -205,6 +207,7 @@ class Worker:
             concurrency=concurrency,
             rules=policy.rules,
             hooks=hooks,
+            is_networked=capabilities.networked,
             jitter=jitter,
             worker_id=self.worker_id,
             on_capacity=lambda: self._poller.on_capacity(),
@@ -467,18 +470,22 @@ class Worker:
     def _on_batch_done(self, batch: Sequence[RunningJob]) -> None:
         self._monitor.unregister(batch)
         for job in self.counters.add(batch):
-            if isinstance(job.result, JobRecord):
+            if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):
-                    _log_failure(job.result, job.outcome)
-            elif isinstance(job.result, StorageError) and not isinstance(job.result, StoreClosed):
-                log.error("job %s: could not write outcome: %s", job.record.job_id, job.result)
-            elif isinstance(job.result, Exception):
-                _report_rejection(job, job.result)
-                if isinstance(job.result, (Unauthenticated, PermissionDenied)):
+                    _log_failure(job.write_result, job.outcome)
+            elif isinstance(job.write_result, StorageError) and not isinstance(job.write_result, StoreClosed):
+                log.error("job %s: could not write outcome: %s", job.record.job_id, job.write_result)
+            elif isinstance(job.write_result, Exception):
+                _report_rejection(job, job.write_result)
+                if isinstance(job.write_result, (Unauthenticated, PermissionDenied)):
                     self._poller.interrupt()  # its next lease shows whether the worker can continue
             self.counters.add_ending(job)
-            job.result = None  # the traceback of an error refers to the job
+            job.write_result = None  # the traceback of an error refers to the job
         self._slots.finish_outcomes(len(batch))
+
+    def _check_writer(self) -> None:
+        if self._writer.is_overdue:
+            self._poller.take_over()
 
     def _set_store_error(self, error: StorageError | None) -> None:
         self.store_error = error

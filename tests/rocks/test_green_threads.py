@@ -51,6 +51,19 @@ with Worker(queue, tasks=[plain, coroutine]) as worker:
     assert run_child(PATCH + program) == ["completed"] * 2
 
 
+@pytest.mark.matrix
+def test_worker_replaces_a_hung_green_thread(run_child):
+    program = """
+from telha_queue.worker import Worker, task
+hang = task("hang", timeout_secs=0.01, max_attempts=1)(lambda job: gevent.sleep(600))
+plain = task("plain")(lambda job: None)
+hang.enqueue(queue, ACME)
+with Worker(queue, tasks=[hang, plain], concurrency=1) as worker:
+    emit(queue.wait(ACME, plain.enqueue(queue, ACME).job_id, 20).state)
+"""
+    assert run_child(PATCH + program, stderr_suffix="abandoning its thread") == ["completed"]
+
+
 @pytest.mark.parametrize(
     ("before", "call", "remedy"),
     [

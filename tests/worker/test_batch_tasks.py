@@ -282,8 +282,8 @@ def test_finished_batches_are_freed_without_garbage_collection(wait_until):
         with memory_queue() as queue, Worker(queue, tasks=[handler]) as worker:
             queue.enqueue_many(ACME, [handler.spec()] * 20)
             wait_until(lambda: worker.counters.total("completed") == 20)
-            queue.enqueue(ACME, "x")  # replaces the last entry that the outcome writer still refers to
-            wait_until(lambda: [callback() for callback in callbacks[:20]] == [None] * 20)
+        # After the worker stops, because free-threaded Python defers freeing an object while its creator sleeps.
+        wait_until(lambda: [callback() for callback in callbacks] == [None] * 20)
     finally:
         gc.enable()
 

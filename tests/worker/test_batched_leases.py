@@ -8,7 +8,7 @@ import pytest
 from telha_queue import JobState, QueueConfig, Scope
 from telha_queue.errors import InvalidArgument, StorageError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import Job, Lane, Permanent, Worker, poller, task
+from telha_queue.worker import Job, Lane, Permanent, Worker, lease_monitor, outcome_writer, poller, task
 
 ACME = Scope.named("acme")
 
@@ -98,6 +98,62 @@ def test_outcome_does_not_wait_for_the_next_handler_of_its_thread(
     worker = start_worker(x, concurrency=concurrency, prefetch=prefetch)
     wait_until(lambda: worker.counters.total("completed") == 1 and worker.load()["general"].used == concurrency)
     proceed.set()
+
+
+@pytest.mark.parametrize("fails", [False, True], ids=["blocked", "failing"])
+def test_jobs_run_while_a_write_is_overdue(queue, start_worker, monkeypatch, wait_until, fails):
+    finish_many, recovered, ran = queue.finish_many, threading.Event(), []
+
+    def finish(*args, **kwargs):
+        if not recovered.wait(0 if fails else 20):
+            raise StorageError("the row is locked")
+        return finish_many(*args, **kwargs)
+
+    monkeypatch.setattr(queue, "finish_many", finish)
+    monkeypatch.setattr(lease_monitor, "_WAIT_SECS", 0.01)
+    monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 0.01)
+    x = task("x")(lambda job: ran.append(job.job_id))
+    queue.enqueue_many(ACME, [x.spec()] * 10)
+    worker = start_worker(x, concurrency=1 if fails else 2)
+    wait_until(lambda: len(ran) == 10 and worker.load()["general"].used == 0)
+    recovered.set()
+    assert worker.wait_idle()
+    assert (len(ran), queue.counts()[JobState.COMPLETED]) == (10, 10)
+
+
+def test_overdue_refill_releases_its_jobs(queue, start_worker, monkeypatch, wait_until):
+    finish_many, proceed = queue.finish_many, threading.Event()
+
+    def reply_late(*args, **kwargs):
+        reply = finish_many(*args, **kwargs)
+        proceed.wait(20)
+        return reply
+
+    monkeypatch.setattr(queue, "finish_many", reply_late)
+    monkeypatch.setattr(poller, "_REFILL_WAIT_SECS", 20)
+    x = task("x")(lambda job: None)
+    jobs = queue.enqueue_many(ACME, [x.spec()] * 3)
+    worker = start_worker(x, concurrency=1)
+    wait_until(lambda: queue.find(jobs[2].job_id).state is JobState.LEASED)
+    proceed.set()
+    assert worker.wait_idle()
+    transitions = [event.transition for event in queue.find(jobs[1].job_id).events]
+    assert transitions == ["enqueued", "leased", "released", "leased", "completed"]
+
+
+def test_results_above_the_batch_limit_are_written_in_parts(monkeypatch, wait_until):
+    x = task("x", keeps_result=True)(lambda job: bytes(1 << 20))
+    with memory_queue() as queue:
+        queue.enqueue_many(ACME, [x.spec()] * 20)
+        calls = record_calls(monkeypatch, queue)
+        monkeypatch.setattr(outcome_writer, "_OVERDUE_SECS", 20)
+        worker = Worker(queue, tasks=[x], concurrency=20)
+        with worker._writer._writing:
+            worker.start()
+            wait_until(lambda: len(worker._slots.finished) == 20)
+        assert worker.wait_idle()
+        assert worker.stop()
+    assert [outcomes for outcomes, _ in calls if outcomes] == [10, 10]
 
 
 def test_slow_handlers_hold_only_their_own_jobs(queue, start_worker, wait_until):

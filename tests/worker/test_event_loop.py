@@ -4,14 +4,21 @@ from __future__ import annotations
 
 import asyncio
 import threading
+import types
 
 import pytest
 
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError
 from telha_queue.worker import Job, event_loop, task
+from telha_queue.worker.outcome import DONE
 
 ACME = Scope.named("acme")
+
+
+@types.coroutine
+def next_iteration():
+    yield
 
 
 def test_prefetched_async_jobs_run(queue, start_worker):
@@ -35,6 +42,38 @@ def test_handler_cancelled_before_its_first_step_fails(queue, start_worker):
     queue.enqueue_many(ACME, [x.spec()] * 2)
     assert start_worker(x).wait_idle()
     assert [job.last_error for job in queue.list(state=JobState.DEAD)] == ["the handler was cancelled"]
+
+
+def test_any_number_of_prefetched_jobs_may_skip_their_handlers(queue, start_worker, monkeypatch, wait_until):
+    proceed = threading.Event()
+
+    @task("x")
+    async def x(job: Job) -> None:
+        proceed.wait(20)
+
+    queue.enqueue_many(ACME, [x.spec()] * 1000)
+    worker = start_worker(x, concurrency=1, prefetch=1000)
+    wait_until(lambda: worker.load()["general"].waiting == 999 and worker._executor._loop.is_started)
+    monkeypatch.setattr(worker._executor._scheduler, "prepare", lambda record: DONE)
+    proceed.set()
+    assert worker.wait_idle()
+    assert worker.counters.total("completed") == 1000
+
+
+def test_outcome_is_written_before_another_handler_blocks_the_loop(queue, start_worker, wait_until):
+    proceed = threading.Event()
+
+    @task("x")
+    async def x(job: Job) -> None:
+        for _ in range(len(job.payload)):
+            await next_iteration()
+        if job.payload == b"..":
+            proceed.wait(60)
+
+    queue.enqueue_many(ACME, [x.spec(b"."), x.spec(b"..")])
+    worker = start_worker(x)
+    wait_until(lambda: worker.counters.total("completed") == 1)
+    proceed.set()
 
 
 def test_blocked_loop_does_not_delay_threads_or_shutdown(queue, start_worker, wait_until):

@@ -173,3 +173,26 @@ def test_pool_that_cannot_start_a_thread_uses_those_it_has(monkeypatch, caplog):
         assert [started.get(timeout=20) for _ in range(2)] == [2, 3]
     pool.stop()
     assert "can't start new thread" in caplog.text
+
+
+def test_slow_item_after_quick_ones_delays_no_other(monkeypatch):
+    def run(item):
+        if item == "slow":
+            assert last_ran.wait(20)
+            finished.set()
+        elif item == "last":
+            last_ran.set()
+
+    def submit_more():
+        if is_submitting.acquire(blocking=False):
+            if batch := next(batches, None):
+                pool.submit(*batch)
+            is_submitting.release()
+
+    monkeypatch.setattr("telha_queue.worker.thread_pool._QUICK_ITEM_SECS", 20)
+    last_ran, finished, is_submitting = threading.Event(), threading.Event(), threading.Lock()
+    batches = iter([["quick"] * 8] * 200 + [["slow", "last"]])
+    pool = ThreadPool("test", 2, run, submit_more)
+    pool.submit("quick")
+    assert finished.wait(20)
+    pool.stop()

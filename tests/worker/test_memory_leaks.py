@@ -13,7 +13,7 @@ from telha_queue.worker import Job, task
 ACME = Scope.named("acme")
 JOBS = 2000
 MAX_RETAINED = 20
-"""Each thread still references its last job, and the outcome writer its last batch."""
+"""A thread may still refer to its last job or batch."""
 
 
 @pytest.mark.parametrize("prefetch", [0, 100])
@@ -34,6 +34,6 @@ def test_finished_jobs_are_not_retained(queue, start_worker, prefetch, limits):
         for _ in range(2):
             queue.enqueue_many(ACME, [x.spec()] * (JOBS // 2))
         assert worker.wait_idle()
-        assert max((count_worker_objects() - before).values()) <= MAX_RETAINED
+        assert max((count_worker_objects() - before).values(), default=0) <= MAX_RETAINED
     assert not worker._monitor._jobs
     assert not worker._monitor._ended_early

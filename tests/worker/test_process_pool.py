@@ -12,7 +12,7 @@ import worker_tasks
 from telha_queue import JobState, Scope
 from telha_queue.errors import ConfigError, CorruptionError
 from telha_queue.testing import memory_queue
-from telha_queue.worker import ErrorRules, Worker, pipe
+from telha_queue.worker import ErrorRules, Worker, pipe, task
 from telha_queue.worker.outcome import Done, Failed
 from telha_queue.worker.process_pool import ProcessPool
 from telha_queue.worker.running_job import RunningJob
@@ -49,6 +49,15 @@ def stats_details(job: RunningJob) -> list[str]:
     """Return the details that the handler recorded with job.stats()."""
     events = job.queue.get(ACME, job.record.job_id).events
     return [event.detail for event in events if event.transition == "stats"]
+
+
+@pytest.mark.matrix(keep=["memory"])
+def test_process_task_may_have_another_name_than_its_function(queue, start_worker):
+    with pytest.raises(ConfigError, match="must have a name in the module of its function"):
+        start_worker(task("unnamed", process=True)(worker_tasks.undecorated))
+    job = worker_tasks.named_differently.enqueue(queue, ACME)
+    assert start_worker(worker_tasks.named_differently).wait_idle()
+    assert queue.find(job.job_id).state is JobState.COMPLETED
 
 
 def run_one(pool, job):
@@ -195,7 +204,7 @@ def test_child_death_is_detected_while_its_fork_holds_pipe(pool, lease_job, wait
     if cause == "killed by the system":
         os.kill(pool.pids[0], signal.SIGKILL)
     else:
-        job.stop()
+        job.kill_process()
     thread.join(20)
     assert [outcome.error for outcome in outcomes] == ["the process of the handler died: signal SIGKILL"]
     (tmp_path / "end").touch()
@@ -209,9 +218,9 @@ def test_stop_does_not_block_on_full_pipe(pool, lease_job, wait_until):
     job, outcomes = lease_job(worker_tasks.report_lease_loss, b"/" * (1 << 20)), []
     thread = threading.Thread(target=lambda: outcomes.append(run_one(pool, job)))
     thread.start()
-    wait_until(lambda: job.stop)
+    wait_until(lambda: job.kill_process)
     job.lost.set("timeout")  # must not block: the lease monitor's thread makes this call
-    job.stop()
+    job.kill_process()
     thread.join(20)
     assert [outcome.error for outcome in outcomes] == ["the process of the handler died: signal SIGKILL"]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import copy
 import threading
 
 import pytest
@@ -114,6 +115,17 @@ def test_sync_handler_returning_coroutine_fails_with_hint(queue, start_worker, w
     start_worker(x)
     wait_until(lambda: queue.get(ACME, job.job_id).state is JobState.DEAD)
     assert "declare the task itself with async def" in queue.get(ACME, job.job_id).events[-1].detail
+
+
+def test_job_can_be_copied_but_has_no_result_attribute(queue, start_worker):
+    @task("x")
+    def x(job: Job) -> None:
+        assert copy.copy(job).lost is job.lost
+        job.result = b"a mistake"
+
+    job = x.enqueue(queue, ACME)
+    assert start_worker(x).wait_idle()
+    assert queue.find(job.job_id).last_error.startswith("AttributeError")
 
 
 def test_retry_respects_max_attempts(queue, clock, start_worker, wait_until):

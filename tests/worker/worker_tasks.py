@@ -164,3 +164,10 @@ def checkpoint_stale_lease(job: Job) -> None:
         job.checkpoint(b"late")
     except LeaseConflict as conflict:
         raise Permanent(f"{conflict.job_id == job.job_id} {conflict.held} {conflict.presented}") from conflict
+
+
+def undecorated(job: Job) -> None:
+    job.stats("ran")
+
+
+named_differently = task("named_differently", process=True)(undecorated)
