@@ -7,7 +7,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from bench.load import SCOPE, Measurement, Options, memory_bytes, open_shared
+from bench.load import FILL_BATCH, SCOPE, Measurement, Options, memory_bytes, open_shared
 from bench.peers.protocol import expect
 from bench.peers.rounds import scratch_directory
 from bench.report import ROOT
@@ -17,7 +17,6 @@ from bench.workloads import check_counts
 from telha_queue.worker import Worker
 
 SHARES = {"JSON": 18, "JSON async": 1, "TYPED with results": 1}
-"""The mix of tasks. The slower ones are rare, to shorten the run."""
 STEPS = 100
 LEVEL = 1.1
 
@@ -41,14 +40,14 @@ def summarize(jobs: int, samples_bytes: list[int]) -> Measurement:
 def _sample(path: Path, jobs: int) -> list[int]:
     """Return the resident memory after each step. The queue is shared, so RocksDB's caches are in another process."""
     tasks = {CASES[name][0]: share for name, share in SHARES.items()}
-    batch = jobs // STEPS // sum(SHARES.values())
-    batches = [[each.spec(0, DOCUMENT)] * batch for each, share in tasks.items() for _ in range(share)]
+    mix = [each.spec(0, DOCUMENT) for each, share in tasks.items() for _ in range(share)]
+    step = mix * (jobs // STEPS // len(mix))
     samples = []
     with open_shared(path, "os") as queue:
         with Worker(queue, tasks=list(tasks)) as worker:
             for _ in range(STEPS):
-                for specs in batches:
-                    queue.enqueue_many(SCOPE, specs)
+                for first in range(0, len(step), FILL_BATCH):
+                    queue.enqueue_many(SCOPE, step[first : first + FILL_BATCH])
                 expect(worker.wait_idle(DRAIN_SECS), f"the worker did not finish in {DRAIN_SECS} s")
                 samples.append(memory_bytes("VmRSS"))
         check_counts(queue, completed=jobs)
