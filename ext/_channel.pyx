@@ -19,6 +19,7 @@ from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
 from python.sockets cimport POLLIN, POLLOUT, FileId, file_id, poll, pollfd, receive_some, send_some
+from python.spin cimport Spin, begin_spin, keeps_spinning
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from telha_queue._internal._codec cimport JobRecord
@@ -56,6 +57,7 @@ cdef class Channel:
     cdef public size_t max_request_bytes
     cdef object _fileno
     cdef FileId _file
+    cdef Spin _spin
     cdef string _request
     cdef string _reply  # its size is the capacity for reading
     cdef object __weakref__
@@ -155,6 +157,14 @@ cdef class Channel:
         cdef pollfd request
         cdef int timeout_ms, ready, error
         request.events = events
+        if self.poll_ms != 0 and begin_spin(&self._spin):
+            request.fd = self._descriptor()
+            with nogil:
+                ready = poll(&request, 1, 0)
+                while keeps_spinning(&self._spin, ready != 0):
+                    ready = poll(&request, 1, 0)
+            if ready > 0:
+                return 0
         while True:
             PyErr_CheckSignals()
             request.fd, timeout_ms = self._descriptor(), self.poll_ms

@@ -15,6 +15,7 @@ from posix.time cimport timespec
 
 from python.packed cimport is_plain
 from python.sockets cimport POLLIN, POLLOUT, monotonic_ns, poll, pollfd, ppoll, receive_some, send_some
+from python.spin cimport Spin, begin_spin, keeps_spinning
 from telha_queue._internal._channel cimport (
     MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame,
 )
@@ -130,6 +131,7 @@ cdef class Loop:
 
     cdef readonly object poller
     cdef int _poller
+    cdef Spin _spin
     cdef object _queue, _now_us, _offload, _on_close, _on_error
     cdef dict _routes
     cdef dict _connections
@@ -252,10 +254,16 @@ cdef class Loop:
         """Wait for events, handle them and return their number, or -1 after a signal."""
         cdef epoll_event[MAX_EVENTS] events
         cdef int poller = self._poller
-        cdef int count, i, descriptor
+        cdef int count = 0
+        cdef int i, descriptor
         cdef Connection connection
         with nogil:
-            count = epoll_wait(poller, events, MAX_EVENTS, timeout_ms)
+            if timeout_ms != 0 and begin_spin(&self._spin):
+                count = epoll_wait(poller, events, MAX_EVENTS, 0)
+                while keeps_spinning(&self._spin, count != 0):
+                    count = epoll_wait(poller, events, MAX_EVENTS, 0)
+            if count == 0:
+                count = epoll_wait(poller, events, MAX_EVENTS, timeout_ms)
         for i in range(count):
             descriptor = events[i].fd
             connection = self._connections.get(descriptor)
