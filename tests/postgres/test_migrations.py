@@ -49,14 +49,10 @@ def test_printed_sql_creates_the_queue(postgres, postgres_url):
         assert [queue.enqueue(SCOPE, "k")] == queue.list()
 
 
-def test_only_migrate_upgrades(postgres, postgres_url, postgres_schema, add_migration):
+def test_migrate_applies_pending_migrations(postgres, postgres_url, postgres_schema, add_migration):
     with connect(postgres_url) as queue:
         job = queue.enqueue(SCOPE, "k")
     names = [add_migration("ALTER TABLE {schema}.job ADD extra int;"), add_migration("UPDATE job SET extra = 7;")]
-    with pytest.raises(errors.ConfigError, match="run telha migrate"):
-        connect(postgres_url)
-    with pytest.raises(psycopg.IntegrityError):
-        postgres.execute(migration_sql(postgres_url, after=latest_version() - 1))  # would skip a migration
     assert migrate(postgres_url) == names
     assert postgres.execute(f"SELECT extra FROM {postgres_schema}.job") == [(7,)]
     with connect(postgres_url) as queue:

@@ -31,6 +31,11 @@ _HAS_QUEUE = """
 SELECT 1 FROM pg_namespace n JOIN pg_class c ON c.relnamespace = n.oid JOIN pg_attribute a ON a.attrelid = c.oid
 WHERE n.nspname = $1 AND c.relname = 'migration' AND a.attname = 'telha_version'
 """
+_FIRST_ADDITIVE = 3
+_ADDITIVE_VERSION = """
+SELECT substring(prosrc FROM '[0-9]+')::integer FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace
+WHERE nspname = $1 AND proname = 'schema_version'
+"""
 _IS_UNFINISHED_COPY = "SELECT 1 FROM pg_tables WHERE schemaname = $1 AND tablename = 'unfinished_copy'"
 _ALREADY_EXISTS = ("42P07", "42710", "42723")
 
@@ -46,6 +51,11 @@ class Migration(NamedTuple):
         statements = [f"-- {self.path.name}"]
         if self.version == 1:
             statements += [_BOOTSTRAP, "INSERT INTO {schema}.migration VALUES (1);"]
+        elif self.version >= _FIRST_ADDITIVE:
+            statements.append(
+                "CREATE OR REPLACE FUNCTION {schema}.schema_version() RETURNS integer LANGUAGE sql "
+                f"AS 'SELECT {self.version}';"
+            )
         else:
             version = f"SELECT {self.version} FROM {{schema}}.migration WHERE telha_version = {self.version - 1}"
             statements.append(f"INSERT INTO {{schema}}.migration VALUES (({version}));")
@@ -74,21 +84,16 @@ def stored_version(session: Session, address: Address) -> int:
             f"{address.name} has schema version {version}, but this release supports up to {latest_version()}; "
             "upgrade telha-queue"
         )
-    return version
+    return max([version, *(additive for (additive,) in session.execute(_ADDITIVE_VERSION, (address.schema,)))])
 
 
 def require_current(session: Session, address: Address, create: bool) -> None:
-    """Check the schema's version, first creating the queue if it is missing and `create` is true. Never upgrades."""
+    """Check the schema's version, first creating the queue if it is missing and `create` is true, or upgrading it."""
     version = stored_version(session, address)
-    if version == 0:
-        if not create:
-            raise InvalidPath(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
-        apply(session, address, upgrades=False)
-        version = stored_version(session, address)
+    if version == 0 and not create:
+        raise InvalidPath(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
     if version < latest_version():
-        raise ConfigError(
-            f"{address.name} has schema version {version}, but this release needs {latest_version()}; run telha migrate"
-        )
+        apply(session, address)
 
 
 def reject_unfinished_copy(session: Session, address: Address) -> None:
@@ -97,13 +102,13 @@ def reject_unfinished_copy(session: Session, address: Address) -> None:
         raise StorageError(f"{address.name}: is an unfinished copy; run the same telha copy command again to finish it")
 
 
-def apply(session: Session, address: Address, upgrades: bool = True) -> list[str]:
+def apply(session: Session, address: Address) -> list[str]:
     """Apply the pending migrations in one transaction, under a lock, and return their names."""
     session.timeout_secs = math.inf
     try:
         session.script(f"BEGIN; SET LOCAL statement_timeout = 0; {_LOCK} {LOCK_TIMEOUT}")
         version = stored_version(session, address)
-        pending = migrations(version) if upgrades or version == 0 else []
+        pending = migrations(version)
         for migration in pending:
             session.script(migration.sql())
         session.script("COMMIT")
