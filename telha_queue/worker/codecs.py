@@ -65,13 +65,17 @@ class JsonCodec:
     name = "json"
 
     def encode(self, arguments: dict[str, Any]) -> bytes:
-        return self.encode_result(arguments)
+        return self._encode(arguments, 1)
 
     def decode(self, payload: bytes) -> dict[str, Any]:
         arguments = self.decode_result(payload)
         return arguments if type(arguments) is dict else _check_arguments(arguments)
 
     def encode_result(self, value: Any) -> bytes:
+        return self._encode(value, 0)
+
+    def _encode(self, value: Any, named_maps: int) -> bytes:
+        """`named_maps` is 1 if the value is a map whose keys are known to be strings."""
         try:
             encoder = _idle_json_encoders.pop()
         except IndexError:
@@ -79,7 +83,7 @@ class JsonCodec:
         try:
             text = "".join(encoder(value, 0))
             _idle_json_encoders.append(encoder)  # not after an error, which leaves containers marked as entered
-            if _MAYBE_CONVERTED_KEY.search(text):
+            if text.count("{") > named_maps and _MAYBE_CONVERTED_KEY.search(text):
                 decode_without_duplicates(text)
         except _ENCODING_ERRORS as error:
             raise _unencodable(self.name, error) from None
