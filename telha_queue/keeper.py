@@ -7,6 +7,7 @@ implementation, which behaves the same but needs the GIL.
 
 from __future__ import annotations
 
+import os
 import threading
 import time
 from collections.abc import Callable, Iterable
@@ -26,6 +27,8 @@ from telha_queue.job import JobRecord, JobState, Lease, Outcomes
 MIN_RENEWAL_INTERVAL_US = 1000
 """Minimum time between renewals of a lease, however short its TTL. Must match the native keeper."""
 _NEVER_US = 2**63 - 1
+_CLOSE_SECS = 1
+"""How long closing waits for a renewal, which may be blocked on a server."""
 
 
 class Held(Protocol):
@@ -73,6 +76,12 @@ class LeaseKeeper:
     def __init__(self, backend: KeeperBackend, on_close: Callable[[LeaseKeeper], object]) -> None:
         self._backend = backend
         self._on_close = on_close
+        self._process_id = os.getpid()
+
+    @property
+    def _live_backend(self) -> KeeperBackend:
+        """Compares process ids, because a fork from C runs no fork handler."""
+        return self._backend if os.getpid() == self._process_id else ForkedBackend()
 
     def hold(
         self, leases: Iterable[JobRecord | Lease], *, timeout_secs: float = 600, progress_secs: float | None = None
@@ -85,7 +94,7 @@ class LeaseKeeper:
         items = leases if type(leases) is list or type(leases) is tuple else check.bounded_list("leases", leases)
         timeout_us = check.duration_us("timeout_secs", timeout_secs)
         progress_us = None if progress_secs is None else check.duration_us("progress_secs", progress_secs)
-        return self._backend.hold(items, timeout_us, progress_us)
+        return self._live_backend.hold(items, timeout_us, progress_us)
 
     def end(self, holds: Iterable[Held]) -> None:
         """Stop renewing these holds. After this returns, no renewal starts for them and `wait` does not report them.
@@ -94,7 +103,7 @@ class LeaseKeeper:
         `complete`, the order does not matter. A hold that has already stopped keeps its `over` value.
         """
         try:
-            self._backend.end(holds)
+            self._live_backend.end(holds)
         except TypeError as error:
             raise InvalidType(f"holds must be a list of values returned by this keeper's hold(): {error}") from None
 
@@ -106,12 +115,12 @@ class LeaseKeeper:
         """
         wait_us = check.duration_us("wait_secs", wait_secs)
         if isinstance(self._backend, Keeper) and (library := green_library()):
-            return poll(library, lambda: self._backend.wait(0), wait_us)
-        return self._backend.wait(wait_us)
+            return poll(library, lambda: self._live_backend.wait(0), wait_us)
+        return self._live_backend.wait(wait_us)
 
     def close(self) -> None:
         """End all holds, wake waiters and stop the thread. Idempotent."""
-        self._backend.close()
+        self._live_backend.close()
         self._on_close(self)
 
     def abandon(self) -> None:
@@ -285,7 +294,7 @@ class ThreadKeeper:
             self._hold_stopped.notify_all()
             thread = self._thread
         if thread is not None and thread is not threading.current_thread():
-            thread.join()
+            thread.join(_CLOSE_SECS)
 
     def _run(self) -> None:
         try:

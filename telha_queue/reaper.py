@@ -86,13 +86,13 @@ class Reaper:
                 self._condition.wait_for(lambda: self._passes > beyond or self._stopping, timeout_secs)
         return self._passes > beyond
 
-    def stop(self) -> None:
-        """Stop the thread after the current pass and wait for it to exit."""
+    def stop(self, timeout_secs: float | None = None) -> None:
+        """Stop the thread after the current pass and wait for it to exit, by default without a time limit."""
         self._stopping = True
         if self._thread.is_alive():
             self._mark_stopped()
             if self._thread is not threading.current_thread():
-                self._thread.join()
+                self._thread.join(timeout_secs)
 
     def _run(self) -> None:
         try:
@@ -141,7 +141,8 @@ class Reaper:
         except StoreClosed as closed:
             return closed
         except Exception as error:  # for example a full disk; the next pass may succeed
-            log.exception("reaper pass failed; the next one is in %s s", self._interval_secs)
+            if not self._stopping:
+                log.exception("reaper pass failed; the next one is in %s s", self._interval_secs)
             return error
         for job in report.dead_jobs:
             log.warning(

@@ -27,7 +27,7 @@ class _Task:
     def __init__(self, function: Callable[[], None]) -> None:
         self._task = asyncio.ensure_future(run(function))
 
-    def join(self) -> None:
+    def join(self, timeout: float | None = None) -> None:
         """Wait for the task to finish, unless called from that task."""
         if asyncio.current_task() is not self._task:
-            wait(asyncio.wait([self._task]))
+            wait(asyncio.wait([self._task], timeout=timeout))

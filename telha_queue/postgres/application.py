@@ -10,7 +10,7 @@ import psycopg
 from psycopg.pq import PipelineStatus, TransactionStatus
 
 from telha_queue.engines.postgres.clock import TIME_QUERY
-from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.database import IDENTITY_COLUMNS, Database
 from telha_queue.engines.postgres.failures import translate
 from telha_queue.engines.postgres.session import Session
 from telha_queue.errors import InvalidArgument, InvalidType, UnsupportedByEngine
@@ -22,8 +22,7 @@ AnyConnection = psycopg.Connection[Any] | psycopg.AsyncConnection[Any]
 
 START_TRANSACTION = "SELECT"
 """Any statement makes psycopg begin a transaction with the application's settings."""
-# Text would arrive in the application's client encoding.
-_SETTINGS = "SELECT convert_to(current_database(), 'UTF8'), current_setting('transaction_isolation')"
+_SETTINGS = f"SELECT {IDENTITY_COLUMNS}, current_setting('transaction_isolation')"
 _ONLY_WRITES = "using() supports enqueue, enqueue_many, enqueue_chained and transaction; use the queue for other calls"
 
 
@@ -119,11 +118,16 @@ def run_locked(database: Database, connection: AnyConnection, notifies: bool, wo
     """Call `work` in an open transaction. Requires the connection's lock."""
     database.require_open()
     session = Session(connection.pgconn, database.address)
-    [(utf8_name, isolation)] = session.execute(_SETTINGS)
-    name = utf8_name.decode()
-    if name != database.dbname:
+    [(name, started_at, isolation)] = session.execute(_SETTINGS)
+    if name != (own_name := database.identity[0]):
         raise InvalidArgument(
-            f"the connection uses database {name!r}, but the queue is in {database.dbname!r}; they must be the same"
+            f"the connection uses database {name.decode()!r}, but the queue is in {own_name.decode()!r}; "
+            "they must be the same"
+        )
+    if started_at != database.identity[1] and started_at != database.identify()[1]:
+        raise InvalidArgument(
+            f"the connection leads to another PostgreSQL server than the queue's, {database.name}; "
+            "pass a connection to the same primary"
         )
     if isolation != "read committed":  # an older snapshot could miss the holder of a key
         raise InvalidArgument(f"the transaction's isolation level must be READ COMMITTED, not {isolation.upper()}")

@@ -9,12 +9,13 @@ from typing import Self, TypeVar
 from telha_queue._internal import arguments as check
 from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
-from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Outcomes, ReapReport
 from telha_queue.postgres.application import TransactionalQueue, run_blocking
 from telha_queue.queue import Leases, Queue
+from telha_queue.reaper import Reaper
 
 T = TypeVar("T")
 
@@ -27,6 +28,7 @@ class PostgresQueue(Queue):
     def __init__(self, engine: PostgresEngine, config: QueueConfig | None = None, clock: Clock | None = None) -> None:
         super().__init__(engine, config, clock)
         self.database = engine.database
+        self.database.after_fork(self._abandon)
         if clock is None:
             self._now_us = self.database.clock.guarded
 
@@ -50,6 +52,21 @@ class PostgresQueue(Queue):
         except BaseException:
             database.close()
             raise
+
+    def close(self) -> None:
+        self.database.notice_fork()
+        super().close()
+
+    def start_reaper(self) -> Reaper:
+        self.database.notice_fork()
+        return super().start_reaper()
+
+    def _close(self) -> None:
+        with self._reaper_lock:
+            reaper, self._reaper = self._reaper, None
+        if reaper is not None:
+            reaper.stop(CLOSE_STEP_SECS)  # closing the database ends a pass that takes longer
+        super()._close()
 
     def using(self, connection: object, *, notify: bool = False) -> Queue:
         return TransactionalQueue(self, partial(self._run_on, connection, check.flag("notify", notify)))

@@ -7,6 +7,8 @@ withheld, and the lease renewed, until the handler has returned.
 from __future__ import annotations
 
 import logging
+import threading
+from contextlib import suppress
 
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.job import JobRecord
@@ -20,6 +22,8 @@ from telha_queue.worker.running_job import RunningJob
 
 log = logging.getLogger("telha_queue.worker")
 
+_STOP_READ_SECS = 0.5
+
 
 class LimitedOutcomes:
     """The withheld outcomes of one worker. Thread-safe. `hold_secs` bounds the wait for a hung handler."""
@@ -30,6 +34,20 @@ class LimitedOutcomes:
         self._writer = writer
         self._hold_secs = hold_secs
         self.jobs: dict[RunningJob, Outcome] = {}
+        self._is_stopping = False
+        self._last_limits: list[Limit] | None = None
+
+    def prepare_stop(self) -> None:
+        """Read the limits one last time, waiting only briefly, so that `put` no longer blocks on the queue."""
+
+        def read() -> None:
+            self._last_limits = self._read_limits()
+
+        self._is_stopping = True
+        with suppress(RuntimeError):  # out of threads, or Python 3.12 at exit
+            thread = threading.Thread(target=read, name="telha-limits", daemon=True)
+            thread.start()
+            thread.join(_STOP_READ_SECS)
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
@@ -60,13 +78,18 @@ class LimitedOutcomes:
             )  # fmt: skip
 
     def _limited(self, jobs: list[RunningJob]) -> list[RunningJob]:
-        try:
-            limits = [limit for limit in self._queue.limits() if limit.running is not None or limit.ordered]
-        except UnsupportedByEngine:
-            return []
-        except JobError:  # withholding is the safe choice
+        limits = self._last_limits if self._is_stopping else self._read_limits()
+        if limits is None:  # withholding is the safe choice
             return jobs
         return [job for job in jobs if any(_applies(limit, job.record) for limit in limits)]
+
+    def _read_limits(self) -> list[Limit] | None:
+        try:
+            return [limit for limit in self._queue.limits() if limit.running is not None or limit.ordered]
+        except UnsupportedByEngine:
+            return []
+        except JobError:
+            return None
 
 
 def _applies(limit: Limit, job: JobRecord) -> bool:

@@ -33,7 +33,6 @@ POLL_INTERVAL_SECS = 30.0
 _ERROR_RETRY_SECS = 1.0
 _LIMITS_REFRESH_SECS = 1.0
 _JOIN_SECS = 0.1
-_OVERDUE_JOINS = 50
 _REFILL_WAIT_SECS = 0.05
 """The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
 
@@ -91,6 +90,8 @@ class Poller:
         self._batches = BatchCollector(slots, self._lease, start, release) if has_batches else None
         self._on_error = on_error
         self._stopping = threading.Event()
+        self._is_abandoned = False
+        """True if `stop` has returned while a call was blocked, so that nothing would run its jobs."""
         self._is_asleep = False
         self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
@@ -108,8 +109,8 @@ class Poller:
     def start(self) -> None:
         self._thread.start()
 
-    def stop(self, is_overdue: Callable[[], bool]) -> None:
-        """Stop leasing and wait for the thread to exit, but only briefly once `is_overdue` returns True.
+    def stop(self, is_overdue: Callable[[], bool], overdue_secs: float) -> None:
+        """Stop leasing and wait for the thread to exit, but only for `overdue_secs` once `is_overdue` returns True.
 
         A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
         """
@@ -121,12 +122,13 @@ class Poller:
             threads[-1].start()
         except RuntimeError:  # out of threads, or Python 3.12 at exit
             self.wake()
-        joins_left = _OVERDUE_JOINS  # counted rather than timed, since a handler may hold the GIL meanwhile
+        joins_left = round(overdue_secs / _JOIN_SECS)  # counted, since a handler may hold the GIL meanwhile
         for thread in threads:
             while thread.is_alive() and joins_left:
                 thread.join(_JOIN_SECS)
                 joins_left -= is_overdue()
         if not joins_left:
+            self._is_abandoned = True
             log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
@@ -363,7 +365,11 @@ class Poller:
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
-        return self._track(share, self._queue.lease_many(self._scope, limit, kinds, **self._lease_options))
+        records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options)
+        if self._is_abandoned:
+            self._give_back(records)
+            return []
+        return self._track(share, records)
 
     def _track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
         """Start renewing and monitoring new leases."""

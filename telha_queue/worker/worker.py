@@ -74,7 +74,10 @@ GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
 _FINISH_TIMEOUT_SECS = 3.0
+_MIN_FINISH_SECS = 0.5
 _CLOSE_TIMEOUT_SECS = 5.0
+_LOCAL_OVERDUE_SECS, _NETWORK_OVERDUE_SECS = 5.0, 1.0
+"""How long a lease call may outlast the grace period. A local queue may be starting a new owner."""
 
 
 class Worker:
@@ -228,6 +231,7 @@ class Worker:
             release=self._executor.requeue,
             on_error=self._set_store_error,
         )
+        self._process_id = os.getpid()
         self._state_lock = threading.Lock()
         self._is_started = False
         self._is_stopped = False
@@ -292,7 +296,8 @@ class Worker:
         """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
 
         Returns True if every handler finished and every outcome was written. A released job does not use up an
-        attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
+        attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown. A database or
+        server that does not respond delays it by at most 10 s beyond `grace_secs`.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
@@ -313,6 +318,8 @@ class Worker:
 
     def _on_queue_closing(self) -> None:
         """Release all jobs without a grace period. If their leases expired instead, each would count as a crash."""
+        if os.getpid() != self._process_id:  # a fork from C runs no fork handler
+            return
         self.hurry()
         if not self._is_stopped:
             self._has_lost_queue = True
@@ -329,7 +336,9 @@ class Worker:
     def _stop(self, grace_secs: float) -> bool:
         deadline = time.monotonic() + grace_secs
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
-        self._poller.stop(lambda: self._is_hurried or time.monotonic() >= deadline)
+        is_networked = self.queue._engine.capabilities.networked
+        overdue_secs = _NETWORK_OVERDUE_SECS if is_networked else _LOCAL_OVERDUE_SECS
+        self._poller.stop(lambda: self._is_hurried or time.monotonic() >= deadline, overdue_secs)
         prefetched = self._slots.stop()
         for job in prefetched:
             self._writer.put(job, Requeued())
@@ -340,17 +349,19 @@ class Worker:
             raise
         finally:
             unfinished = [job for job in self._slots.running() if not job.is_finishing]
+            if unfinished and is_networked:
+                self._limited.prepare_stop()
             for job in unfinished:
                 self._executor.requeue(job)
+            finish_deadline = time.monotonic() + _FINISH_TIMEOUT_SECS
             if self._limited.jobs:
-                limit_deadline = time.monotonic() + _FINISH_TIMEOUT_SECS
                 self._slots.wait_drained(
-                    limit_deadline, should_abort=lambda: self._is_hurried or not self._limited.jobs
+                    finish_deadline, should_abort=lambda: self._is_hurried or not self._limited.jobs
                 )
                 for job in self._limited.jobs.copy():
                     self._limited.give_up(job)
             # The writer must outlive threads that are still submitting an outcome.
-            all_submitted = self._slots.wait_for_finishing(_FINISH_TIMEOUT_SECS)
+            all_submitted = self._slots.wait_for_finishing(max(finish_deadline - time.monotonic(), _MIN_FINISH_SECS))
             self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()

@@ -114,7 +114,7 @@ class _Session:
             if kind == b"P":  # Parse
                 self._prepared[fields[0]] = fields[1]
             elif kind == b"B":  # Bind
-                statement = self._prepared.get(fields[1], b"")
+                statement += self._prepared.get(fields[1], b"")
             elif kind == b"Q":  # Query
                 statement = fields[0]
             if kind not in b"PBDE":  # these wait for a Sync

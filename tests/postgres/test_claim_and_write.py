@@ -6,7 +6,7 @@ from unittest.mock import patch
 import pytest
 
 from telha_queue import JobState
-from telha_queue.engines.postgres import base
+from telha_queue.engines.postgres import base, leasing
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.write import Write
@@ -59,7 +59,7 @@ def test_a_statement_that_is_sent_twice_is_applied_once(engine):
 
 def test_a_repeated_claim_does_not_return_a_later_lease(engine):
     enqueue(engine, 2)
-    with patch.object(engine.database, "write", wraps=engine.database.write) as write:
+    with patch.object(leasing, "statement", wraps=leasing.statement) as write:
         moved, kept = lease(engine, 2)
     engine.release(token_of(moved), 0, NOW + 1)
     lease(engine, now=NOW + 2)

@@ -13,7 +13,9 @@ from telha_queue._internal._codec import make_job_id
 from telha_queue.engines.interface import JobGroup
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull, LockedBacklogs
 from telha_queue.engines.postgres.base import EngineBase
+from telha_queue.engines.postgres.database import with_unknown_outcome
 from telha_queue.engines.postgres.working_set import PAGE_JOBS, Context, StaleRead, UnsettledJobs, WorkingSet
+from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules import updates
 from telha_queue.engines.rules.store import JobKey
 from telha_queue.errors import CorruptRecord, JobError
@@ -23,12 +25,6 @@ T = TypeVar("T")
 
 OPTIMISTIC_ATTEMPTS = 3
 """After losing this many races, an operation locks its rows before reading them, so that it cannot starve."""
-
-# Updating an existing receipt makes this transaction wait for the standby, which may not have the first one yet.
-_TAKE_RECEIPT = """
-    INSERT INTO {schema}.receipt (call) VALUES ($1)
-    ON CONFLICT (call) DO UPDATE SET leased = NULL RETURNING xmax = 0
-"""
 
 _log = logging.getLogger("telha_queue.postgres")
 
@@ -117,18 +113,34 @@ class Attempts(EngineBase):
         self, previous: WorkingSet, bounded: Sequence[JobGroup], attempt: Callable[[LockedBacklogs | None], T]
     ) -> T:
         """Run an attempt in a transaction that first locks the rows of the previous one."""
-        call_id = self._new_call()
-        results: list[T] = []
 
         def work() -> T:
-            # This runs again if the connection is lost. The receipt exists only if the last run was committed.
-            if self.database.is_borrowed or self.database.write(_TAKE_RECEIPT, (call_id,))[0][0]:
-                backlogs = LockedBacklogs(self.database, bounded) if bounded else None
-                previous.lock()
-                results.append(attempt(backlogs))
-            return results[-1]
+            backlogs = LockedBacklogs(self.database, bounded) if bounded else None
+            previous.lock()
+            return attempt(backlogs)
 
-        return self.database.transaction(work)
+        return self.database.transaction_once(self._new_call(), work)
+
+    def _commit(self, write: Write) -> bool:
+        """Like the base method, but a write that is not applied cannot be applied later by a delayed request."""
+        try:
+            if super()._commit(write):
+                return True
+            if self._void(write):
+                return False
+        except BacklogNearlyFull:
+            if self._void(write):
+                raise
+        return super()._commit(write)  # finds the receipt
+
+    def _void(self, write: Write) -> bool:
+        """Take the receipt of a write that was resent in vain. Returns False if an earlier request has applied it."""
+        if write.call is None or not self.database.is_in_doubt:
+            return True
+        try:
+            return self.database.transaction_once(self._new_call(), partial(self.database.take_receipt, write.call))
+        except JobError as error:
+            raise with_unknown_outcome(error) from None
 
     def _release_all(self, job_ids: Iterable[bytes]) -> None:
         """Update the dependents of jobs, and of those that die as a result, one page per write."""

@@ -13,9 +13,13 @@ _MAX_STEP_BACK_US = 2_000_000
 
 
 class DatabaseClock:
-    """The last reading of the database's clock plus the time since, including any time spent suspended."""
+    """The last reading of the database's clock plus the time since, including any time spent suspended.
 
-    def __init__(self) -> None:
+    Most calls of a queue begin by reading the time, so each reading first calls `notice_fork`.
+    """
+
+    def __init__(self, notice_fork: Callable[[], None]) -> None:
+        self._notice_fork = notice_fork
         self._offset_us = 0
         self._next_sync_us = 0
         self.guarded = GuardedClock(self)
@@ -23,6 +27,7 @@ class DatabaseClock:
         rejects calls from the future."""
 
     def __call__(self) -> int:
+        self._notice_fork()
         return _uptime_us() + self._offset_us
 
     def is_stale(self) -> bool:

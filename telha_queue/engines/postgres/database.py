@@ -16,12 +16,12 @@ from typing import Any, TypeVar
 
 import psycopg
 
-from telha_queue.engines.postgres import failures, migration
+from telha_queue.engines.postgres import failures, migration, timeouts
 from telha_queue.engines.postgres.address import parse_url
 from telha_queue.engines.postgres.clock import DatabaseClock
 from telha_queue.engines.postgres.notifications import FINISHED, READY, Notifications
 from telha_queue.engines.postgres.pool import Pool
-from telha_queue.engines.postgres.session import OwnedSession, Rows, Session, log
+from telha_queue.engines.postgres.session import REQUIRED_SETTINGS, OwnedSession, Rows, Session, log
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable, StorageError, StoreClosed, short_repr
 
 T = TypeVar("T")
@@ -31,12 +31,21 @@ MAX_PATIENCE_SECS = 3600
 MIN_STATEMENT_SECS = 10
 """Time allowed for a statement even if `patience_secs` is less."""
 MIN_POOL_WAIT_SECS = 0.5
+CLOSE_STEP_SECS = 1.0
+"""How long closing waits for each thing that depends on the server."""
 _FIRST_PAUSE_SECS = 0.005
 _MAX_PAUSE_SECS = 0.5
-# The timeout frees the row locks of a client that has stopped.
-_BEGIN = "BEGIN; SET LOCAL idle_in_transaction_session_timeout = '10s'"
-_BEGIN_SNAPSHOT = """BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
-SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0"""
+_BEGIN = "BEGIN; " + timeouts.set_statement(REQUIRED_SETTINGS | timeouts.IDLE_TRANSACTION, is_local=True)
+_BEGIN_UNREPLICATED = f"{_BEGIN}; SET LOCAL synchronous_commit = local"
+_BEGIN_SNAPSHOT = f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {timeouts.NO_TIME_LIMITS}"
+# Updating an existing receipt makes the transaction wait for the standby, which may not have the first one yet.
+_TAKE_RECEIPT = """
+    INSERT INTO {schema}.receipt AS r (call) VALUES ($1)
+    ON CONFLICT (call) DO UPDATE SET leased = r.leased RETURNING xmax = 0
+"""
+# Text would arrive in the connection's client encoding. Unlike the system identifier, the start time needs no
+# privilege, and differs between a cluster and a restored copy of it.
+IDENTITY_COLUMNS = "convert_to(current_database(), 'UTF8'), timestamptz_send(pg_postmaster_start_time())"
 
 
 class _ThreadState(threading.local):
@@ -45,6 +54,8 @@ class _ThreadState(threading.local):
     events: set[str]
     """The topics to publish when that transaction commits."""
     is_urgent = False
+    is_in_doubt = False
+    """Whether an earlier attempt at the latest call may have committed, or may still commit."""
 
 
 class Database:
@@ -69,7 +80,9 @@ class Database:
         self.name, self.schema, self.sql = self.address.name, self.address.schema, self.address.sql
         self.patience_secs = min(patience_secs, MAX_PATIENCE_SECS)
         self.checks_clock = checks_clock
-        self.clock = DatabaseClock()
+        self._process_id = os.getpid()
+        self._restart_locks: dict[int, threading.RLock] = {}
+        self.clock = DatabaseClock(self.notice_fork)
         self.failure: str | None = None
         """Why the latest attempt to reach the server failed, or None if it succeeded."""
         self._is_closed = False
@@ -78,7 +91,7 @@ class Database:
         self._start()
         _databases.add(self)
         try:
-            self.dbname: str = self.read("SELECT current_database()")[0][0]
+            self.identify()
             if not is_copy_target:
                 self.run(lambda session: migration.reject_unfinished_copy(session, self.address))
             if checks_schema:
@@ -89,40 +102,66 @@ class Database:
 
     # Statements
 
-    def read(self, sql: str, params: Sequence[Any] = (), *, prepare: bool = False) -> Rows:
-        """Run a statement, in this thread's transaction if it has one. `prepare` is for frequent statements."""
+    def read(self, sql: str, params: Sequence[Any] = (), *, prepare: bool = False, is_large: bool = False) -> Rows:
+        """Run a statement, in this thread's transaction if it has one.
+
+        `prepare` is for frequent statements, and `is_large` for those that take locks and may return many rows.
+        """
         if (session := self._thread.session) is not None:
             return session.execute(sql, params, prepare)
-        return self.run(lambda session: session.execute(sql, params, prepare))
+        return self.run(statement(sql, params, prepare, is_large))
 
     def write(self, sql: str, params: Sequence[Any] = (), *, prepare: bool = False) -> Rows:
         """Like `read`. The statement is resent after a lost connection, so it must be idempotent or have a receipt."""
         if (session := self._thread.session) is not None:
             return session.execute(sql, params, prepare)
-        return self.run(lambda session: session.execute(sql, params, prepare), writes=True)
 
-    def run(self, work: Callable[[Session], T], *, writes: bool = False) -> T:
+        def attempt(session: OwnedSession) -> Rows:
+            rows = session.execute(sql, params, prepare)
+            if self._thread.is_in_doubt:  # it may have found its work done, by a commit that is not yet replicated
+                session.await_standby()
+            return rows
+
+        return self.run(attempt, writes=True)
+
+    def await_standby(self) -> None:
+        """Wait until what this thread has read is as durable as a write. In a transaction, its commit waits."""
+        if (session := self._thread.session) is not None:
+            session.await_standby()
+        else:
+            self.run(Session.await_standby, writes=True)
+
+    @property
+    def is_in_doubt(self) -> bool:
+        """Whether this thread's latest statement was resent, so that an earlier request may still arrive."""
+        return self._thread.is_in_doubt and self._thread.session is None
+
+    def run(self, work: Callable[[OwnedSession], T], *, writes: bool = False) -> T:
         """Call `work` with a pooled connection, and again after transient errors for up to `patience_secs`.
 
         Once the reply to a write is lost, every error is a StorageError with the outcome "unknown".
         """
-        deadline, pause_secs, is_in_doubt = time.monotonic() + self.patience_secs, 0.0, False
+        self.notice_fork()
+        deadline, pause_secs, thread = time.monotonic() + self.patience_secs, 0.0, self._thread
+        is_in_doubt = False
 
-        def attempt(session: Session) -> T:
+        def attempt(session: OwnedSession) -> T:
             nonlocal is_in_doubt
             session.timeout_secs = max(self.patience_secs, MIN_STATEMENT_SECS)
             self.failure, self._has_logged_outage = None, False
+            thread.is_in_doubt = is_in_doubt
             try:
                 return work(session)
-            except ServerUnreachable as error:
-                is_in_doubt |= writes and failures.sqlstate(error) != failures.READ_ONLY
+            except JobError as error:
+                is_in_doubt = thread.is_in_doubt or (writes and _may_have_committed(error))
                 raise
 
         while True:
             try:
-                self.require_open()
+                if self._is_closed:
+                    raise StoreClosed
                 wait_secs = max(deadline - time.monotonic(), MIN_POOL_WAIT_SECS)
-                return self._pool.run(attempt, wait_secs, self._thread.is_urgent)
+                return self._pool.run(attempt, wait_secs, thread.is_urgent)
             except JobError as error:
                 if isinstance(error, ServerUnreachable):
                     self.failure = str(error)
@@ -130,7 +169,7 @@ class Database:
                     self._resync()
                 if not failures.is_transient(error) or time.monotonic() >= deadline:
                     if is_in_doubt:
-                        raise _with_unknown_outcome(error) from None
+                        raise with_unknown_outcome(error) from None
                     raise
                 if pause_secs and not self._has_logged_outage:
                     self._has_logged_outage = True
@@ -143,13 +182,22 @@ class Database:
         """Open a separate psycopg connection in autocommit mode, for bulk work. Nothing is retried."""
         self.require_open()
         with closing(OwnedSession(self.address)) as session:
+            if session.is_direct:
+                session.script("SET idle_session_timeout = 0")
             try:
                 yield session.connection
             except psycopg.Error as error:
                 raise failures.translate(error, self.name) from None
+            session.require_replicated()
+
+    def identify(self) -> tuple[bytes, bytes]:
+        """Read `IDENTITY_COLUMNS` into `identity`. It changes when the server restarts or fails over."""
+        self.identity: tuple[bytes, bytes] = self.read(f"SELECT {IDENTITY_COLUMNS}")[0]
+        return self.identity
 
     def urgently(self, work: Callable[[], T]) -> T:
         """Call `work` with access to the reserved connection, so that a busy pool cannot delay heartbeats."""
+        self.notice_fork()
         try:
             self._thread.is_urgent = True
             return work()
@@ -178,23 +226,42 @@ class Database:
             return _in_savepoint(session, work)
         events: set[str] = set()
 
-        def attempt(session: Session) -> T:
+        def attempt(session: OwnedSession) -> T:
             if snapshot:
                 session.timeout_secs = math.inf
-            try:
-                session.script(_BEGIN_SNAPSHOT if snapshot else _BEGIN)
-                result = self._bound_to(session, events, work)
-                if session.script("COMMIT") != b"COMMIT":
-                    raise StorageError(f"{self.name}: the transaction was rolled back after a failed statement")
-            except BaseException:
-                with suppress(JobError):
-                    session.script("ROLLBACK")
-                raise
-            return result
+            return self._transact(session, _BEGIN_SNAPSHOT if snapshot else _BEGIN, events, work)
 
-        result = self.run(attempt, writes=not snapshot)
+        result = self.run(attempt)
         self.notify(ready=READY in events, finished=FINISHED in events)
         return result
+
+    def transaction_once(self, call: bytes, work: Callable[[], T]) -> T:
+        """Like `transaction`, but commit at most once, under the receipt `call`."""
+        results: list[T] = []
+        is_nested = self.in_transaction
+
+        def unless_committed() -> T:
+            if is_nested:
+                return work()
+            if self.take_receipt(call):
+                self._thread.is_in_doubt = False  # so a rejection is certain to have changed nothing
+                results.append(work())
+            return results[-1]
+
+        return self.transaction(unless_committed)
+
+    def take_receipt(self, call: bytes) -> bool:
+        """Store a receipt in this thread's transaction. Returns False if a call has already committed it."""
+        is_new: bool = self.write(_TAKE_RECEIPT, (call,))[0][0]
+        return is_new
+
+    def clean_up(self, work: Callable[[], object]) -> None:
+        """Run a transaction on a new connection, even while closing. It is not retried, and waits for no standby."""
+        events: set[str] = set()
+        self._thread.is_in_doubt = False
+        with closing(OwnedSession(self.address)) as session:
+            self._transact(session, _BEGIN_UNREPLICATED, events, work)
+        self.notify(ready=READY in events, finished=FINISHED in events)
 
     def borrow(self, session: Session, work: Callable[[], T], notifies: bool) -> T:
         """Run the statements of `work` in a savepoint of the application's transaction. Nothing is retried."""
@@ -216,6 +283,23 @@ class Database:
         if finished:
             publish(FINISHED)
 
+    def _transact(self, session: OwnedSession, begin: str, events: set[str], work: Callable[[], T]) -> T:
+        is_committing = False
+        try:
+            session.script(begin)
+            result = self._bound_to(session, events, work)
+            if self._thread.is_in_doubt:  # see `write`
+                session.await_standby()
+            is_committing = begin != _BEGIN_SNAPSHOT
+            if session.script("COMMIT") != b"COMMIT":
+                raise StorageError(f"{self.name}: the transaction was rolled back after a failed statement")
+        except BaseException as error:
+            self._thread.is_in_doubt |= is_committing and _may_have_committed(error)
+            with suppress(JobError):
+                session.script("ROLLBACK")
+            raise
+        return result
+
     def _bound_to(self, session: Session, events: set[str], work: Callable[[], T]) -> T:
         try:
             self._thread.events, self._thread.session = events, session
@@ -225,26 +309,55 @@ class Database:
 
     # Lifetime
 
+    @property
+    def notifications(self) -> Notifications:
+        """The topics of this process."""
+        self.notice_fork()
+        return self._notifications
+
     def require_open(self) -> None:
-        """Raise StoreClosed after `close`."""
-        if self._is_closed:
+        """Raise StoreClosed after `close`, unless this thread has a transaction to finish."""
+        self.notice_fork()
+        if self._is_closed and self._thread.session is None:
             raise StoreClosed
 
     def reopen(self) -> None:
         """Replace the idle connections and check the schema again."""
+        self.notice_fork()
         self._pool.disconnect_idle()
         self.run(lambda session: migration.require_current(session, self.address, create=False))
 
     def close(self) -> None:
-        """Wake waiters, wait for running statements and disconnect. Idempotent."""
+        """Wake waiters, wait briefly for running statements, cancel the rest and disconnect. Idempotent.
+
+        Takes at most four times `CLOSE_STEP_SECS`, whatever the server is doing.
+        """
+        self.notice_fork()
         self._is_closed = True
         self._finalizer.detach()
-        self.notifications.close()
-        self._pool.close()
+        self._notifications.close(CLOSE_STEP_SECS)
+        self._pool.close(CLOSE_STEP_SECS)
+        while self._close_callbacks:
+            self._close_callbacks.pop()()
+
+    def after_close(self, callback: Callable[[], object]) -> None:
+        """Call `callback` at the end of `close`, in this process only. It may wait for `CLOSE_STEP_SECS`."""
+        self._close_callbacks.append(callback)
 
     def after_fork(self, callback: Callable[[], object]) -> None:
         """Call `callback` in every forked child, before it uses the queue."""
         self._fork_callbacks.append(callback)
+
+    def notice_fork(self) -> None:
+        """In a forked child, replace the parent's connections, threads and locks, once.
+
+        Every path calls this, because a fork from C, as in uWSGI, runs none of Python's fork handlers.
+        """
+        if self._process_id != (process_id := os.getpid()):
+            with self._restart_locks.setdefault(process_id, threading.RLock()):
+                if self._notifications.process_id != process_id:  # otherwise done, or called by a callback
+                    self._restart_in_child()
+                    self._process_id = process_id
 
     def _resync(self) -> None:
         self.clock.invalidate()
@@ -253,18 +366,26 @@ class Database:
 
     def _start(self) -> None:
         self._thread = _ThreadState()
+        self._close_callbacks: list[Callable[[], object]] = []
         self._pool = Pool(self.address, self.clock)
-        self.notifications = Notifications(self.address, self._pool)
-        self._finalizer = weakref.finalize(self, self.notifications.stop)  # the threads keep the connections alive
+        self._notifications = Notifications(self.address, self._pool)
+        self._finalizer = weakref.finalize(self, self._notifications.stop)  # the threads keep the connections alive
         self._finalizer.atexit = False
 
     def _restart_in_child(self) -> None:
         self._finalizer.detach()
         self._pool.abandon()
-        self.notifications.abandon()
+        self._notifications.abandon()
         self._start()
         for callback in self._fork_callbacks:
             callback()
+
+
+def statement(sql: str, params: Sequence[Any], prepare: bool, is_large: bool) -> Callable[[OwnedSession], Rows]:
+    """Return the `work` for `Database.run` that runs one statement. See `Database.read` for the options."""
+    if is_large:
+        return lambda session: session.execute_and_commit(sql, params)
+    return lambda session: session.execute(sql, params, prepare)
 
 
 def _in_savepoint(session: Session, work: Callable[[], T]) -> T:
@@ -279,7 +400,12 @@ def _in_savepoint(session: Session, work: Callable[[], T]) -> T:
     return result
 
 
-def _with_unknown_outcome(error: JobError) -> StorageError:
+def _may_have_committed(error: BaseException) -> bool:
+    return isinstance(error, ServerUnreachable) and failures.sqlstate(error) != failures.READ_ONLY
+
+
+def with_unknown_outcome(error: JobError) -> StorageError:
+    """Return the error to raise if a write may have taken effect before `error` occurred."""
     if not isinstance(error, StorageError):  # the other types promise that nothing was changed
         error = StorageError(f"the reply to a write was lost, and resending it failed: {error}")
     error.outcome = "unknown"
@@ -291,7 +417,7 @@ _databases: weakref.WeakSet[Database] = weakref.WeakSet()
 
 def _restart_all() -> None:
     for database in list(_databases):
-        database._restart_in_child()
+        database.notice_fork()
 
 
 os.register_at_fork(after_in_child=_restart_all)

@@ -26,7 +26,9 @@ ROLLED_BACK = ("40001", "40P01")
 
 STANDBY = "the server is a standby or is read-only; connect to the primary, or list all hosts in the URL"
 _UNREACHABLE = "the server is unreachable"
-_MISSING_OBJECT = "the queue's schema was dropped or changed; reconnect with the release that last migrated it"
+_MISSING_OBJECT = "the queue's schema was dropped or changed; connect again, or run telha migrate as its owner"
+_UNRECOGNIZED = "(?!)"
+"""Stands for the causes that match no pattern, such as network errors and translated messages."""
 # By SQLSTATE, or by its two-character class.
 _ERRORS: dict[str, tuple[type[JobError], str]] = {
     "08": (ServerUnreachable, _UNREACHABLE),
@@ -34,6 +36,7 @@ _ERRORS: dict[str, tuple[type[JobError], str]] = {
     READ_ONLY: (ServerUnreachable, STANDBY),
     "25P02": (StorageError, "the transaction has already failed; roll it back"),
     "25P03": (ServerUnreachable, "the server closed an idle transaction"),
+    "25P04": (ServerUnreachable, "the server closed a transaction that exceeded its transaction_timeout"),
     "28": (Unauthenticated, "authentication failed; check the user, the password and pg_hba.conf"),
     "3D000": (ConfigError, "the database does not exist; create it or correct the URL"),
     "3F000": (StorageError, _MISSING_OBJECT),
@@ -54,16 +57,26 @@ _ERRORS: dict[str, tuple[type[JobError], str]] = {
     "XX001": (CorruptionError, "a table is damaged"),
     "XX002": (CorruptionError, "an index is damaged"),
 }
-# libpq reports no SQLSTATE for a failed connection attempt. Unrecognized and translated messages count as unreachable.
-_CONNECTION_MESSAGES = {
-    r"authentication failed|no password supplied|pg_hba\.conf|role .* (does not exist|is not permitted)": "28000",
-    r"database .* does not exist|no such database": "3D000",
-    r"permission denied for database": "42501",
+# libpq reports no SQLSTATE for a failed connection attempt, and its message has one cause for each host and for each of
+# TLS and plain text. The first pattern that matches any cause decides. Temporary causes precede the permanent ones of
+# another host, and pg_hba.conf is last because it also rejects the fallback after TLS has failed for any reason.
+_CONNECTION_CAUSES = {
+    r"password authentication failed": "28000",
     r"too many (clients|connections)|connection slots|no more connections": TOO_MANY_CONNECTIONS,
     r"read-only|hot standby": READ_ONLY,
+    _UNRECOGNIZED: "08001",
+    r"authentication failed|no password supplied|role .* (does not exist|is not permitted)": "28000",
+    r"database .* does not exist|no such database": "3D000",
+    r"permission denied for database": "42501",
     r"invalid .*value|bad value|invalid port|could not match|certificate|does not support SSL|service (file )?\""
     r"|unrecognized configuration|unsupported startup|requires a value|invalid command-line": "22023",
+    r"pg_hba\.conf": "28000",
 }
+_CAUSE_PREFIX = re.compile(
+    r"^(- host: .*?hostaddr: \S+ )?(connection (failed|is bad): )?connection to server (at|on socket) .*? failed:"
+    r"|^- host: .*?hostaddr: \S+ ",
+    re.MULTILINE,
+)
 
 
 def translate(error: psycopg.Error, name: str) -> JobError:
@@ -75,7 +88,9 @@ def translate(error: psycopg.Error, name: str) -> JobError:
 def connection_error(error: Exception, name: str) -> JobError:
     """Convert the error of a connection attempt."""
     text = re.sub(r"\"[^\"]*\"|'[^']*'", '""', str(error))  # host, user and database names could match by accident
-    state = next((state for pattern, state in _CONNECTION_MESSAGES.items() if re.search(pattern, text)), "08001")
+    causes = filter(str.strip, _CAUSE_PREFIX.sub("\0", text.rpartition("All failures were:")[2]).split("\0"))
+    found = {next((each for each in _CONNECTION_CAUSES if re.search(each, cause)), _UNRECOGNIZED) for cause in causes}
+    state = next((state for pattern, state in _CONNECTION_CAUSES.items() if pattern in found), "08001")
     return _error(state, str(error), name)
 
 

@@ -10,16 +10,26 @@ from hashlib import sha256
 from operator import itemgetter
 from typing import Any, NamedTuple
 
+from telha_queue._internal._facade import token
 from telha_queue.engines.interface import JobRecords, Kinds
-from telha_queue.engines.postgres.base import EngineBase, placeholders
+from telha_queue.engines.postgres.base import placeholders
+from telha_queue.engines.postgres.database import statement
+from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.postgres.session import OwnedSession, Rows
+from telha_queue.engines.postgres.unreceived import SEAL, ClaimId, UnreceivedLeases
 from telha_queue.engines.postgres.write import Write, new_version
+from telha_queue.engines.rules.updates import fenced_many
 from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
 from telha_queue.job import JobRecord
+from telha_queue.model.transitions import Command, Operation
 
 _CLAIM = f"SELECT {ROW_COLUMNS} FROM {{schema}}.claim_v1({placeholders(1, 15)})"
+_CLAIMED = f"SELECT {ROW_COLUMNS} FROM {{schema}}.job WHERE state = 1 AND claim = $1"
 _UNFINISHED = b""
 """The id in the row of `unfinished_claim_v1`."""
+_MAX_SMALL_JOBS = 16
+"""The reply to a claim of up to this many jobs normally fits in the socket's buffer."""
 _MAX_BIGINT = 2**63 - 1
 _place_of = itemgetter(ROW_COLUMNS.split(", ").index("place"))
 
@@ -36,7 +46,7 @@ class Claim(NamedTuple):
     now_us: int
 
 
-class Leasing(EngineBase):
+class Leasing(Operations):
     """Leases jobs, usually in one round trip. See `Engine` for the contract of each public method."""
 
     def lease_next(
@@ -49,9 +59,47 @@ class Leasing(EngineBase):
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         claim = Claim(scope, n, max_bytes, kinds, worker_id, ttl_us, now_us)
-        return self._collect(claim, self.database.write(_CLAIM, self._claim_arguments(claim), prepare=True))
+        with self._unreceived.guard() as sent:
+            return self._collect(claim, self._send(sent, claim, _CLAIM), sent)
 
-    def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]]) -> JobRecords:
+    def _reset_process_state(self) -> None:
+        super()._reset_process_state()
+        self._unreceived = UnreceivedLeases(self.database, self._release_claim)
+
+    def _send(
+        self, sent: list[ClaimId], claim: Claim, sql: str, extra: Sequence[Any] = (), continues: bool = False
+    ) -> Rows:
+        """Run a statement that contains a claim, and add that to `sent`. `extra` follows the claim's arguments."""
+        arguments = [*self._claim_arguments(claim, continues), *extra]
+        claim_id = ClaimId(*arguments[1:3])
+        if self.database.in_transaction:
+            return self.database.write(sql, arguments, prepare=True)
+        execute = statement(sql, arguments, prepare=True, is_large=claim.n > _MAX_SMALL_JOBS)
+        is_sealed = False
+
+        def attempt(session: OwnedSession) -> Rows:
+            nonlocal is_sealed
+            if self.database.is_in_doubt and not is_sealed:
+                session.execute(SEAL, claim_id)
+                is_sealed = True
+            return execute(session)
+
+        try:
+            sent.append(claim_id)
+            rows = self.database.run(attempt, writes=True)
+        except JobError as error:
+            sent.remove(claim_id)
+            if getattr(error, "outcome", None) == "unknown":
+                self._unreceived.release([claim_id])
+            raise
+        # A sealed claim leases nothing new, so if it has no jobs, the caller must make another.
+        if is_sealed and not extra and not rows:
+            return [(_UNFINISHED,)]
+        if is_sealed and extra and rows and rows[0][1] is None:
+            return [(rows[0][0], _UNFINISHED)]
+        return rows
+
+    def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]], sent: list[ClaimId]) -> JobRecords:
         """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
         leased: JobRecords = []
         try:
@@ -62,7 +110,7 @@ class Leasing(EngineBase):
                     break
                 bytes_left = claim.max_bytes - sum(job.payload_bytes for job in jobs)
                 claim = claim._replace(n=claim.n - len(jobs), max_bytes=bytes_left)
-                rows = self.database.write(_CLAIM, self._claim_arguments(claim, bool(leased)), prepare=True)
+                rows = self._send(sent, claim, _CLAIM, continues=bool(leased))
         except JobError:
             if not leased:  # otherwise the caller must get the jobs that it now holds
                 raise
@@ -73,14 +121,24 @@ class Leasing(EngineBase):
         if write.first_pending_place is not None:  # a failed job may be due at once
             self._bounds.include(write.first_pending_place)
         arguments = self._arguments_of(write)
-        statement = _write_and_claim_statement(len(arguments))
-        rows = self.database.write(statement, self._claim_arguments(claim) + arguments, prepare=True)
-        if not rows:
-            return None
-        self._after_commit(write, rows[0][0])
-        with suppress(JobError):
-            return self._collect(claim, [row[1:] for row in rows if row[1] is not None])
-        return []
+        with self._unreceived.guard() as sent:
+            rows = self._send(sent, claim, _write_and_claim_statement(len(arguments)), arguments)
+            if not rows:
+                return None
+            self._after_commit(write, rows[0][0])
+            with suppress(JobError):
+                return self._collect(claim, [row[1:] for row in rows if row[1] is not None], sent)
+            return []
+
+    def _release_claim(self, claim_id: ClaimId) -> None:
+        """Release the jobs that a claim has leased, and keep it from leasing any later. Requires a transaction."""
+        self.database.write(SEAL, claim_id)
+        tokens = []
+        for values in self.database.read(_CLAIMED, (claim_id.version,)):
+            with suppress(CorruptRecord, UnsupportedVersion):
+                tokens.append(token(read_row(values, self).job))
+        now_us = self.database.clock() if self.database.checks_clock else self._last_seen_us
+        self.update_with_rules(fenced_many(tokens, [Command(Operation.RELEASE)] * len(tokens), None), False, now_us)
 
     def _is_fair(self, claim: Claim) -> bool:
         return claim.scope is None and self._config.fairness == "fair"

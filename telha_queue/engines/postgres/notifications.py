@@ -63,6 +63,7 @@ class Notifications:
 
     def __init__(self, address: Address, pool: Pool) -> None:
         self.topics = {READY: Topic(), FINISHED: Topic()}
+        self.process_id = os.getpid()
         self._address = address
         self._pool = pool
         self._channel = f"telha_{zlib.crc32(address.schema.encode()):08x}"  # the schema's name may be too long
@@ -97,6 +98,8 @@ class Notifications:
 
     def stop(self) -> None:
         """Ask the threads to end, after sending what is pending."""
+        if os.getpid() != self.process_id:  # the threads and the socket are the parent's
+            return
         self._closing.set()
         self._has_unsent.set()
         self.wake()
@@ -105,12 +108,13 @@ class Notifications:
                 with socket.socket(fileno=os.dup(self._listener.pgconn.socket)) as duplicate:
                     duplicate.shutdown(socket.SHUT_RD)  # ends the listener's wait
 
-    def close(self) -> None:
+    def close(self, wait_secs: float) -> None:
         """Stop the threads and wait for them, unless they are stuck on an unreachable server."""
         self.stop()
+        deadline = time.monotonic() + wait_secs
         for thread in self._threads.copy().values():
             if thread.is_alive():
-                thread.join(_SEND_SECS)
+                thread.join(max(deadline - time.monotonic(), 0))
 
     def abandon(self) -> None:
         """In a forked child, give up the parent's connection."""
@@ -159,6 +163,8 @@ class Notifications:
             self._closing.wait(_RECONNECT_SECS)
 
     def _receive(self, session: OwnedSession) -> None:
+        if session.is_direct:
+            session.script("SET idle_session_timeout = 0")
         session.script(f"LISTEN {self._channel}")
         self._listener = session
         try:

@@ -20,6 +20,7 @@ class Pauses(EngineBase):
             has_room: bool = self.database.read(_HAS_ROOM, (*key, MAX_PAUSES))[0][0]
             if has_room:
                 self.database.write(_PAUSE, (*key, now_us, actor.encode()))
+                self.database.await_standby()  # the row may exist already
             return has_room
 
         return self.database.transaction(insert)
@@ -33,6 +34,8 @@ class Pauses(EngineBase):
                 "DELETE FROM {schema}.pause WHERE scope = $1 AND kind = $2 AND at = $3", (*key, *rows[0])
             )
             self.database.notify(ready=True, finished=False)
+        else:
+            self.database.await_standby()  # the pause may have been removed just now
         return bool(rows)
 
     def paused(self) -> list[Pause]:

@@ -6,6 +6,7 @@ exponential backoff prolongs a failover, and Ctrl-C during a wait leaks a connec
 
 from __future__ import annotations
 
+import math
 import threading
 import time
 from collections.abc import Callable
@@ -41,6 +42,8 @@ class Pool:
 
     def __init__(self, address: Address, clock: DatabaseClock) -> None:
         self.is_closed = False
+        self._aborts_at = [math.inf]
+        """Shared with the sessions, which must not keep the pool alive."""
         self._address = address
         self._clock = clock
         self._slots = [_Slot() for _ in range(address.pool_size + 1)]
@@ -73,14 +76,19 @@ class Pool:
                 if not slot.claim.locked() and slot.used_at <= time.monotonic() - idle_secs:
                     slot.disconnect()
 
-    def close(self) -> None:
-        """Reject new calls, wait for those of other threads and close all connections."""
+    def close(self, wait_secs: float) -> None:
+        """Reject new calls, cancel the statements that still run after `wait_secs`, and close all connections.
+
+        Returns within twice that time. A call that is still connecting then closes its own connection.
+        """
         with self._mutex:
             self.is_closed = True
+            aborts_at = self._aborts_at[0] = min(self._aborts_at[0], time.monotonic() + wait_secs)
         for slot in self._slots:
-            if slot.thread != threading.get_ident():  # a signal handler cannot wait for the call that it interrupted
-                with slot.claim:
-                    pass
+            # A signal handler cannot wait for the call that it interrupted.
+            claim, remaining_secs = slot.claim, aborts_at + wait_secs - time.monotonic()
+            if slot.thread != threading.get_ident() and claim.acquire(timeout=max(remaining_secs, 0)):
+                claim.release()
         self.disconnect_idle()
 
     def abandon(self) -> None:
@@ -123,7 +131,8 @@ class Pool:
         session = slot.session
         if session is None or not session.is_usable():
             slot.disconnect()
-            session = slot.session = OwnedSession(self._address)
+            aborts_at = self._aborts_at
+            session = slot.session = OwnedSession(self._address, lambda: time.monotonic() >= aborts_at[0])
             self._clock.invalidate()  # this may be another host
         if self._clock.is_stale():
             self._clock.sync(lambda: session.execute(TIME_QUERY)[0][0])

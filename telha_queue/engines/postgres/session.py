@@ -12,6 +12,7 @@ import os
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 import psycopg
@@ -21,7 +22,7 @@ from psycopg.pq.abc import PGconn, PGresult
 
 from telha_queue._internal.green import wait_for_socket
 from telha_queue._internal.process import reserve_standard_descriptors
-from telha_queue.engines.postgres import failures
+from telha_queue.engines.postgres import failures, timeouts
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.parameters import encode
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable
@@ -35,17 +36,21 @@ SIGNAL_CHECK_SECS = 0.05
 _MIN_SERVER_VERSION = 15
 _CANCEL_SECS = 1
 _SETUP_SECS = 30
+_PACKET_BYTES = 1000
 _SETTINGS = """
 SELECT pg_backend_pid(), current_setting('transaction_read_only'), current_setting('transaction_isolation'),
     current_setting('synchronous_commit')
 """
+# The only sign of a commit that the standby lacks is a warning, which a role's settings could hide.
+REQUIRED_SETTINGS = {"client_min_messages": "warning", **timeouts.KEEPALIVES, **timeouts.UNREAD_REPLY}
+_SET_FOR_SESSION = timeouts.set_statement(REQUIRED_SETTINGS, is_local=False)
+_SET_FOR_TRANSACTION = timeouts.set_statement(REQUIRED_SETTINGS, is_local=True)
+# A commit waits for the standby only if it has written something. This receipt has already expired.
+_WRITE_SOMETHING = "INSERT INTO {schema}.receipt (call) VALUES (int8send(0) || uuid_send(gen_random_uuid()))"
 
 
 class Session:
     """A connection that one thread uses at a time. Its methods raise the queue's errors."""
-
-    is_direct = False
-    """No pooler is in between, so prepared statements and LISTEN work."""
 
     def __init__(self, pgconn: PGconn, address: Address) -> None:
         self.pgconn = pgconn
@@ -53,17 +58,24 @@ class Session:
         """How long a statement may take."""
         self._address = address
         self._loader = Transformer()
-        self._prepared: dict[str, bytes] = {}
 
     def execute(self, sql: str, parameters: Sequence[Any] = (), prepare: bool = False) -> Rows:
         """Run one statement and return its rows."""
-        values, formats = encode(parameters)
-        if prepare and self.is_direct:
-            name = self._prepared.get(sql) or self._prepare(sql)
-            result = self._exchange(self.pgconn.send_query_prepared, name, values, formats, Format.BINARY)
-        else:
-            text = self._address.sql(sql).encode()
-            result = self._exchange(self.pgconn.send_query_params, text, values, None, formats, Format.BINARY)
+        return self._rows(self._run(sql, *encode(parameters), prepare))
+
+    def await_standby(self) -> None:
+        """Make the next commit wait until the synchronous standby has all earlier ones, if the server requires one."""
+        self.execute(_WRITE_SOMETHING)
+
+    def script(self, sql: str) -> bytes | None:
+        """Run statements without parameters in one round trip, and return the command tag of the last one."""
+        return self._exchange(self.pgconn.send_query, self._address.sql(sql).encode())[-1].command_status
+
+    def _run(self, sql: str, values: list[bytes | None], formats: list[int], prepare: bool) -> PGresult:
+        text = self._address.sql(sql).encode()
+        return self._exchange(self.pgconn.send_query_params, text, values, None, formats, Format.BINARY)[-1]
+
+    def _rows(self, result: PGresult) -> Rows:
         if not result.ntuples:
             return []
         self._loader.set_pgresult(result)
@@ -71,32 +83,25 @@ class Session:
         result.clear()  # the loader would otherwise keep a large result in memory
         return rows
 
-    def script(self, sql: str) -> bytes | None:
-        """Run statements without parameters in one round trip, and return the command tag of the last one."""
-        return self._exchange(self.pgconn.send_query, self._address.sql(sql).encode()).command_status
-
-    def _prepare(self, sql: str) -> bytes:
-        name = b"telha_" + os.urandom(8).hex().encode()
-        self._exchange(self.pgconn.send_prepare, name, self._address.sql(sql).encode())
-        self._prepared[sql] = name
-        return name
-
-    def _exchange(self, send: Callable[..., None], *arguments: Any) -> PGresult:
+    def _exchange(self, send: Callable[..., None], *arguments: Any) -> list[PGresult]:
         try:
             send(*arguments)
             results = self._receive(time.monotonic() + self.timeout_secs)
-            for result in results:
-                if result.status == ExecStatus.FATAL_ERROR:
-                    error = psycopg.errors.error_from_result(result)
-                    is_lost = self.pgconn.status == ConnStatus.BAD or not error.sqlstate
-                    raise psycopg.OperationalError(str(error)) if is_lost else error
-            return results[-1]
+            self._check(results)
+            return results
         except psycopg.Error as error:
             raise failures.translate(error, self._address.name) from None
         except BaseException:
             if self.pgconn.transaction_status == TransactionStatus.ACTIVE:
                 self._interrupt()
             raise
+
+    def _check(self, results: list[PGresult]) -> None:
+        for result in results:
+            if result.status == ExecStatus.FATAL_ERROR:
+                error = psycopg.errors.error_from_result(result)
+                is_lost = self.pgconn.status == ConnStatus.BAD or not error.sqlstate
+                raise psycopg.OperationalError(str(error)) if is_lost else error
 
     def _receive(self, deadline: float) -> list[PGresult]:
         pgconn = self.pgconn
@@ -107,8 +112,13 @@ class Session:
             while pgconn.is_busy():
                 self._wait(deadline, is_writing=False)
             if (result := pgconn.get_result()) is None:
+                if not pgconn.pipeline_status or pgconn.status == ConnStatus.BAD:
+                    return results
+            elif result.status == ExecStatus.PIPELINE_SYNC:
+                pgconn.exit_pipeline_mode()
                 return results
-            results.append(result)
+            else:
+                results.append(result)
 
     def _wait(self, deadline: float, is_writing: bool) -> None:
         is_last_chance = time.monotonic() > deadline  # the reply may have arrived while this process was stopped
@@ -135,9 +145,12 @@ class _Connection(psycopg.Connection[Any]):
 
 
 class OwnedSession(Session):
-    """A connection that the queue opened, to a primary, in autocommit mode."""
+    """A connection that the queue opened, to a primary, in autocommit mode.
 
-    def __init__(self, address: Address, **overrides: str) -> None:
+    A statement raises ServerUnreachable if it commits without the synchronous standby, or waits once `is_aborted`.
+    """
+
+    def __init__(self, address: Address, is_aborted: Callable[[], bool] = bool, /, **overrides: str) -> None:
         reserve_standard_descriptors()
         parameters: dict[str, Any] = address.parameters | overrides
         try:
@@ -146,15 +159,49 @@ class OwnedSession(Session):
             raise failures.connection_error(error, address.name) from None
         super().__init__(self.connection.pgconn, address)
         self.timeout_secs = _SETUP_SECS
+        self.is_direct = False
+        """No pooler is in between, so prepared statements, session settings and LISTEN work."""
+        self._is_aborted = is_aborted
+        self._prepared: dict[str, bytes] = {}
+        self._unreplicated: list[bool] = []
+        self.connection.add_notice_handler(partial(_note_unreplicated, self._unreplicated))
         try:
+            self._socket_stat = os.fstat(self.pgconn.socket)
             self._set_up()
         except BaseException:
             self.close()
             raise
 
+    def execute_and_commit(self, sql: str, parameters: Sequence[Any]) -> Rows:
+        """Like `execute` outside a transaction, but the server commits before it sends the rows.
+
+        Otherwise it would keep the statement's locks for as long as a large reply is not read.
+        """
+        declare = f"DECLARE telha NO SCROLL CURSOR WITH HOLD FOR {sql}"  # the commit runs the statement
+        # Behind a pooler, a call that failed after its commit may have left the cursor open.
+        before = ("BEGIN",) if self.is_direct else ("BEGIN", "CLOSE ALL", _SET_FOR_TRANSACTION)
+        after = ("COMMIT", "FETCH ALL telha", "CLOSE telha")
+        try:
+            return self._rows(self._exchange(self._send_pipeline, before, declare, *encode(parameters), after)[-2])
+        except JobError:
+            if self.pgconn.transaction_status == TransactionStatus.INERROR:
+                with suppress(JobError):
+                    self.script("ROLLBACK")
+            raise
+
+    def require_replicated(self) -> None:
+        """Raise ServerUnreachable if a commit's wait for the synchronous standby was cancelled since the last call."""
+        if self._unreplicated:
+            self._unreplicated.clear()
+            raise ServerUnreachable(
+                f"{self._address.name}: the wait for a synchronous standby was cancelled, so a failover could lose "
+                "the write; check the standbys",
+                outcome="unknown",
+            )
+
     def is_usable(self) -> bool:
         """Return whether the connection is idle and the server has not closed it. Needs no round trip."""
-        if self.pgconn.transaction_status != TransactionStatus.IDLE:
+        if self.pgconn.transaction_status != TransactionStatus.IDLE or self.pgconn.pipeline_status:
             return False
         with suppress(psycopg.Error):
             self.pgconn.consume_input()  # the server's farewell message, if any
@@ -169,7 +216,54 @@ class OwnedSession(Session):
     def abandon(self) -> None:
         """In a forked child, close the inherited socket without ending the parent's session."""
         with suppress(psycopg.Error, OSError), open(os.devnull, "rb") as null:
-            os.dup2(null.fileno(), self.pgconn.socket, inheritable=False)  # libpq still knows the descriptor
+            if os.path.samestat(os.fstat(self.pgconn.socket), self._socket_stat):  # a daemon may have reused the number
+                os.dup2(null.fileno(), self.pgconn.socket, inheritable=False)  # libpq still knows the descriptor
+
+    def _run(self, sql: str, values: list[bytes | None], formats: list[int], prepare: bool) -> PGresult:
+        if prepare and self.is_direct:
+            name = self._prepared.get(sql) or self._prepare(sql, b"telha_" + os.urandom(8).hex().encode())
+            self._prepared[sql] = name
+        elif self.pgconn.transaction_status == TransactionStatus.IDLE:
+            if self.is_direct:
+                return super()._run(sql, values, formats, prepare)
+            return self._exchange(self._send_pipeline, (_SET_FOR_TRANSACTION,), sql, values, formats, ())[-1]
+        elif sum(map(len, filter(None, values))) > _PACKET_BYTES:
+            # The first message of a request stops the server's idle timer, so the long one must come first.
+            name = self._prepare(sql, b"")
+        else:
+            return super()._run(sql, values, formats, prepare)
+        return self._exchange(self.pgconn.send_query_prepared, name, values, formats, Format.BINARY)[-1]
+
+    def _prepare(self, sql: str, name: bytes) -> bytes:
+        self._exchange(self.pgconn.send_prepare, name, self._address.sql(sql).encode())
+        return name
+
+    def _send_pipeline(
+        self, before: Sequence[str], sql: str, values: list[bytes | None], formats: list[int], after: Sequence[str]
+    ) -> None:
+        """Send a statement between others in one request, which a pooler gives to one server session."""
+        self.pgconn.enter_pipeline_mode()
+        for other in before:
+            self.pgconn.send_query_params(other.encode(), None)
+        self.pgconn.send_query_params(self._address.sql(sql).encode(), values, None, formats, Format.BINARY)
+        for other in after:
+            self.pgconn.send_query_params(other.encode(), None, None, None, Format.BINARY)
+        self.pgconn.pipeline_sync()
+
+    def _check(self, results: list[PGresult]) -> None:
+        if self._unreplicated:
+            self.require_replicated()
+        try:
+            super()._check(results)
+        except psycopg.Error as error:
+            if any(result.command_status == b"COMMIT" for result in results):  # the reply is as good as lost
+                raise psycopg.OperationalError(str(error)) from None
+            raise
+
+    def _wait(self, deadline: float, is_writing: bool) -> None:
+        if self._is_aborted():
+            raise ServerUnreachable(f"{self._address.name}: the queue was closed before the server replied")
+        super()._wait(deadline, is_writing)
 
     def _interrupt(self) -> None:
         with suppress(psycopg.Error):
@@ -180,10 +274,12 @@ class OwnedSession(Session):
         name, version = self._address.name, self.pgconn.server_version // 10_000
         if version < _MIN_SERVER_VERSION:
             raise ConfigError(f"{name} runs PostgreSQL {version}; upgrade it to {_MIN_SERVER_VERSION} or later")
-        [(pid, read_only, isolation, synchronous_commit)] = self.execute(_SETTINGS)
+        [(pid, read_only, isolation, synchronous_commit)] = self._rows(super()._run(_SETTINGS, [], [], False))
         if read_only == "on":
             raise ServerUnreachable(f"{name}: {failures.STANDBY}")
         self.is_direct = pid == self.pgconn.backend_pid  # a pooler announces a process id of its own
+        if self.is_direct:
+            self.script(_SET_FOR_SESSION)
         if isolation != "read committed":
             self._require("default_transaction_isolation = 'read committed'")
         # Setting "on" again keeps a configuration reload from turning it off.
@@ -197,3 +293,8 @@ class OwnedSession(Session):
                 f"run ALTER ROLE ... SET {setting}"
             )
         self.script(f"SET {setting}")
+
+
+def _note_unreplicated(notes: list[bool], notice: psycopg.errors.Diagnostic) -> None:
+    if notice.source_function == "SyncRepWaitForLSN":  # the text may be translated, and the SQLSTATE is generic
+        notes.append(True)
