@@ -12,13 +12,14 @@ from bench import report
 from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import stop_on_sigterm
-from bench.postgres import lease_cost, storage, throughput
+from bench.postgres import groups, lease_cost, storage, throughput
 
 PAGE = report.PAGE.with_name("postgres.md")
 BENCHMARKS = {
     "throughput": throughput.run,
     "backlog": lease_cost.backlog,
     "snapshot": lease_cost.snapshot,
+    "groups": groups.run,
     "storage": storage.run,
 }
 

@@ -17,6 +17,8 @@ from telha_queue.engines.postgres.limits import Limits
 from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
 from telha_queue.engines.rules.limits import LimitKey, limit_key
 
+_PLACE_BYTES = ID_AT - PLACE_AT + 16
+
 # $1 to $3 are the scope, the kind bounds and the time.
 _UNLIMITED_COUNTS = """
     SELECT kind, (SELECT count(*) FROM {schema}.marked_jobs_v1(scope, kind, grouped, $3))
@@ -30,33 +32,55 @@ _UNLIMITED_PAGE = """
     UNION ALL SELECT scope, place FROM {schema}.unmarked_jobs_v1($1, $2, $3)
     WHERE NOT is_limited AND (scope, place) > ($5, $6) AND job_group = coalesce($4, job_group)
     ORDER BY scope, place LIMIT $7"""
-_CANDIDATES = """
-    SELECT head.place, scope, kind, job_group FROM (
-        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] AS first FROM (
-            SELECT scope, kind, job_group, place FROM {schema}.lane
-            UNION ALL SELECT * FROM {schema}.lane_update WHERE place IS NOT NULL
+_LANE_HEADS = """
+    SELECT scope, kind, most, ARRAY(
+        (SELECT place FROM {schema}.marked_jobs_v1(scope, kind, false, $3) WHERE NOT grouped LIMIT most)
+        UNION ALL
+        SELECT place || job_group FROM {schema}.marked_jobs_v1(scope, kind, true, $3) WHERE grouped AND are_short
+        UNION ALL
+        SELECT place || job_group FROM (
+            SELECT job_group, (min(ARRAY[place]))[1] AS first FROM unnest(groups, places) known (job_group, place)
+            WHERE grouped AND NOT are_short AND job_group <> '' GROUP BY job_group
+        ) lanes, LATERAL (
+            SELECT place FROM {schema}.lane_jobs_v1(scope, kind, job_group, first, $3) WHERE is_due LIMIT most
+        ) head
+    ) FROM (
+        SELECT scope, kind, array_agg(job_group) AS groups, array_agg(place) AS places,
+            sum(pending) <= 5 * count(place) AS are_short
+        FROM (
+            SELECT scope, kind, job_group, place, 0 AS pending FROM {schema}.lane
+            UNION ALL SELECT scope, kind, job_group, place, 0 FROM {schema}.lane_update WHERE place IS NOT NULL
+            UNION ALL SELECT scope, kind, '', NULL, delta FROM {schema}.count_delta WHERE state = 0
         ) known
-        WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1 GROUP BY scope, kind, job_group
-    ) lanes, LATERAL (
-        SELECT place FROM {schema}.lane_jobs_v1(scope, kind, job_group, first, $3) WHERE is_due LIMIT (
-            SELECT coalesce(min(least(running, rate_count)), 0) FROM {schema}.job_limit l
-            WHERE {schema}.limit_matches_v1(l, lanes.scope, kind, job_group <> '')
-        )
-    ) head WHERE NOT {schema}.is_paused_v1(scope, kind)
-    UNION SELECT place, scope, kind, job_group FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
-    UNION SELECT place, scope, kind, job_group FROM {schema}.job WHERE id = ANY ($4::bytea[]) AND CASE WHEN ready THEN
+        WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
+        GROUP BY scope, kind HAVING count(place) > 0 AND sum(pending) > 0 OFFSET 0
+    ) kinds, LATERAL (
+        SELECT grouped, min(least(running, rate_count)) AS most
+        FROM {schema}.job_limit l, (VALUES (false), (true)) g (grouped)
+        WHERE {schema}.limit_matches_v1(l, kinds.scope, kind, grouped) GROUP BY grouped
+    ) limited WHERE most IS NOT NULL AND NOT {schema}.is_paused_v1(scope, kind)"""
+"""Selects at least the first `most` jobs of each lane, in order within the lane, each as its place and group.
+
+Seeking to a lane costs as much as reading about five jobs, so a kind whose lanes are shorter is read whole.
+"""
+_OTHER_CANDIDATES = """
+    SELECT place, scope, kind, job_group FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
+    UNION ALL
+    SELECT place, scope, kind, job_group FROM {schema}.job WHERE id = ANY ($4::bytea[]) AND CASE WHEN ready THEN
         scope = coalesce($1, scope) AND width_bucket(kind, $2) % 2 = 1 AND NOT {schema}.is_paused_v1(scope, kind)
         AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3)
-    END
-    ORDER BY 1"""
+    END"""
 """$4 has the ids of the jobs that hold back ordered keys, which may be anywhere in their lanes."""
 _USED_KEYS = """
-    SELECT key, least(l.running - u.running, rate_count - starts), holder FROM {schema}.job_limit l, LATERAL (
-        SELECT {schema}.limit_key_v1(per, scope, kind, job_group) FROM (
-            SELECT * FROM {schema}.job WHERE state = 1 UNION ALL SELECT * FROM {schema}.job WHERE requeued AND ordered
-        ) started WHERE {schema}.limit_matches_v1(l, scope, kind, grouped)
-        UNION SELECT key FROM {schema}.limit_start WHERE name = $1
-    ) used (key), {schema}.key_usage_v1(l, key, $2) u WHERE name = $1"""
+    SELECT key, room, holder FROM {schema}.job_limit l, LATERAL (
+        SELECT key, least(running - sum(leased), rate_count - sum(started)) AS room, (min(place))[1] AS holder FROM (
+            SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0, NULL::bytea[] FROM {schema}.job
+            WHERE state = 1 AND running IS NOT NULL AND {schema}.limit_matches_v1(l, scope, kind, grouped)
+            UNION ALL SELECT key, 0, 1, NULL FROM {schema}.limit_start WHERE name = $1 AND at > $2 - rate_us
+            UNION ALL SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 0, 0, ARRAY[place] FROM {schema}.job
+            WHERE requeued AND ordered AND {schema}.limit_matches_v1(l, scope, kind, grouped)
+        ) uses (key, leased, started, place) GROUP BY key
+    ) used WHERE name = $1"""
 _ROWS = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = ANY ($1::bytea[]) ORDER BY 1, 3"
 
 
@@ -120,8 +144,15 @@ class ReadyJobs(Limits):
         if not capacities:
             return
         holders = [_id_at(place) for capacity in capacities for place in capacity.holders.values()]
-        rows = self.database.read(_CANDIDATES, (scope, kind_bounds(kinds), now_us, holders))
-        for place, job_scope, kind, group in rows:
+        parameters = scope, kind_bounds(kinds), now_us
+        candidates = {row[0]: row for row in self.database.read(_OTHER_CANDIDATES, (*parameters, holders))}
+        for job_scope, kind, most, heads in self.database.read(_LANE_HEADS, parameters):
+            taken: dict[bytes, int] = {}
+            for head in heads:
+                place, group = head[:_PLACE_BYTES], head[_PLACE_BYTES:]
+                if (count := taken.get(group, 0)) < most:
+                    taken[group], candidates[place] = count + 1, (place, job_scope, kind, group)
+        for place, job_scope, kind, group in sorted(candidates.values()):
             job = _Job(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
             keys = [(each, key) for each in capacities if (key := limit_key(each.limit, *job[1:])) is not None]
             if all(capacity.allows(key, place) for capacity, key in keys):
