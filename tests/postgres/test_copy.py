@@ -130,7 +130,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
     names = {
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
-    derived = {"backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
+    derived = {"arrival", "backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
     assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", "receipt", "worker", *derived}
 
 

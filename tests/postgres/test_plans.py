@@ -4,7 +4,6 @@ from itertools import product
 
 import pytest
 
-from telha_queue.engines.postgres.scan_bounds import HEAD, LIFETIME_US, SAMPLE_JOBS, SAMPLE_US, ScanBounds
 from telha_queue.job import JobState, position_at
 from telha_queue.model.transitions import Operation
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
@@ -80,38 +79,3 @@ def test_a_paused_backlog_is_not_read(postgres_url):
         jobs, leased = enqueue(engine) + enqueue(engine, scope=bytes(32)) + enqueue(engine), []
         assert rows_read(engine, lambda: leased.extend(lease(engine, 5, scope=None))) < 1000
         assert ids_of(leased) == ids_of(jobs)
-
-
-@pytest.mark.matrix
-def test_leases_skip_dead_entries_under_an_old_snapshot(postgres, postgres_url):
-    with open_engine(postgres_url) as engine, open_engine(postgres_url) as other, postgres.connect() as reader:
-        enqueue(engine, 2 * SAMPLE_JOBS + 10)
-        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
-        assert engine._bounds._read_horizon()
-        engine._bounds._read_horizon = lambda: 1  # autovacuum may briefly hold an even older snapshot
-        lease(engine, SAMPLE_JOBS)
-        lease(engine, SAMPLE_JOBS)
-        now = NOW + SAMPLE_US
-        assert rows_read(engine, lambda: lease(engine, now=now)) > 2 * SAMPLE_JOBS
-        assert rows_read(engine, lambda: lease(engine, now=now)) < 20
-
-        own = enqueue(engine, priority=3)
-        assert ids_of(lease(engine, now=now)) == ids_of(own)
-        delayed = enqueue(other, priority=2, not_before=now)
-        assert ids_of(lease(engine, now=now)) == ids_of(delayed)
-        now += LIFETIME_US
-        after_expiry = enqueue(other, priority=1)
-        assert ids_of(lease(engine, now=now)) == ids_of(after_expiry)
-        assert len(lease(engine, 20, now=now)) == 8
-        enqueue(engine)
-        assert rows_read(engine, lambda: lease(engine, 20, now=now)) < 20
-        only_job = enqueue(other, priority=0)
-        assert ids_of(lease(engine, now=now)) == ids_of(only_job)
-
-
-def test_bounds_apply_only_while_the_horizon_stands_still():
-    bounds, is_bounded = ScanBounds(iter([1, 2, 2, 2, 3]).__next__), []
-    for now in range(NOW, NOW + 6 * SAMPLE_US, SAMPLE_US):
-        is_bounded.append(bounds.get(None, now) != HEAD)
-        bounds.advance(None, SAMPLE_JOBS, b"place", now)
-    assert is_bounded == [False, False, False, False, True, False]

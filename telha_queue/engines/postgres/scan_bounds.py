@@ -1,14 +1,75 @@
-"""Keeps leases cheap while an old snapshot prevents PostgreSQL from removing dead index entries.
+"""Keeps the scan bound of each lease filter, which lets leases skip dead index entries.
 
-Every leased job leaves a dead entry at the head of the ready index, and each later lease would step over all of them.
-So while a snapshot is old, a lease starts where the previous one ended. That passes over jobs that another process
-puts ahead of this place. A lease therefore starts from the head once per second, and whenever it finds no job.
+See migrations/0003_operations/30_scan_bounds.sql. An outdated bound is slower but still correct.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Hashable
+from dataclasses import dataclass
 from typing import NamedTuple
+
+from telha_queue.engines.interface import Kinds
+from telha_queue.engines.postgres.database import Database
+from telha_queue.engines.postgres.failures import sqlstate
+from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.errors import JobError
+
+ADVANCE_CLAIMS = 32
+ADVANCE_JOBS = 500
+ADVANCE_US = 2_000_000
+"""A bound is advanced after this many claims, leased jobs or microseconds. Time alone never creates one."""
+LIFETIME_US = 60_000_000
+"""A bound is then found again from the head, in case jobs were stored without the queue, such as by a restore."""
+MAX_FILTERS = 4096
+_UNDEFINED_FUNCTION = "42883"
+_ADVANCE = "SELECT {schema}.advance_bound_v1($1, $2, $3)"
+
+Selection = tuple[bytes | None, Kinds]
+"""The scope and kind filter of a lease."""
+
+
+@dataclass(slots=True)
+class _Scan:
+    bound: bytes | None = None
+    found_us: int = 0
+    advanced_us: int = 0
+    claims: int = 0
+    jobs: int = 0
+
+
+class ClaimBounds:
+    """The bound of each lease filter. It needs no lock, because a lost update only leaves an older bound."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+        self._scans: dict[Selection, _Scan] = {}
+
+    def for_claim(self, selection: Selection, now_us: int) -> bytes:
+        """Return the bound for a claim, or an empty one. May query the database."""
+        if (scan := self._scans.get(selection)) is None:
+            if len(self._scans) >= MAX_FILTERS:
+                self._scans = {}
+            scan = self._scans[selection] = _Scan()
+        is_old = scan.bound is not None and abs(now_us - scan.advanced_us) >= ADVANCE_US
+        if (is_old or scan.claims >= ADVANCE_CLAIMS or scan.jobs >= ADVANCE_JOBS) and not self._database.in_transaction:
+            scan.claims, scan.jobs, scan.advanced_us = 0, 0, now_us
+            if scan.bound is None or abs(now_us - scan.found_us) >= LIFETIME_US:
+                scan.bound, scan.found_us = None, now_us
+            parameters = selection[0], kind_bounds(selection[1]), scan.bound
+            try:
+                [(scan.bound,)] = self._database.read(_ADVANCE, parameters, prepare=True)
+            except JobError as error:
+                if sqlstate(error) != _UNDEFINED_FUNCTION:  # on schema 2, until its owner migrates it
+                    raise
+        scan.claims += 1
+        return scan.bound or b""
+
+    def count_leased(self, selection: Selection, jobs: int) -> None:
+        """Record that a claim has left this many dead entries after the bound."""
+        if scan := self._scans.get(selection):
+            scan.jobs += jobs
+
 
 HORIZON_QUERY = """
 SELECT horizon::text FROM (
@@ -23,7 +84,7 @@ WHERE horizon IS NOT NULL ORDER BY age(horizon) DESC LIMIT 1
 SAMPLE_JOBS = 500
 SAMPLE_US = 200_000
 """The horizon is read after both this many leased jobs and this much time. If it has not moved, it is old."""
-LIFETIME_US = 1_000_000
+PLACE_LIFETIME_US = 1_000_000
 
 
 class Bound(NamedTuple):
@@ -56,9 +117,9 @@ class ScanBounds:
             self._is_old = previous == self._horizon
         if not self._is_old:
             return HEAD
-        if now_us - self._cleared_us >= LIFETIME_US:
+        if now_us - self._cleared_us >= PLACE_LIFETIME_US:
             self._bounds, self._cleared_us = {}, now_us
-            if now_us - self._sampled_us >= LIFETIME_US:  # a quiet queue must also notice that the snapshot is gone
+            if now_us - self._sampled_us >= PLACE_LIFETIME_US:  # a quiet queue must also notice that the snapshot is gone
                 self._leased = SAMPLE_JOBS
         return self._bounds.get(selection, HEAD)
 
@@ -66,7 +127,7 @@ class ScanBounds:
         """Record that `count` jobs were leased."""
         self._leased += count
         if self._is_old:
-            self._bounds[selection] = Bound(last_place, now_us - LIFETIME_US)
+            self._bounds[selection] = Bound(last_place, now_us - PLACE_LIFETIME_US)
 
     def include(self, place: bytes) -> None:
         """Lower the bounds so that they do not pass over a job that this process has made ready."""

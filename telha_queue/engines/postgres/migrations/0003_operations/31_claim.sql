@@ -1,0 +1,265 @@
+-- Claims start at a scan bound, and record the arrival of the jobs that they find due.
+
+-- Locks up to p_n jobs in lease order and returns their locations. Skips jobs that are already locked.
+CREATE OR REPLACE FUNCTION {schema}.lock_ready_v1(
+    p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean
+) RETURNS tid[] LANGUAGE plpgsql AS $$
+DECLARE
+    v_rows tid[] := '{}';
+    v_wanted bigint := p_n + 2;
+    v_start CONSTANT bytea := p_after;
+    v_places bytea[];
+    v_seen bytea[] := '{}';
+    v_seen_before bytea[] := '{}';
+    v_job record;
+BEGIN
+    LOOP
+        IF p_skips_scopes THEN
+            v_places := {schema}.unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
+        ELSE
+            v_places := {schema}.candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        END IF;
+        FOR v_job IN
+            SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
+                SELECT j.ctid, j.payload_bytes FROM {schema}.job j
+                -- CASE hides the conditions from the planner, which leaves it only the primary key.
+                WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
+                    coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
+                END
+                FOR NO KEY UPDATE SKIP LOCKED
+            ) locked
+            LIMIT p_n - cardinality(v_rows)
+        LOOP
+            p_max_bytes := p_max_bytes - v_job.payload_bytes;
+            IF p_max_bytes < 0 AND cardinality(v_rows) > 0 THEN
+                RETURN v_rows;
+            END IF;
+            v_rows := v_rows || v_job.ctid;
+        END LOOP;
+        EXIT WHEN cardinality(v_rows) = p_n;
+        v_seen := v_seen || v_places;
+        IF cardinality(v_places) = v_wanted THEN
+            p_after := v_places[v_wanted];
+            v_wanted := least(v_wanted * 2, p_n + 256);
+        ELSE
+            -- If others took every candidate, newer jobs may have arrived meanwhile. Look again until none has.
+            EXIT WHEN cardinality(v_rows) > 0 OR v_seen <@ v_seen_before;
+            v_seen_before := v_seen;
+            v_seen := '{}';
+            p_after := v_start;
+        END IF;
+    END LOOP;
+    RETURN v_rows;
+END $$;
+
+-- Leases up to p_n jobs and returns their rows, in order only if scheduled. A call that was already applied returns
+-- those of its jobs that still have that lease. For the settings, see write_v1.
+CREATE OR REPLACE FUNCTION {schema}.claim_v1(
+    p_n bigint,
+    p_call bytea,
+    p_version bigint,
+    p_now bigint,
+    p_checks_clock boolean,
+    p_scope bytea,
+    p_kinds bytea[],  -- distinct, and not matched by a prefix
+    p_prefixes bytea[],  -- none starts with another
+    p_max_bytes bigint,
+    p_worker bytea,
+    p_ttl bigint,
+    p_after bytea,  -- a scan bound; or a place to try first, which clients of schema 2 send; or empty
+    p_due_after bigint,  -- ignored with a scan bound
+    p_filter bytea,  -- identifies the kind filter if scopes take turns, and is NULL otherwise
+    p_continues boolean  -- the batch already has jobs, so even the first one must fit in p_max_bytes
+) RETURNS SETOF {schema}.claimed_v1 LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET jit = off AS $$
+DECLARE
+    v_is_repeat boolean;
+    v_has_due boolean;
+    v_has_pauses boolean;
+    v_skips_scopes boolean := false;
+    v_exact_kinds bytea[] := p_kinds;
+    v_stored {schema}.scan_bound_v1;
+    v_bound {schema}.scan_bound_v1;  -- v_stored, lowered by later arrivals
+    v_after bytea := p_after;
+    v_has_news boolean;
+    v_prefix bytea;
+    v_rows tid[];
+    v_count bigint;
+    v_floor bigint;
+    v_changes_kept bigint;
+    v_limited_kinds bytea[];
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+BEGIN
+    IF p_n = 0 THEN
+        RETURN;
+    END IF;
+    -- Waits for an earlier attempt. Inserting the receipt first would also do, but an idle poll must not write.
+    PERFORM pg_advisory_xact_lock(p_version);
+    -- A call that was delayed or sent again must not grant a lease that is already partly over.
+    IF p_checks_clock AND p_now - {schema}.clock_v1() NOT BETWEEN -250000 AND 5000000 THEN
+        p_now := {schema}.clock_v1();
+    END IF;
+    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
+    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
+    IF length(p_after) > 25 THEN
+        v_stored := convert_from(p_after, 'UTF8')::{schema}.scan_bound_v1;
+        v_bound := {schema}.lower_bound_v1(v_stored);
+        v_after := '';
+        p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
+    END IF;
+    SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM {schema}.receipt WHERE call = p_call),
+        (
+            SELECT true FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
+        ),
+        EXISTS (SELECT FROM {schema}.pause)
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses FROM {schema}.meta;
+
+    IF v_is_repeat THEN
+        -- The update makes this call wait for a synchronous standby, as in write_v1.
+        UPDATE {schema}.receipt SET leased = leased WHERE call = p_call;
+        RETURN QUERY
+        SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        FROM {schema}.job WHERE state = 1 AND claim = p_version;
+        RETURN;
+    END IF;
+    IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
+        v_is_scheduled := EXISTS (
+            SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            UNION ALL
+            SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
+            WHERE position(prefix IN bound) = 1 AND width_bucket(bound, v_limited_kinds) % 2 = 1
+        );
+    END IF;
+    -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
+    IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
+        PERFORM {schema}.lock_scheduler_v1();
+        IF p_checks_clock THEN  -- the wait must not count as part of a rate window
+            p_now := greatest(p_now, {schema}.clock_v1());
+        END IF;
+        v_has_due := (
+            SELECT true FROM {schema}.job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+        );
+        p_due_after := 0;
+    END IF;
+    IF v_has_due THEN
+        -- The record does not change, so neither does the version.
+        WITH due AS (
+            UPDATE {schema}.job SET ready = true WHERE id = ANY (ARRAY(
+                SELECT id FROM {schema}.job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+                ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
+            ))
+            RETURNING scope, kind, job_group, place
+        ), noted AS (
+            INSERT INTO {schema}.lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+        ), arrived AS (
+            INSERT INTO {schema}.arrival (scope, kind, place)
+            SELECT scope, kind, (min(ARRAY[place]))[1] FROM due GROUP BY scope, kind
+        )
+        SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+    END IF;
+    -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT {schema}.update_lanes_v1(p_now) OR v_count = 10000) THEN
+        RETURN NEXT {schema}.unfinished_claim_v1();
+        RETURN;
+    END IF;
+
+    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
+        v_bound := {schema}.lower_bound_v1(v_stored);
+    END IF;
+    IF v_bound.kinds IS NOT NULL THEN
+        p_kinds := v_bound.kinds;
+        v_after := v_bound.after;
+    ELSE
+        FOREACH v_prefix IN ARRAY p_prefixes LOOP
+            p_kinds := p_kinds || {schema}.ready_kinds_v1(p_scope, v_prefix);
+        END LOOP;
+    END IF;
+    IF v_has_pauses THEN
+        p_kinds := {schema}.unpaused_v1(p_scope, p_kinds);
+        v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
+    END IF;
+
+    IF v_is_scheduled THEN
+        RETURN QUERY SELECT * FROM {schema}.schedule_v1(
+            p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
+            v_has_pauses
+        );
+        RETURN;
+    END IF;
+
+    IF cardinality(p_kinds) = 0 THEN
+        RETURN;
+    END IF;
+
+    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
+                AND NOT EXISTS (  -- jobs with groups must be merged in
+                    SELECT FROM {schema}.job
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after
+                    ORDER BY place DESC OFFSET 0
+                )
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM {schema}.job
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    END IF;
+    IF v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0 THEN
+        v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+        IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
+            v_rows := {schema}.lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+        END IF;
+    END IF;
+    v_count := cardinality(v_rows);
+    IF v_count = 0 THEN
+        -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
+        IF v_bound.kinds IS NOT NULL THEN
+            v_stored := {schema}.lower_bound_v1(v_stored);
+            v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+        ELSE
+            v_has_news := EXISTS (
+                SELECT FROM unnest(p_prefixes) prefix
+                WHERE NOT {schema}.unpaused_v1(p_scope, {schema}.ready_kinds_v1(p_scope, prefix)) <@ p_kinds
+            );
+        END IF;
+        IF v_has_news THEN
+            RETURN QUERY SELECT * FROM {schema}.claim_v1(
+                p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues
+            );
+        END IF;
+        RETURN;
+    END IF;
+
+    INSERT INTO {schema}.receipt VALUES (p_call, v_count);
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        INSERT INTO {schema}.count_delta
+        VALUES (p_scope, p_kinds[1], 0, -v_count, p_now), (p_scope, p_kinds[1], 1, v_count, p_now);
+    ELSE
+        INSERT INTO {schema}.count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM (SELECT scope, kind FROM {schema}.job WHERE ctid = ANY (v_rows) OFFSET 0) locked GROUP BY scope, kind;
+    END IF;
+    IF v_changes_kept > 0 THEN
+        INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, 1, greatest(p_now, moved_at), 'leased' FROM {schema}.job
+        WHERE ctid = ANY (v_rows) ORDER BY place;
+    END IF;
+    RETURN QUERY UPDATE {schema}.job SET
+        version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+        expires_at = NULL, moved_at = greatest(p_now, moved_at),
+        deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
+        stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
+    WHERE ctid = ANY (v_rows)
+    RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
+END $$;

@@ -1,0 +1,125 @@
+-- Writes record the arrival of ready and delayed jobs.
+
+-- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies
+-- nothing, and returns 0 if a version or key has changed, or -1 if the new jobs may exceed a `waiting` limit.
+-- An empty array is passed as NULL.
+--
+-- The settings keep a plan that was made for an empty table efficient once the table has grown.
+CREATE OR REPLACE FUNCTION {schema}.write_v1(
+    p_call bytea,  -- NULL if the call is never sent again
+    p_version bigint,
+    p_now bigint,
+    p_checks_clock boolean,
+    p_versions {schema}.version_v1[],  -- of all existing jobs; may be NULL if they are all updated and no key is set
+    p_inserted {schema}.job_v1[],
+    p_updated {schema}.job_v1[],
+    p_counts {schema}.count_v1[],
+    p_deleted {schema}.version_v1[] = NULL,
+    p_keys {schema}.key_v1[] = NULL,
+    p_blobs {schema}.blob_v1[] = NULL,
+    p_links {schema}.link_v1[] = NULL,
+    p_releases {schema}.release_v1[] = NULL,
+    p_data {schema}.data_v1[] = NULL,
+    p_changes {schema}.change_v1[] = NULL,
+    p_derives_changes boolean = true,
+    p_checks_backlog boolean = true
+) RETURNS integer LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+    v_is_current boolean := true;
+    v_meta {schema}.meta;
+    v_jobs {schema}.job_v1[] := p_updated || p_inserted;
+    w {schema}.job_v1 := v_jobs[1];
+BEGIN
+    IF p_call IS NOT NULL THEN
+        -- This waits for an earlier attempt that is still running.
+        INSERT INTO {schema}.receipt VALUES (p_call) ON CONFLICT DO NOTHING;
+        IF NOT FOUND THEN
+            -- A commit can be visible before a synchronous standby has it. Writing makes this call wait for that.
+            UPDATE {schema}.receipt SET leased = NULL WHERE call = p_call;
+            RETURN (SELECT 1 + num_nonnulls(limited_kinds) FROM {schema}.meta);
+        END IF;
+    END IF;
+    -- A past time is accepted: a call that is sent again has one, and it cannot expire a lease early.
+    IF p_checks_clock AND p_now > {schema}.clock_v1() + 5000000 THEN
+        RAISE 'the time of the call is more than 5 seconds ahead of the database clock' USING ERRCODE = 'TQ001';
+    END IF;
+
+    -- Enabling the feed or a limit locks `job` to wait for running writes, so lock it before reading the settings.
+    LOCK TABLE {schema}.job IN ROW EXCLUSIVE MODE;
+    SELECT * INTO v_meta FROM {schema}.meta;
+    IF v_meta.bounds_backlog AND p_checks_backlog AND p_inserted IS NOT NULL THEN
+        PERFORM FROM {schema}.lock_backlogs_v1(ARRAY(
+            SELECT (scope, kind, job_group)::{schema}.lane_v1 FROM unnest(p_inserted)
+            UNION ALL SELECT (scope, kind, job_group)::{schema}.lane_v1 FROM unnest(p_updated) WHERE state = 0
+        )) WHERE NOT fits;
+        IF FOUND THEN
+            DELETE FROM {schema}.receipt WHERE call = p_call;
+            RETURN -1;
+        END IF;
+    END IF;
+
+    IF p_keys IS NOT NULL THEN
+        v_is_current := {schema}.swap_keys_v1(p_keys, p_versions);
+    ELSIF p_versions IS NOT NULL THEN
+        v_is_current := {schema}.lock_jobs_v1(p_versions);
+    END IF;
+    IF v_is_current AND cardinality(p_updated) = 1 THEN  -- needs no join and no subtransaction
+        UPDATE {schema}.job SET
+            version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+            moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before,
+            expires_at = w.expires_at, deadline = w.deadline, record = w.record, requeued = w.requeued,
+            stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        WHERE id = w.id AND version = w.expected_version;
+        v_is_current := FOUND;
+    ELSIF v_is_current AND p_updated IS NOT NULL THEN
+        v_is_current := {schema}.update_jobs_v1(p_updated, p_version);
+    END IF;
+    IF NOT v_is_current THEN
+        DELETE FROM {schema}.receipt WHERE call = p_call;
+        RETURN 0;
+    END IF;
+
+    IF p_inserted IS NOT NULL THEN
+        INSERT INTO {schema}.job (
+            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, grouped
+        )
+        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, job_group <> ''
+        FROM unnest(p_inserted);
+    END IF;
+    IF cardinality(v_jobs) > 1 THEN
+        INSERT INTO {schema}.arrival (scope, kind, place, not_before)
+        SELECT scope, kind, (min(ARRAY[place]) FILTER (WHERE ready))[1], min(not_before) FILTER (WHERE NOT ready)
+        FROM unnest(v_jobs) WHERE ready OR not_before IS NOT NULL GROUP BY scope, kind;
+    ELSIF w.ready OR w.not_before IS NOT NULL THEN
+        INSERT INTO {schema}.arrival (scope, kind, place, not_before)
+        VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
+    END IF;
+    IF p_deleted IS NOT NULL THEN
+        DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+        DELETE FROM {schema}.blob WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+    END IF;
+    IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
+        PERFORM {schema}.write_related_v1(p_blobs, p_links, p_releases, p_data);
+    END IF;
+    IF p_counts IS NOT NULL THEN
+        INSERT INTO {schema}.count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
+    END IF;
+
+    IF v_meta.limited_kinds IS NOT NULL THEN
+        INSERT INTO {schema}.lane_update
+        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
+        FROM unnest(v_jobs)
+        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+    END IF;
+    IF v_meta.changes_kept > 0 THEN
+        INSERT INTO {schema}.change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
+        UNION ALL
+        SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(v_jobs)
+        WHERE p_derives_changes AND transition <> 'extended';
+    END IF;
+    RETURN 1 + num_nonnulls(v_meta.limited_kinds);
+END $$;
