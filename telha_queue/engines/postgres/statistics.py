@@ -7,6 +7,7 @@ from typing import Any
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.postgres.base import EngineBase
 from telha_queue.engines.postgres.filters import kind_bounds
+from telha_queue.engines.postgres.migration import stored_version
 from telha_queue.engines.postgres.write import COMPLETIONS, FAILURES
 from telha_queue.job import JobState
 
@@ -63,7 +64,7 @@ class Statistics(EngineBase):
             "url": self.database.name,
             "size_bytes": self._integer(_SIZE, self.database.schema),
             "schema": self.database.schema,
-            "schema_version": self._integer("SELECT max(telha_version) FROM {schema}.migration"),
+            "schema_version": self.database.run(lambda session: stored_version(session, self.database.address)),
             **dict(settings),
             "xmin_age": self.xmin_age(),
         }
