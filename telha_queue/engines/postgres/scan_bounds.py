@@ -119,7 +119,7 @@ class ScanBounds:
             return HEAD
         if now_us - self._cleared_us >= PLACE_LIFETIME_US:
             self._bounds, self._cleared_us = {}, now_us
-            if now_us - self._sampled_us >= PLACE_LIFETIME_US:  # a quiet queue must also notice that the snapshot is gone
+            if now_us - self._sampled_us >= PLACE_LIFETIME_US:  # a quiet queue must notice that the snapshot is gone
                 self._leased = SAMPLE_JOBS
         return self._bounds.get(selection, HEAD)
 
