@@ -25,7 +25,7 @@ from telha_queue.cli.options import database_option, json_option
 def migrate(as_json: bool, sql: bool, after: int | None) -> None:
     """Create or upgrade the schema of a queue on PostgreSQL.
 
-    All pending migrations run in one transaction. A schema from a newer release is left unchanged.
+    Running processes are not interrupted. A schema from a newer release is left unchanged.
     """
     url = database_url()
     if url is None:

@@ -1,14 +1,19 @@
 """Creating, checking and upgrading the schema."""
 
+import secrets
 import shutil
+import subprocess
+import sys
 from concurrent.futures import ThreadPoolExecutor
 
 import psycopg
 import pytest
 
 from telha_queue import Scope, connect, errors
-from telha_queue.engines.postgres import migration
+from telha_queue.engines.postgres import migration_script, migration_steps
 from telha_queue.postgres import latest_version, migrate, migration_sql
+from tests.postgres.activity import wait_until_blocked
+from tests.postgres.schemas import assert_fully_upgraded, create_schema, wait_for_background_upgrade
 
 SCOPE = Scope.named("shop")
 
@@ -16,10 +21,10 @@ SCOPE = Scope.named("shop")
 @pytest.fixture
 def add_migration(tmp_path, monkeypatch):
     """add_migration(sql): simulate a later release, and return the name of its migration."""
-    monkeypatch.setattr(migration, "DIRECTORY", shutil.copytree(migration.DIRECTORY, tmp_path / "migrations"))
+    monkeypatch.setattr(migration_script, "DIRECTORY", shutil.copytree(migration_script.DIRECTORY, tmp_path / "migrations"))
 
     def add(sql):
-        path = migration.DIRECTORY / f"{latest_version() + 1:04}_next"
+        path = migration_script.DIRECTORY / f"{latest_version() + 1:04}_next"
         path.mkdir()
         (path / "change.sql").write_text(sql)
         return path.name
@@ -27,15 +32,133 @@ def add_migration(tmp_path, monkeypatch):
     return add
 
 
-def test_concurrent_first_connections_create_one_queue(postgres_url):
-    def enqueue(_):
-        with connect(postgres_url) as queue:
-            return queue.enqueue(SCOPE, "k").job_id
+@pytest.fixture
+def role(postgres, postgres_schema):
+    """The login options of a role without privileges."""
+    login = {"user": f"{postgres_schema}_app", "password": secrets.token_hex()}
+    postgres.execute("CREATE ROLE {user} LOGIN PASSWORD '{password}'".format(**login))
+    yield login
+    postgres.execute("DROP OWNED BY {user} CASCADE; DROP ROLE {user}".format(**login))
 
+
+def run_job(url):
+    with connect(url) as queue:
+        queue.enqueue(SCOPE, "k")
+        return queue.complete(queue.lease_next(SCOPE, worker_id="w", wait_secs=20)).job_id
+
+
+def wait_for_lock_request(server, mode):
+    server.wait_until(lambda: server.execute("SELECT 1 FROM pg_locks WHERE NOT granted AND mode = %s", [mode]))
+
+
+@pytest.mark.matrix(keep=["postgres-1"])
+@pytest.mark.parametrize("version", [1, 2, 0])
+@pytest.mark.parametrize("endpoint", ["postgres", "pgbouncer"])
+def test_concurrent_connections_create_or_upgrade_the_queue(request, postgres, postgres_schema, endpoint, version):
+    url, log_bytes = request.getfixturevalue(endpoint).url(schema=postgres_schema), postgres.log.stat().st_size
+    if version:
+        create_schema(postgres, postgres_schema, version)
     with ThreadPoolExecutor(6) as threads:
-        ids = set(threads.map(enqueue, range(6)))
-    with connect(postgres_url, create=False) as queue:
+        ids = set(threads.map(run_job, [url] * 6))
+    wait_for_background_upgrade()
+    assert_fully_upgraded(postgres, postgres_schema)
+    assert b"deadlock" not in postgres.log.read_bytes()[log_bytes:]
+    with connect(url, create=False) as queue:
         assert {job.job_id for job in queue.list()} == ids
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("version", [1, 2])
+def test_connect_works_behind_a_long_transaction(postgres, postgres_url, postgres_schema, version, monkeypatch):
+    monkeypatch.setattr(migration_steps, "CONNECT_WAIT_SECS", 0)
+    create_schema(postgres, postgres_schema, version)
+    with postgres.connect(autocommit=False) as application:
+        application.execute(f"LOCK {postgres_schema}.job, {postgres_schema}.count_delta IN ROW EXCLUSIVE MODE")
+        run_job(postgres_url)
+        wait_until_blocked(postgres)
+        run_job(postgres_url)
+    wait_for_background_upgrade()
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize(("version", "table", "mode"), [(1, "job", "ShareLock"), (2, "change", "AccessExclusiveLock")])
+def test_upgrade_yields_to_a_reader_that_then_writes(postgres, postgres_url, postgres_schema, version, table, mode):
+    create_schema(postgres, postgres_schema, version)
+    log_bytes = postgres.log.stat().st_size
+    with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as application:
+        application.execute(f"SELECT FROM {postgres_schema}.{table}")
+        upgrade = threads.submit(migrate, postgres_url)
+        wait_for_lock_request(postgres, mode)
+        application.execute(f"LOCK {postgres_schema}.job, {postgres_schema}.count_delta IN ROW EXCLUSIVE MODE")
+    assert upgrade.result()
+    assert b"deadlock" not in postgres.log.read_bytes()[log_bytes:]
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("ends_build", [False, True])
+def test_upgrade_continues_after_a_kill(postgres, postgres_url, postgres_schema, ends_build):
+    create_schema(postgres, postgres_schema, 1)
+    program = "import sys, telha_queue.postgres as p; p.migrate(sys.argv[1])"
+    with ThreadPoolExecutor() as threads, postgres.connect(autocommit=False) as application:
+        application.execute(f"LOCK {postgres_schema}.job IN ROW EXCLUSIVE MODE")
+        with subprocess.Popen([sys.executable, "-c", program, postgres_url]) as child:
+            try:
+                wait_until_blocked(postgres)
+            finally:
+                child.kill()
+        if ends_build:
+            postgres.execute("SELECT pg_terminate_backend(pid, 20000) FROM pg_stat_progress_create_index")
+        assert postgres.execute("SELECT count(*) FROM pg_index WHERE NOT indisvalid") == [(1,)]
+        upgrade = threads.submit(migrate, postgres_url)
+    assert upgrade.result() == []
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("version", [1, 2])
+def test_printed_sql_upgrades_the_queue(postgres, postgres_url, postgres_schema, version):
+    create_schema(postgres, postgres_schema, version)
+    with pytest.raises(psycopg.IntegrityError, match="needs schema version"):
+        postgres.execute(migration_sql(postgres_url, after=3 - version))
+    postgres.execute(migration_sql(postgres_url))
+    assert_fully_upgraded(postgres, postgres_schema)
+
+
+@pytest.mark.matrix
+@pytest.mark.parametrize("version", [1, 2])
+def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role, version, caplog):
+    create_schema(postgres, postgres_schema, version)
+    postgres.execute(f"""
+        GRANT USAGE ON SCHEMA {postgres_schema} TO {role["user"]};
+        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {postgres_schema} TO {role["user"]}""")
+    url, remedy = postgres.url(schema=postgres_schema, **role), "run telha migrate as the schema's owner"
+    if version == 1:
+        with pytest.raises(errors.ConfigError, match=remedy):
+            connect(url)
+    else:
+        run_job(url)
+        assert remedy in caplog.text
+    migrate(postgres_url)
+    caplog.clear()
+    run_job(url)
+    assert remedy not in caplog.text
+    denied = """SELECT relname FROM pg_class WHERE relnamespace = %s::regnamespace AND relkind = 'r'
+        AND NOT (has_table_privilege(%s, oid, 'DELETE') AND NOT has_table_privilege(%s, oid, 'TRUNCATE'))"""
+    assert postgres.execute(denied, [postgres_schema, role["user"], role["user"]]) == []
+
+
+@pytest.mark.matrix
+def test_upgrade_by_a_superuser_keeps_the_owner(postgres, postgres_url, postgres_schema, role, add_migration):
+    postgres.execute(f"CREATE SCHEMA {postgres_schema} AUTHORIZATION {role['user']}")
+    url = postgres.url(schema=postgres_schema, **role)
+    migrate(url)
+    function = "FUNCTION extra_v1() RETURNS int LANGUAGE sql RETURN 1;"
+    add_migration(f"CREATE TABLE extra (id int PRIMARY KEY); CREATE TYPE pair AS (a int); CREATE {function}")
+    migrate(postgres_url)
+    name = add_migration(f"ALTER TABLE extra ADD more int; DROP TYPE pair; CREATE OR REPLACE {function}")
+    assert migrate(url) == [name]
 
 
 def test_printed_sql_creates_the_queue(postgres, postgres_url):
@@ -59,20 +182,29 @@ def test_migrate_applies_pending_migrations(postgres, postgres_url, postgres_sch
         assert queue.list() == [job]
 
 
-def test_blocked_upgrade_changes_nothing(postgres, postgres_url, postgres_schema, add_migration, monkeypatch):
+def test_blocked_upgrade_changes_nothing(postgres, postgres_url, postgres_schema, add_migration):
     migrate(postgres_url)
     names = [add_migration("CREATE TABLE extra ();"), add_migration("ALTER TABLE job ADD extra int;")]
-    with postgres.connect(autocommit=False) as reader, monkeypatch.context() as patch:
-        patch.setattr(migration, "LOCK_TIMEOUT", "SET LOCAL lock_timeout = 1;")
+    with postgres.connect(autocommit=False) as reader:
         reader.execute(f"SELECT FROM {postgres_schema}.job")
         with pytest.raises(errors.TooBusy, match="holds a lock"):
-            migrate(postgres_url)
+            migrate(postgres_url, patience_secs=0)
     assert migrate(postgres_url) == names
 
 
-def test_newer_schema_is_rejected(postgres, postgres_url, postgres_schema):
+def test_later_additive_migration_is_tolerated(postgres, postgres_url, postgres_schema, add_migration):
+    name = add_migration("DROP INDEX {schema}.job_ended;")
     migrate(postgres_url)
-    postgres.execute(f"UPDATE {postgres_schema}.migration SET telha_version = telha_version + 1000")
+    shutil.rmtree(migration_script.DIRECTORY / name)
+    run_job(postgres_url)
+    assert (migrate(postgres_url), migration_sql(postgres_url)) == ([], "")
+    assert postgres.execute(f"SELECT to_regclass('{postgres_schema}.job_ended')") == [(None,)]
+
+
+def test_later_incompatible_migration_is_rejected(postgres, postgres_url, postgres_schema, add_migration):
+    name = add_migration(f"INSERT INTO migration VALUES ({latest_version() + 1});")
+    run_job(postgres_url)
+    shutil.rmtree(migration_script.DIRECTORY / name)
     before = postgres.execute(f"TABLE {postgres_schema}.migration")
     for call in connect, migrate, migration_sql:
         with pytest.raises(errors.UnsupportedVersion, match="upgrade telha-queue"):

@@ -1,0 +1,38 @@
+"""Builds the PostgreSQL client of a released commit from the git history, and caches it in build/released/."""
+
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+_BUILD = """
+import setup, setuptools
+setup.FLAGS.append("-O0")
+setup.rocksdb_options = dict
+modules = [setup.extension(name) for name in setup.MODULES if name != "_rocks"]
+setuptools.setup(
+    ext_modules=modules, cmdclass={"build_ext": setup.BuildExt}, script_args=["build_ext", "--inplace", "-j2"]
+)
+"""
+
+
+def build_release(commit):
+    """Return the directory from which that release can be imported. Skips the test if the commit is absent."""
+    target = ROOT / "build" / "released" / f"{commit}-{sys.implementation.cache_tag}{sys.abiflags}"
+    if target.exists():
+        return target
+    archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
+    if archive.returncode:
+        pytest.skip(f"commit {commit} is not in this checkout; fetch the full git history")
+    target.parent.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=target.parent) as temporary:
+        source = Path(temporary, "source")
+        source.mkdir()
+        subprocess.run(["tar", "x"], cwd=source, input=archive.stdout, check=True)
+        subprocess.run([sys.executable, "-c", _BUILD], cwd=source, stdout=subprocess.DEVNULL, check=True)
+        if not target.exists():  # another test process may have been first
+            source.rename(target)
+    return target

@@ -1,0 +1,26 @@
+"""Creates queues of earlier schema versions, and inspects upgrades."""
+
+import threading
+
+from telha_queue.postgres import migration_sql
+from tests.compat.stored_postgres import dump
+from tests.polling import wait_until
+
+
+def create_schema(server, schema, version):
+    """Create an empty queue as the release with that schema version did."""
+    script, found, _ = migration_sql(server.url(schema=schema), after=0).partition(f"\n-- {version + 1:04}_")
+    assert found
+    server.execute(f"{script}\nCOMMIT")
+
+
+def wait_for_background_upgrade():
+    wait_until(lambda: "telha-migrate" not in [thread.name for thread in threading.enumerate()])
+
+
+def assert_fully_upgraded(server, schema):
+    """Compare with a new queue. pg_dump omits invalid indexes."""
+    with server.schema() as new:
+        server.execute(migration_sql(server.url(schema=new), after=0))
+        upgraded, created = (dump(server, name, "--schema-only").splitlines() for name in (schema, new))
+    assert upgraded == created
