@@ -18,8 +18,9 @@ from libc.string cimport memcpy
 from libcpp.string cimport string
 
 from python.packed cimport Input, decode_cached, is_plain, put_record, put_u32, read_bytes, read_record, read_u32
-from python.sockets cimport POLLIN, POLLOUT, FileId, file_id, poll, pollfd, receive_some, send_some
-from python.spin cimport Spin, begin_spin, keeps_spinning
+from python.sockets cimport (
+    POLLIN, POLLOUT, FileId, Spin, begin_spin, file_id, keeps_spinning, poll, pollfd, receive_some, send_some,
+)
 from python.values cimport checked_utf8
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from telha_queue._internal._codec cimport JobRecord

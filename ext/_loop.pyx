@@ -14,8 +14,9 @@ from libcpp.string cimport string
 from posix.time cimport timespec
 
 from python.packed cimport is_plain
-from python.sockets cimport POLLIN, POLLOUT, monotonic_ns, poll, pollfd, ppoll, receive_some, send_some
-from python.spin cimport Spin, begin_spin, keeps_spinning
+from python.sockets cimport (
+    POLLIN, POLLOUT, Spin, begin_spin, keeps_spinning, monotonic_ns, poll, pollfd, ppoll, receive_some, send_some,
+)
 from telha_queue._internal._channel cimport (
     MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame,
 )
