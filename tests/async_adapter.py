@@ -1,4 +1,4 @@
-"""Adapters that run blocking tests against the async client, using an event loop in a background thread."""
+"""Adapters that run blocking tests against the async clients, using an event loop in a background thread."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ import inspect
 import threading
 from collections.abc import Callable, Coroutine
 from contextlib import suppress
-from functools import cache, wraps
+from functools import cache, partial, wraps
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from telha_queue.client.async_engine import AsyncEngine
 from telha_queue.client.async_queue import AsyncQueue
@@ -19,6 +19,8 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
 from telha_queue.queue import Queue
 from tests.server_engines import ServedEngine, serve
+
+T = TypeVar("T")
 
 
 @cache
@@ -39,6 +41,11 @@ def on_loop_thread() -> bool:
     return threading.current_thread().name == "loop"
 
 
+def is_engine_thread() -> bool:
+    """Whether this is the loop's thread, or one in which the PostgreSQL engine works for the loop."""
+    return on_loop_thread() or threading.current_thread().name.startswith(("telha-postgres_", "asyncio_"))
+
+
 def in_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:
     """Run a coroutine in the background loop and return its result. Cancel it if the caller is interrupted."""
     future = asyncio.run_coroutine_threadsafe(coroutine, background_loop())
@@ -54,6 +61,23 @@ async def call_and_await(function: Callable[..., Any], *arguments: Any, **option
     return await result if inspect.isawaitable(result) else result
 
 
+def dispatch_to_loop(engine_type: type[T]) -> type[T]:
+    """Class decorator: make an async engine's methods run in the loop when a test calls them from another thread."""
+
+    def dispatching(name: str) -> Any:
+        def call(self: Any, *arguments: Any, **options: Any) -> Any:
+            method = partial(getattr(super(engine_type, self), name), *arguments, **options)
+            return method() if is_engine_thread() else in_loop(run(method))
+
+        return call
+
+    for name in ("scope_of", "load_payload", "load_result", *dict(inspect.getmembers(Engine, inspect.isfunction))):
+        if not name.startswith("_"):
+            setattr(engine_type, name, dispatching(name))
+    return engine_type
+
+
+@dispatch_to_loop
 class LoopedEngine(ServedEngine, AsyncEngine):
     """An async client engine whose methods can be called from any thread."""
 
@@ -61,19 +85,6 @@ class LoopedEngine(ServedEngine, AsyncEngine):
     def failure(self) -> str | None:
         getter: Callable[[LoopedEngine], str | None] = AsyncEngine.failure.fget  # type: ignore[attr-defined]
         return getter(self) if on_loop_thread() else in_loop(run(getter, self))  # type: ignore[no-any-return]
-
-
-def _dispatch_to_loop(name: str) -> Any:
-    def call(self: LoopedEngine, *arguments: Any) -> Any:
-        method = getattr(super(LoopedEngine, self), name)
-        return method(*arguments) if on_loop_thread() else in_loop(run(method, *arguments))
-
-    return call
-
-
-for _name in ("scope_of", "load_payload", "load_result", *dict(inspect.getmembers(Engine, inspect.isfunction))):
-    if not _name.startswith("_"):
-        setattr(LoopedEngine, _name, _dispatch_to_loop(_name))
 
 
 def open_looped(path: Path, config: QueueConfig) -> Engine:
@@ -120,7 +131,7 @@ def _delegate_to_async(name: str) -> Any:
     @wraps(method)
     def call(self: LoopedQueue, *arguments: Any, **options: Any) -> Any:
         if on_loop_thread():  # Called back by the AsyncQueue.
-            return method(self, *arguments, **options)
+            return getattr(super(LoopedQueue, self), name)(*arguments, **options)
         if name in PREFETCHING_METHODS:
             return in_loop(self.async_queue.run(method, *arguments, **options))
         result = in_loop(call_and_await(getattr(self.async_queue, name), *arguments, **options))

@@ -80,6 +80,12 @@ def _open_postgres(url: str, config: QueueConfig) -> Engine:
     return PostgresEngine(Database(url, checks_clock=False), config)
 
 
+def _open_looped_postgres(url: str, config: QueueConfig) -> Engine:
+    from tests.postgres.async_adapter import open_looped_postgres
+
+    return open_looped_postgres(url, config)
+
+
 # A background shell job may ignore SIGINT, and every subprocess would inherit that.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 # The suite starts thousands of subprocesses; without cached bytecode each would recompile the package.
@@ -96,8 +102,11 @@ ENGINES: dict[str, Callable[[Any, QueueConfig], Engine]] = {
     "async": _open_looped,
     "postgres": _open_postgres,
     "pgbouncer": _open_postgres,
+    "async_postgres": _open_looped_postgres,
 }
 """Register a new engine here. Every engine must pass tests/engine/."""
+POSTGRES_ENDPOINTS = {"postgres": "postgres", "pgbouncer": "pgbouncer", "async_postgres": "postgres"}
+"""The fixture to which each PostgreSQL engine connects."""
 SELECTED_ENGINES = os.environ.get("TELHA_ENGINES", "memory,rocks,shared,served,postgres").split(",")
 SMOKE_TEST_FILES = {
     "tls": ("test_batches.py", "test_blocking_lease.py", "test_fencing.py"),
@@ -109,7 +118,7 @@ SMOKE_TEST_FILES = {
 }
 """Engines that differ from another only in transport run just these files, unless TELHA_ENGINES is set."""
 
-SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24, "postgres": 24, "pgbouncer": 24}
+SLOWDOWN = {"shared": 4, "served": 12, "tls": 12, "async": 24, "postgres": 24, "pgbouncer": 24, "async_postgres": 24}
 """Divisor for the iteration counts of long tests on slow engines; `make torture` makes up the coverage."""
 
 
@@ -139,11 +148,15 @@ class Engines:
 
     def queue(self, engine: Engine, config: QueueConfig, clock: ManualClock) -> Queue:
         """Wrap an engine in the matching queue class."""
-        if self._name != "async":
-            return Queue(engine, config, clock)
-        from tests.async_adapter import LoopedQueue
+        if self._name == "async":
+            from tests.async_adapter import LoopedQueue
 
-        return LoopedQueue(engine, config, clock)
+            return LoopedQueue(engine, config, clock)
+        if self._name == "async_postgres":
+            from tests.postgres.async_adapter import LoopedPostgresQueue
+
+            return LoopedPostgresQueue(engine, config, clock)
+        return Queue(engine, config, clock)
 
     def close(self) -> None:
         """Close every engine opened so far."""
@@ -243,10 +256,13 @@ pytest_runtest_setup = pytest_runtest_call
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Parametrize a test over the engines that apply to it."""
     if "engines" in metafunc.fixturenames:
-        smoke_engines = [name for name, files in SMOKE_TEST_FILES.items() if metafunc.definition.path.name in files]
+        path = metafunc.definition.path
+        variants = [name for name, files in SMOKE_TEST_FILES.items() if path.name in files]
+        if path.parent.name == "engine":
+            variants.append("async_postgres")
         metafunc.parametrize(
             "engines",
-            SELECTED_ENGINES if "TELHA_ENGINES" in os.environ else SELECTED_ENGINES + smoke_engines,
+            SELECTED_ENGINES if "TELHA_ENGINES" in os.environ else SELECTED_ENGINES + variants,
             indirect=True,
         )
 
@@ -259,7 +275,8 @@ def engines(request: pytest.FixtureRequest, tmpfs_path: Path) -> Iterator[Engine
         def new_url() -> str:
             return endpoint.url(schema=schemas.enter_context(endpoint.reused_schema()))
 
-        endpoint = request.getfixturevalue(request.param) if ENGINES[request.param] is _open_postgres else None
+        fixture = POSTGRES_ENDPOINTS.get(request.param)
+        endpoint = request.getfixturevalue(fixture) if fixture else None
         engines = Engines(request.param, tmpfs_path, new_url if endpoint else None)
         yield engines
         engines.close()

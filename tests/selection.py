@@ -10,7 +10,7 @@ from math import inf
 import pytest
 
 MARKER = "matrix(keep=[]): omit the test with --quick, except for the cases whose id matches a glob in `keep`"
-TESTS_PER_FILE = {"shared": 1, "served": 2, "tls": 1, "async": 2, "postgres": 2, "pgbouncer": 0}
+TESTS_PER_FILE = {"shared": 1, "served": 2, "tls": 1, "async": 2, "postgres": 2, "pgbouncer": 0, "async_postgres": 0}
 """How many tests of each file run on each remote engine. They cost several times as much as on a local engine."""
 CASES_PER_TEST = {"start_child": 1, "run_and_kill": 1, "ldb": 1, "telha_process": 1, "postgres": 1, "telha": 3}
 """How many cases of a test run if it uses one of these fixtures. Each case starts processes or opens several queues."""

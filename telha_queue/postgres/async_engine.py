@@ -57,12 +57,11 @@ class AsyncEngine(PostgresEngine):
     # Records call these on attribute access, possibly on the event loop, which must not block.
 
     def scope_of(self, scope: bytes) -> Scope:
-        if self._would_block():
-            return self._resolved_scopes.get(scope) or Scope(scope)
-        found: Scope = self._call("scope_of", scope)
-        if found.name is not None:
-            self._resolved_scopes[scope] = found
-        return found
+        if not self._would_block():
+            with suppress(JobError):  # for example, the queue is closed; the key alone still identifies the scope
+                if (found := self._call("scope_of", scope)).name is not None:
+                    self._resolved_scopes[scope] = found
+        return self._resolved_scopes.get(scope) or Scope(scope)
 
     def load_payload(self, job_id: bytes) -> bytes:
         return self._load_off_loop("payload", job_id)
