@@ -80,7 +80,7 @@ test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/u
 
 .PHONY: test-matrix
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
-	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer
+	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
 	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django)
 
@@ -95,7 +95,7 @@ test-django: ## Test the Django backend with Django 6 (needs micromamba, or DJAN
 torture: export TELHA_ROCKSDB := $(TELHA_ROCKSDB:auto=system)
 torture: build ## Run the torture tests (over 3 hours) and write their report: make torture [ARGS="--seed 3 --only kill"]
 	@$(SYSTEM) $(TELHA_ROCKSDB) clang libclang-rt-dev || true
-	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd || true
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql pgbouncer patroni etcd iproute2 || true
 	@$(PY) -m tests.torture --jobs 2 --report tests/torture/results.md $(ARGS)
 
 # BullMQ pins a croniter that pgqueuer rejects. The benchmarks use no cron schedule, so either version works.

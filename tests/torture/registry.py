@@ -21,7 +21,7 @@ from tests.torture.limits import kills, properties
 from tests.torture.load import backlog, soak
 from tests.torture.model import sequences
 from tests.torture.native import sanitizers
-from tests.torture.postgres import clock_skew, cuts, patroni, promotion
+from tests.torture.postgres import clock_skew, cuts, partitions, patroni, promotion
 from tests.torture.process import forks_and_exits
 from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
@@ -45,6 +45,8 @@ HARNESSES: tuple[Harness, ...] = (
     forks_and_exits.EXITS,
     forks_and_exits.FORKS,
     failover.HARNESS,
+    partitions.DIRECT,
+    partitions.POOLED,
     properties.POSTGRES,
     properties.ROCKS,
     kills.POSTGRES,

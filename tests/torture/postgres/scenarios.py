@@ -89,4 +89,16 @@ def contended(queue, scope, tag):
     yield queue.complete(job).state
 
 
+def large(queue, scope, tag):
+    """Requests and replies of 500 kB or more, which exceed the socket buffers. Too costly to be one of SCENARIOS.
+
+    Under a limit, a lease of over 128 jobs takes several statements, and may return fewer jobs if it is interrupted.
+    """
+    yield queue.enqueue_many(scope, [JobSpec("large", tag + bytes(4000))] * 256)
+    yield (first := queue.lease_many(scope, 128, worker_id="w"))
+    outcomes, second = queue.finish_many(first, scope=scope, n=128, worker_id="w")
+    yield outcomes + second
+    yield queue.complete_many(second)
+
+
 SCENARIOS = (plain, batch, worker_cycle, failing, keyed, dependent, transactional, contended, contended)

@@ -7,10 +7,11 @@ and fsck finds nothing.
 from __future__ import annotations
 
 import threading
+import time
 import traceback
-from collections import Counter
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import cycle
 
 from telha_queue import JobRecord, JobSpec, Queue, QueueConfig, Scope, connect
@@ -26,9 +27,13 @@ PATIENCE_SECS = 120
 
 
 class Workload:
-    """Prepares the queue at `url`, runs the clients and verifies their work."""
+    """Prepares the queue at `url`, runs the clients and verifies their work. Each pauses after every call."""
 
-    def __init__(self, url: str, request: Request) -> None:
+    def __init__(self, url: str, request: Request, *, pause_secs: float = 0) -> None:
+        self.overrides: dict[int, Callable[..., Iterator[object]]] = {}
+        """A scenario for a client to repeat instead of its usual ones."""
+        self.longest_call_secs: defaultdict[int, float] = defaultdict(float)
+        self._pause_secs = pause_secs
         self._url = url
         self._request = request
         self._history = []
@@ -40,9 +45,15 @@ class Workload:
             _prepare(queue)
 
     @contextmanager
-    def running(self, url: str) -> Iterator[None]:
-        """Run the clients against `url`, which may lead through a proxy. Each finishes its last scenario."""
-        threads = [threading.Thread(target=self._work, args=[url, client], daemon=True) for client in range(CLIENTS)]
+    def running(self, url: str, host: Callable[[int], AbstractContextManager[object]] = nullcontext) -> Iterator[None]:
+        """Run the clients against `url`, which may lead through a proxy. Each finishes its last scenario.
+
+        A client's thread runs inside `host(client)`.
+        """
+        threads = [
+            threading.Thread(target=self._work, args=[url, client, host(client)], daemon=True)
+            for client in range(CLIENTS)
+        ]
         for thread in threads:
             thread.start()
         try:
@@ -64,6 +75,11 @@ class Workload:
                 self._failures.append("the clients make no progress")
             return not self._failures
 
+    def wait(self, secs: float) -> None:
+        """Let the clients work for some time, or until a failure."""
+        with self._progress:
+            self._progress.wait_for(lambda: self._failures, secs)
+
     def verify(self, cycles: int, counters: dict[str, int]) -> Result:
         """Compare the queue with the replay."""
         failures = list(self._failures)
@@ -79,22 +95,31 @@ class Workload:
         acknowledged = sum(len(replies) for *_, replies in self._history)
         return Result(cycles, acknowledged, lost.total(), phantom.total(), counters=counters, failures=tuple(failures))
 
-    def _work(self, url: str, client: int) -> None:
+    def _work(self, url: str, client: int, host: AbstractContextManager[object]) -> None:
         scope = Scope.named(f"client-{client}")
         scenarios = cycle(self._request.rng("client", client).sample(SCENARIOS, len(SCENARIOS)))
         try:
-            with connect(url, config=CONFIG, patience_secs=PATIENCE_SECS) as queue:
+            with host, connect(url, config=CONFIG, patience_secs=PATIENCE_SECS) as queue:
                 while not self._stopping:
-                    scenario, tag = next(scenarios), f"{client}.{self._rounds[client]}".encode()
-                    replies = _summarize(scenario(queue, scope, tag))
+                    scenario = self.overrides.get(client) or next(scenarios)
+                    tag = f"{client}.{self._rounds[client]}".encode()
+                    replies = _summarize(self._paced(client, scenario(queue, scope, tag)))
                     with self._progress:
                         self._history.append((scenario, scope, tag, replies))
                         self._rounds[client] += 1
-                        self._progress.notify()
+                        self._progress.notify_all()
         except Exception:  # noqa: BLE001  # reported as a failure of the run
             with self._progress:
                 self._failures.append(f"client {client} raised: {traceback.format_exc()}")
-                self._progress.notify()
+                self._progress.notify_all()
+
+    def _paced(self, client: int, replies: Iterator[object]) -> Iterator[object]:
+        started = time.monotonic()
+        for reply in replies:
+            self.longest_call_secs[client] = max(self.longest_call_secs[client], time.monotonic() - started)
+            yield reply
+            self.wait(self._pause_secs)
+            started = time.monotonic()
 
 
 def _prepare(queue: Queue) -> None:
