@@ -4,7 +4,8 @@ import psycopg
 import pytest
 
 from telha_queue import Scope, connect
-from telha_queue.errors import ConfigError
+from telha_queue.errors import ConfigError, ServerUnreachable
+from tests.polling import wait_until
 from tests.postgres.servers import Server
 
 SCOPE = Scope.named("shop")
@@ -50,3 +51,25 @@ def test_application_connection_with_another_encoding(postgres):
 def test_unusable_parameters_are_configuration_errors(postgres, parameters):
     with pytest.raises(ConfigError, match=r"information_schema|foo"):
         connect(postgres.url(**parameters), patience_secs=1)
+
+
+def test_snapshots_outlast_transaction_timeout(postgres, postgres_schema, postgres_url):
+    if not postgres.execute("SELECT 1 FROM pg_settings WHERE name = 'transaction_timeout'"):
+        pytest.skip("needs PostgreSQL 17")
+    connect(postgres_url).close()
+    with connect(postgres.url(schema=postgres_schema, options="-c transaction_timeout=500"), patience_secs=0) as queue:
+        database = queue.database
+        database.transaction(lambda: database.read("SELECT true FROM pg_sleep(0.6)"), snapshot=True)
+        with pytest.raises(ServerUnreachable, match="transaction timeout"):
+            database.read("SELECT true FROM pg_sleep(20)")
+
+
+def test_idle_session_timeout_ends_only_pooled_connections(postgres, postgres_schema, postgres_url):
+    connect(postgres_url).close()
+    with connect(postgres.url(schema=postgres_schema, options="-c idle_session_timeout=200")) as queue:
+        queue.database.notifications.listen()
+        listener = wait_until(lambda: queue.database.notifications._listener)
+        [(pooled,)] = queue.database.read("SELECT pg_backend_pid()")
+        wait_until(lambda: not postgres.execute(f"SELECT 1 FROM pg_stat_activity WHERE pid = {pooled}"))
+        queue.enqueue(SCOPE, "k")
+        assert postgres.execute(f"SELECT 1 FROM pg_stat_activity WHERE pid = {listener.pgconn.backend_pid}")

@@ -82,7 +82,8 @@ class Database:
         self.checks_clock = checks_clock
         self._process_id = os.getpid()
         self._restart_locks: dict[int, threading.RLock] = {}
-        self.clock = DatabaseClock(self.notice_fork)
+        this = weakref.ref(self)  # the threads refer to the clock, and must not keep an unused queue alive
+        self.clock = DatabaseClock(lambda: (database := this()) and database.notice_fork())
         self.failure: str | None = None
         """Why the latest attempt to reach the server failed, or None if it succeeded."""
         self._is_closed = False

@@ -20,7 +20,7 @@ from telha_queue.engines.postgres.session import OwnedSession, Rows
 from telha_queue.engines.postgres.unreceived import SEAL, ClaimId, UnreceivedLeases
 from telha_queue.engines.postgres.write import Write, new_version
 from telha_queue.engines.rules.updates import fenced_many
-from telha_queue.errors import CorruptRecord, JobError, UnsupportedVersion
+from telha_queue.errors import CorruptRecord, JobError, StoreClosed, UnsupportedVersion
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
 
@@ -101,6 +101,11 @@ class Leasing(Operations):
 
     def _collect(self, claim: Claim, rows: Sequence[Sequence[Any]], sent: list[ClaimId]) -> JobRecords:
         """Return the jobs of a claim's rows, and claim again while it is unfinished or has found only corrupt rows."""
+        try:
+            self.database.require_open()
+        except StoreClosed:  # the caller could neither finish nor release the jobs
+            self._unreceived.release(sent if rows else ())
+            raise
         leased: JobRecords = []
         try:
             while rows:

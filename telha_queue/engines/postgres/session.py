@@ -177,7 +177,8 @@ class OwnedSession(Session):
 
         Otherwise it would keep the statement's locks for as long as a large reply is not read.
         """
-        declare = f"DECLARE telha NO SCROLL CURSOR WITH HOLD FOR {sql}"  # the commit runs the statement
+        # The commit runs the statement. Such a cursor may lock rows only in a subquery.
+        declare = f"DECLARE telha NO SCROLL CURSOR WITH HOLD FOR SELECT * FROM ({sql}) statement"
         # Behind a pooler, a call that failed after its commit may have left the cursor open.
         before = ("BEGIN",) if self.is_direct else ("BEGIN", "CLOSE ALL", _SET_FOR_TRANSACTION)
         after = ("COMMIT", "FETCH ALL telha", "CLOSE telha")
