@@ -16,6 +16,7 @@ from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.database import statement
 from telha_queue.engines.postgres.operations import Operations
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
+from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows
 from telha_queue.engines.postgres.unreceived import SEAL, ClaimId, UnreceivedLeases
 from telha_queue.engines.postgres.write import Write, new_version
@@ -64,6 +65,7 @@ class Leasing(Operations):
 
     def _reset_process_state(self) -> None:
         super()._reset_process_state()
+        self._claim_bounds = ClaimBounds(self.database)
         self._unreceived = UnreceivedLeases(self.database, self._release_claim)
 
     def _send(
@@ -123,8 +125,6 @@ class Leasing(Operations):
 
     def _commit_and_claim(self, write: Write, claim: Claim) -> JobRecords | None:
         """Apply a write that only updates jobs, and lease in the same statement. Returns None if it lost a race."""
-        if write.first_pending_place is not None:  # a failed job may be due at once
-            self._bounds.include(write.first_pending_place)
         arguments = self._arguments_of(write)
         with self._unreceived.guard() as sent:
             rows = self._send(sent, claim, _write_and_claim_statement(len(arguments)), arguments)
@@ -161,7 +161,8 @@ class Leasing(Operations):
             min(max_bytes, _MAX_BIGINT),
             worker_id.encode(),
             ttl_us,
-            *self._bounds.get((scope, kinds), now_us),
+            self._claim_bounds.for_claim((scope, kinds), now_us),
+            0,
             _filter_id(kinds) if self._is_fair(claim) else None,
             continues,
         ]
@@ -180,7 +181,7 @@ class Leasing(Operations):
                 with suppress(JobError):  # the other jobs are leased, and the reaper will find this one
                     self._set_aside(*values[:2])
         self._leases.update(leased)
-        self._bounds.advance((claim.scope, claim.kinds), len(rows), _place_of(rows[-1]), claim.now_us)
+        self._claim_bounds.count_leased((claim.scope, claim.kinds), len(rows))
         self._last_seen_us = max(self._last_seen_us, claim.now_us)
         return [row.job for row in leased]
 
