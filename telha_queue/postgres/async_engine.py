@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import threading
 from collections.abc import Callable
+from concurrent import futures
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial, partialmethod
@@ -15,7 +16,7 @@ from telha_queue._internal.clock import Clock
 from telha_queue.client.greenlets import blocking_load_error, in_greenlet, wait
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Engine
-from telha_queue.engines.postgres.database import MIN_POOL_WAIT_SECS, Database
+from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, MIN_POOL_WAIT_SECS, Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.pool import exhausted
 from telha_queue.engines.postgres.waits import Sleeper, Waits
@@ -37,19 +38,22 @@ class AsyncEngine(PostgresEngine):
 
     def __init__(self, database: Database, config: QueueConfig) -> None:
         super().__init__(database, config)
-        self._executor = ThreadPoolExecutor(database.address.pool_size, "telha-postgres")
+        self._resolved_scopes: dict[bytes, Scope] = {}
+
+    def _reset_process_state(self) -> None:
+        super()._reset_process_state()
+        self._executor = ThreadPoolExecutor(self.database.address.pool_size, "telha-postgres")
         self.urgent_executor = ThreadPoolExecutor(_MAX_URGENT_THREADS, "telha-postgres")
         """For heartbeats and application transactions, which must not queue behind calls that wait for locks."""
         self._cleanups: set[Future[None]] = set()
-        self._resolved_scopes: dict[bytes, Scope] = {}
 
     def close(self) -> None:
-        """Finish releasing the jobs of cancelled callers, then disconnect."""
+        """Wait briefly until the jobs of cancelled callers are released, then disconnect."""
         if in_greenlet():
             wait(asyncio.shield(asyncio.to_thread(self.close)))
             return
-        for cleanup in self._cleanups.copy():
-            cleanup.result()
+        self.database.notice_fork()
+        futures.wait(self._cleanups.copy(), CLOSE_STEP_SECS)
         super().close()
         self._executor.shutdown()
         self.urgent_executor.shutdown(wait=False)

@@ -82,6 +82,21 @@ def test_blocked_lease_exhausts_the_pool_and_is_released_on_cancel(
         assert [(job.state, job.attempts, job.lease_generation) for job in queue.list()] == [(JobState.PENDING, 0, 1)]
 
 
+@pytest.mark.matrix
+def test_close_does_not_wait_for_a_cancelled_lease_that_is_blocked(postgres, postgres_url, postgres_schema):
+    async def main():
+        queue = await connect_async(postgres_url, patience_secs=3 * TIMEOUT_SECS)
+        with postgres.connect(autocommit=False) as other:
+            other.execute(f"LOCK {postgres_schema}.job")
+            lease = asyncio.create_task(queue.lease_next(SCOPE, worker_id="w"))
+            await asyncio.to_thread(wait_until_blocked, postgres)
+            lease.cancel()
+            await asyncio.wait([lease])
+            await asyncio.wait_for(queue.close(), TIMEOUT_SECS)
+
+    asyncio.run(main())
+
+
 def test_application_transactions(run, postgres):
     from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
 
