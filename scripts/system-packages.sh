@@ -6,7 +6,7 @@
 #
 #   --check               install nothing; if compilation needs a package, print the command for it and exit 1
 #   auto|system|bundled   the RocksDB that the build will link, as in setup.py; default: auto
-#   PROGRAM               an additional program: ldb, postgresql, etcd, iproute2, or one whose package has the same name
+#   PROGRAM               an additional program: ldb, postgresql, etcd, iproute2, uwsgi, or its package's name
 #   LIBRARY               an additional Debian library package; its name must start with "lib"
 #   --python              print the interpreter to use
 #
@@ -183,6 +183,7 @@ for name in "${@:2}"; do
         postgresql) need_postgresql ;;
         pgbouncer) PATH=$PATH:/usr/sbin need pgbouncer pgbouncer ;;
         iproute2) PATH=$PATH:/usr/sbin need tc iproute2 ;;
+        uwsgi) need uwsgi_python3 uwsgi-plugin-python3 ;;
         patroni) has patroni || missing+=(patroni python3-etcd) ;;
         etcd) need etcd etcd-server ;;
         chromium-headless-shell) need_browser "$name" ;;
