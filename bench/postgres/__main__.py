@@ -12,16 +12,19 @@ from bench import report
 from bench.load import Measurement, Options, parse_with_folder
 from bench.peers.adapters.postgresql import PostgreSQL
 from bench.peers.server import stop_on_sigterm
-from bench.postgres import groups, lease_cost, storage, throughput
+from bench.postgres import groups, lease_cost, storage, sustained, throughput
 
 PAGE = report.PAGE.with_name("postgres.md")
 BENCHMARKS = {
     "throughput": throughput.run,
     "backlog": lease_cost.backlog,
     "snapshot": lease_cost.snapshot,
+    "vacuum": lease_cost.between_vacuums,
     "groups": groups.run,
     "storage": storage.run,
 }
+ON_REQUEST = {"sustained": sustained.run}
+"""Too slow for a full run."""
 
 
 def main() -> int:
@@ -35,7 +38,7 @@ def main() -> int:
     results = []
     for name in arguments.only or BENCHMARKS:
         started = time.perf_counter()
-        for result in BENCHMARKS[name](Options(arguments.quick, arguments.folder.resolve())):
+        for result in (BENCHMARKS | ON_REQUEST)[name](Options(arguments.quick, arguments.folder.resolve())):
             print(report.format_line(result), flush=True)
             results.append(result)
         print(f"    {name}: {time.perf_counter() - started:.0f} s", file=sys.stderr, flush=True)
@@ -53,7 +56,8 @@ def publish(page: Path, results: list[Measurement], summary: str) -> None:
 
 def _parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.postgres", description=__doc__)
-    parser.add_argument("--only", nargs="+", choices=BENCHMARKS, help="run these benchmarks; do not update the docs")
+    names = [*BENCHMARKS, *ON_REQUEST]
+    parser.add_argument("--only", nargs="+", choices=names, help="run these benchmarks; do not update the docs")
     parser.add_argument("--quick", action="store_true", help="use fewer jobs and rounds; do not update the docs")
     return parse_with_folder(parser, "directory for the servers, on the disk to measure")
 

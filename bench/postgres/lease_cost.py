@@ -1,4 +1,4 @@
-"""The cost of a lease behind a large backlog or under an old snapshot, and the client's memory."""
+"""The cost of a lease behind a large backlog, under an old snapshot or between vacuums, and the client's memory."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from statistics import mean, median
 
 import psycopg
 
-from bench.load import BATCH, KIND, SCOPE, WORKER, Measurement, Options, fill, format_secs, memory_bytes
+from bench.load import BATCH, FILL_BATCH, KIND, SCOPE, WORKER, Measurement, Options, fill, format_secs, memory_bytes
 from bench.peers.protocol import expect
 from bench.postgres.databases import database
 from telha_queue import Queue, QueueConfig, connect
@@ -70,6 +70,21 @@ def snapshot(options: Options) -> Iterator[Measurement]:
         yield from _compare(f"under a snapshot held for {n:,} jobs", subject, base, options)
 
 
+def between_vacuums(options: Options) -> Iterator[Measurement]:
+    """Lease after many jobs have run since the last vacuum, and compare with a new queue."""
+    n = options.size(300_000, 20_000)
+    with (
+        Server(SETTINGS | {"autovacuum": "off"}, parent=options.folder) as server,
+        database(server) as used,
+        database(server) as new,
+        connect(used, config=CONFIG) as subject,
+        connect(new, config=CONFIG) as base,
+    ):
+        for _ in range(n // FILL_BATCH):
+            _time_lease(subject, FILL_BATCH, FILL_BATCH)
+        yield from _compare(f"after {n:,} jobs without a vacuum", subject, base, options)
+
+
 def _fill_backlog(url: str, name: str, n: int) -> None:
     with connect(url, config=CONFIG) as queue:
         fill(queue, n, priority=0, **BACKLOGS[name])
@@ -82,7 +97,7 @@ def _compare(label: str, subject: Queue, base: Queue, options: Options) -> Itera
     """Alternate between the queues for a few seconds. The ratio of means includes rare slow calls."""
     for name, sizes in LEASES.items():
         pairs = []
-        deadline = time.monotonic() + options.size(3, 1)
+        deadline = time.monotonic() + options.size(2, 1)
         while len(pairs) < 10 or time.monotonic() < deadline:
             pairs.append((_time_lease(subject, *sizes), _time_lease(base, *sizes)))
         ours, theirs = zip(*pairs, strict=True)

@@ -19,7 +19,7 @@ from bench.postgres.databases import database
 from tests.postgres.servers import Server
 
 SUBJECT, BARE, PGQUEUER = "telha-queue", "bare SKIP LOCKED", "pgqueuer"
-TARGETS = {1: {BARE: 0.6, PGQUEUER: 2}, BATCH: {BARE: 0.4, PGQUEUER: 1.25}}
+TARGETS = {1: {BARE: 0.6, PGQUEUER: 2}, BATCH: {BARE: 0.4, PGQUEUER: 1.5}}
 PROCESSES = (1, 4)
 ROUND_SECS = 0.8
 
