@@ -90,6 +90,7 @@ class Limits(EngineBase):
     def set_weight(self, scope: bytes, weight: int) -> None:
         if weight == 1:
             self.database.write("DELETE FROM {schema}.weight WHERE scope = $1", (scope,))
+            self.database.await_standby()  # the row may have been deleted just now
         else:
             self.database.write(_SET_WEIGHT, (scope, weight))
 

@@ -143,15 +143,16 @@ class ReadyJobs(Limits):
         ]
         if not capacities:
             return
-        holders = [_id_at(place) for capacity in capacities for place in capacity.holders.values()]
         parameters = scope, kind_bounds(kinds), now_us
-        candidates = {row[0]: row for row in self.database.read(_OTHER_CANDIDATES, (*parameters, holders))}
+        candidates = {}
         for job_scope, kind, most, heads in self.database.read(_LANE_HEADS, parameters):
             taken: dict[bytes, int] = {}
             for head in heads:
                 place, group = head[:_PLACE_BYTES], head[_PLACE_BYTES:]
                 if (count := taken.get(group, 0)) < most:
                     taken[group], candidates[place] = count + 1, (place, job_scope, kind, group)
+        holders = [_id_at(place) for each in capacities for place in each.holders.values() if place not in candidates]
+        candidates.update((row[0], row) for row in self.database.read(_OTHER_CANDIDATES, (*parameters, holders)))
         for place, job_scope, kind, group in sorted(candidates.values()):
             job = _Job(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
             keys = [(each, key) for each in capacities if (key := limit_key(each.limit, *job[1:])) is not None]
