@@ -297,7 +297,7 @@ class Worker:
 
         Returns True if every handler finished and every outcome was written. A released job does not use up an
         attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown. A database or
-        server that does not respond delays it by at most 10 s beyond `grace_secs`.
+        server that does not respond delays it by up to about 10 s beyond `grace_secs`.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
