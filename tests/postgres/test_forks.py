@@ -140,7 +140,6 @@ def test_child_keeps_a_descriptor_that_it_has_reused(postgres_url):
 
 
 @pytest.mark.matrix
-@pytest.mark.xfail(reason="the executors are not replaced yet")
 def test_asyncio_queue_works_after_a_fork(postgres_url):
     program = """
     async def open_queue():
@@ -148,8 +147,9 @@ def test_asyncio_queue_works_after_a_fork(postgres_url):
         await opened.enqueue(scope, "k")
         return opened
 
-    opened = asyncio.run(open_queue())
-    in_child(lambda: asyncio.run(opened.enqueue(scope, "k")))
+    loop = asyncio.new_event_loop()
+    opened = loop.run_until_complete(open_queue())
+    in_child(lambda: loop.run_until_complete(opened.enqueue(scope, "k")))
     assert len(queue.list()) == 2
     """
     run_program(PRELUDE + program, postgres_url)

@@ -21,6 +21,8 @@ from telha_queue.errors import (
 CLOCK_REFUSED = "TQ001"
 TOO_MANY_CONNECTIONS = "53300"
 READ_ONLY = "25006"
+STALE_STATEMENT = ("XX000", "0A000")
+"""A prepared statement keeps the OIDs of its types, which change if the schema is created again."""
 ROLLED_BACK = ("40001", "40P01")
 """Serialization failure and deadlock: the transaction can run again."""
 

@@ -233,7 +233,15 @@ class OwnedSession(Session):
             name = self._prepare(sql, b"")
         else:
             return super()._run(sql, values, formats, prepare)
-        return self._exchange(self.pgconn.send_query_prepared, name, values, formats, Format.BINARY)[-1]
+        try:
+            return self._exchange(self.pgconn.send_query_prepared, name, values, formats, Format.BINARY)[-1]
+        except JobError as error:
+            if not name or failures.sqlstate(error) not in failures.STALE_STATEMENT:
+                raise
+            self._prepared.clear()
+            if self.pgconn.transaction_status != TransactionStatus.IDLE:
+                raise
+        return super()._run(sql, values, formats, prepare)
 
     def _prepare(self, sql: str, name: bytes) -> bytes:
         self._exchange(self.pgconn.send_prepare, name, self._address.sql(sql).encode())
