@@ -13,20 +13,6 @@ CREATE TABLE {schema}.arrival (
     PRIMARY KEY (xid, number)
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 50000, vacuum_truncate = false);
 
--- GRANT ... ON ALL TABLES does not cover later tables, so copy the privileges that roles have on the jobs.
-DO $$
-DECLARE
-    v_statement text;
-BEGIN
-    FOR v_statement IN
-        SELECT 'GRANT ' || privilege_type || ' ON {schema}.arrival TO '
-            || CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END
-        FROM pg_class, aclexplode(relacl) WHERE oid = '{schema}.job'::regclass
-    LOOP
-        EXECUTE v_statement;
-    END LOOP;
-END $$;
-
 -- Arrivals are deleted once the newest is this many transactions ahead of them.
 CREATE FUNCTION {schema}.kept_arrivals_v1() RETURNS bigint LANGUAGE sql IMMUTABLE RETURN 50000;
 
