@@ -72,7 +72,7 @@ def snapshot(options: Options) -> Iterator[Measurement]:
 
 def between_vacuums(options: Options) -> Iterator[Measurement]:
     """Lease after many jobs have run since the last vacuum, and compare with a new queue."""
-    n = options.size(300_000, 20_000)
+    n = options.size(200_000, 20_000)
     with (
         Server(SETTINGS | {"autovacuum": "off"}, parent=options.folder) as server,
         database(server) as used,

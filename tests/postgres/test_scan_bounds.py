@@ -2,6 +2,7 @@
 
 import pytest
 
+from telha_queue.engines.postgres import scan_bounds
 from telha_queue.engines.postgres.scan_bounds import ADVANCE_CLAIMS, ADVANCE_US, LIFETIME_US
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
 
@@ -14,7 +15,8 @@ WHERE relnamespace = $1::text::regnamespace AND relname ~ '^(job|arrival)'
 
 
 @pytest.fixture
-def engine(postgres_url):
+def engine(postgres_url, monkeypatch):
+    monkeypatch.setattr(scan_bounds, "MIN_BUFFERS", 0)
     with open_engine(postgres_url) as engine:
         yield engine
 
@@ -43,6 +45,7 @@ def buffers_read(engine, work):
     return database.transaction(measure)
 
 
+@pytest.mark.matrix(keep=["None-None-True"])
 @pytest.mark.parametrize("holds_snapshot", [True, False])
 @pytest.mark.parametrize(("scope", "kinds"), [(SCOPE, None), (SCOPE, MAIL), (None, None), (None, MAIL)])
 def test_dead_entries_are_not_read(postgres, engine, other, scope, kinds, holds_snapshot):
@@ -60,6 +63,16 @@ def test_dead_entries_are_not_read(postgres, engine, other, scope, kinds, holds_
         job, leased = enqueue(other), []
         assert buffers_read(engine, lambda: leased.extend(lease(engine, 5, kinds, scope=scope, now=LATER))) < 40
         assert ids_of(leased) == ids_of(job)
+
+
+def test_only_a_costly_head_gets_a_bound(postgres, other):
+    with postgres.connect() as reader:
+        reader.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1")
+        with pytest.raises(AssertionError):
+            find_bound(other)
+        enqueue(other, 2000)
+        lease(other, 2000)
+        find_bound(other)
 
 
 @pytest.mark.parametrize("has_backlog", [True, False])

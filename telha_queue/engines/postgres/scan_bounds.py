@@ -21,9 +21,11 @@ ADVANCE_US = 2_000_000
 """A bound is advanced after this many claims, leased jobs or microseconds. Time alone never creates one."""
 LIFETIME_US = 60_000_000
 """A bound is then found again from the head, in case jobs were stored without the queue, such as by a restore."""
+MIN_BUFFERS = 64
+"""Using a bound costs about as much as reading this many buffers, so a cheaper head gets none."""
 MAX_FILTERS = 4096
 _UNDEFINED_FUNCTION = "42883"
-_ADVANCE = "SELECT {schema}.advance_bound_v1($1, $2, $3)"
+_ADVANCE = "SELECT {schema}.advance_bound_v1($1, $2, $3, $4)"
 
 Selection = tuple[bytes | None, Kinds]
 """The scope and kind filter of a lease."""
@@ -56,7 +58,7 @@ class ClaimBounds:
             scan.claims, scan.jobs, scan.advanced_us = 0, 0, now_us
             if scan.bound is None or abs(now_us - scan.found_us) >= LIFETIME_US:
                 scan.bound, scan.found_us = None, now_us
-            parameters = selection[0], kind_bounds(selection[1]), scan.bound
+            parameters = selection[0], kind_bounds(selection[1]), scan.bound, MIN_BUFFERS
             try:
                 [(scan.bound,)] = self._database.read(_ADVANCE, parameters, prepare=True)
             except JobError as error:

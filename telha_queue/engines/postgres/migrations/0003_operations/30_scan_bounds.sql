@@ -76,14 +76,23 @@ BEGIN
     RETURN b;
 END $$;
 
--- Returns the bound of a lease filter. The search starts at the previous bound, if there is one.
+CREATE FUNCTION {schema}.buffers_read_v1() RETURNS bigint LANGUAGE sql AS $$
+    SELECT pg_stat_get_xact_blocks_fetched('{schema}.job'::regclass)
+        + pg_stat_get_xact_blocks_fetched('{schema}.job_ready'::regclass)
+        + pg_stat_get_xact_blocks_fetched('{schema}.job_ready_in_scope'::regclass)
+        + pg_stat_get_xact_blocks_fetched('{schema}.job_delayed'::regclass)
+$$;
+
+-- Returns the bound of a lease filter. The search starts at the previous bound, if there is one. Otherwise it starts at
+-- the head, and returns NULL if that reads fewer than p_min_buffers.
 -- The caller's transaction must not have written, because a rollback would put jobs back ahead of the bound.
-CREATE FUNCTION {schema}.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea) RETURNS bytea
-LANGUAGE plpgsql STABLE
+CREATE FUNCTION {schema}.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer)
+RETURNS bytea LANGUAGE plpgsql STABLE
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off SET extra_float_digits = 1 AS $$
 DECLARE
     b {schema}.scan_bound_v1 := {schema}.lower_bound_v1(convert_from(p_previous, 'UTF8')::{schema}.scan_bound_v1);
+    v_buffers bigint := {schema}.buffers_read_v1();
     v_snapshot pg_snapshot := pg_current_snapshot();
     v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
 BEGIN
@@ -111,5 +120,8 @@ BEGIN
         FROM unnest({schema}.unpaused_v1(p_scope, b.kinds)) kind WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
         OFFSET 0
     ) heads (kind, head) WHERE cardinality(head) > 0;
+    IF p_previous IS NULL AND {schema}.buffers_read_v1() - v_buffers < p_min_buffers THEN
+        RETURN NULL;
+    END IF;
     RETURN convert_to(b::text, 'UTF8');
 END $$;
