@@ -55,6 +55,16 @@ def _to_async(
     return call
 
 
+def _overridable(method: Callable[..., R]) -> Callable[..., R]:
+    """Look a `Queue` method up on each call, because the wrapped queue may be of a subclass that overrides it."""
+
+    @wraps(method)
+    def call(queue: Queue, /, *args: Any, **kwargs: Any) -> Any:
+        return getattr(queue, method.__name__)(*args, **kwargs)
+
+    return call
+
+
 def _preloading(method: Callable[P, R]) -> Callable[P, R]:
     """Make a method load the payload and result of the job it returns. Attribute access cannot await them later."""
 
@@ -157,8 +167,8 @@ class AsyncQueue(AsyncWrapper[Queue], AsyncOperations):
 
 
 for _name, _operation in OPERATIONS.items():
-    _method = _preloading(_operation.method) if _operation.preload else _operation.method
-    setattr(AsyncQueue, _name, _to_async(_method))
+    _method = _overridable(_operation.method)
+    setattr(AsyncQueue, _name, _to_async(_preloading(_method) if _operation.preload else _method))
 
 _NOT_CONNECTED = "the queue is not connected yet: await connect_async(...), or use it in async with"
 
