@@ -16,6 +16,8 @@ from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
 from record.record cimport Bytes, is_printable_ascii, kMaxBatchJobs, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
 from telha_queue._internal._codec cimport JobRecord
 
+from time import monotonic
+
 cdef extern from *:
     bint PyUnicode_IS_COMPACT_ASCII(object text) noexcept
     void* PyUnicode_DATA(object text) noexcept
@@ -323,6 +325,7 @@ cdef class QueueBase:
     cdef public object _lease_ttl_us
     cdef public int64_t _max_payload_bytes
     cdef public set _named_scopes
+    cdef public double _refresh_time  # when a lease next reads the settings, by time.monotonic(); 0 means never
 
     def enqueue(
         self,
@@ -506,6 +509,7 @@ cdef class QueueBase:
             n = _checks().integer("n", n, 0, kMaxBatchJobs)
         terms = None
         if n:
+            self._refresh_if_due()
             ttl_us = self._lease_ttl_us if lease_ttl_secs is None else _checks().ttl_us(lease_ttl_secs)
             terms = None if scope is None else scope_key(scope), kind_filter(kinds), worker(worker_id), ttl_us
         if lease_tokens:
@@ -520,8 +524,17 @@ cdef class QueueBase:
             records = self._lease(scope, 1, 0, kinds, worker_id, ttl_secs, wait_secs)
             return records[0] if records else None
         pairs = kind_filter(kinds)
+        self._refresh_if_due()
         ttl_us = self._lease_ttl_us if ttl_secs is None else _checks().ttl_us(ttl_secs)
         return self._engine.lease_next(scope, pairs, worker(worker_id), ttl_us, self._time_us())
+
+    def _refresh_settings_if_due(self):
+        self._refresh_if_due()
+
+    cdef inline int _refresh_if_due(self) except -1:
+        if self._refresh_time != 0 and <double>monotonic() >= self._refresh_time:
+            self._refresh_settings()
+        return 0
 
     cdef object _time_us(self):
         """Return the current time. In a forked child, the clock raises StoreForked."""

@@ -18,6 +18,7 @@ from fsck.audit cimport Audit, FindingCode
 from fsck.fsck cimport fsck
 from keeper.renew cimport last_seen_of, renew_leases
 from ops.archive cimport ArchiveRequest, JobRef, Retention, RetentionCounts, apply_retention, archive_or_purge
+from ops.configure cimport apply_settings, write_settings
 from ops.dependencies cimport list_dependents
 from ops.enqueue cimport enqueue
 from ops.finish cimport NextLease, complete_and_lease, finish_jobs
@@ -39,7 +40,7 @@ from ops.transact cimport (
 from ops.update cimport JobUpdate, update_jobs
 from python.convert cimport (
     borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_failure, read_job_group,
-    read_job_ref, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
+    read_job_ref, read_job_settings, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
 )
 from python.errors cimport error_of, forked_error, lock_error, open_error, raise_for, resolve_fd_paths
 from python.results cimport (
@@ -55,7 +56,7 @@ from record.keys cimport JOB_ID_BYTES, KEY_BYTES, PENDING, SCOPE_BYTES
 from record.record cimport Bytes, Row, nil
 from storage.rocksdb cimport PinnableSlice
 from storage.storage cimport (
-    CODE_NOT_FOUND, COLUMN_FAMILIES, DATA, PAYLOADS, RESULTS, SYNC, ColumnFamily, Status, compute_crc32c,
+    CODE_NOT_FOUND, COLUMN_FAMILIES, DATA, PAYLOADS, RESULTS, SYNC, ColumnFamily, JobSettings, Status, compute_crc32c,
     install_handlers, is_forked_child, skip_destructors,
 )
 from store.change_feed cimport feed_bounds, read_changes, set_feed_capacity
@@ -111,12 +112,15 @@ cdef class Store:
         cdef int error
         cdef Status status
         cdef bytes fd_path
+        cdef JobSettings job_settings
         with nogil:
             error = self._c.owner.acquire(c_path)
         if error != 0:
             raise lock_error(error, path, self._c.owner.owner_pid())
         fd_path = self._c.owner.directory()  # stays valid if the directory is renamed or `path` is replaced
         read_config(fd_path, config, &self._c.settings)
+        read_job_settings(config, &job_settings)
+        self._c.job_settings.set(job_settings)
         with nogil:
             status = self._c.open(recovers)
             if status.ok():
@@ -622,6 +626,31 @@ cdef class Store:
             status = count_ready(self._c, c_scope, &c_kinds, now_us, &counts)
         raise_for(&status)
         return {counts.at(i).kind.decode("utf-8"): counts.at(i).jobs[<size_t>PENDING] for i in range(counts.size())}
+
+    # Settings.
+
+    def write_settings(self, dict rows not None):
+        """Write metadata rows atomically, without applying them. An empty value deletes its row."""
+        cdef List[MetaRow] c_rows
+        cdef MetaRow* c_row
+        cdef bytes key, value
+        cdef Status status
+        for key, value in rows.items():
+            c_row = c_rows.add()
+            assign_bytes(&c_row.key, key, len(key))
+            assign_bytes(&c_row.value, value, len(value))
+        with nogil:
+            status = write_settings(self._c, &c_rows)
+        raise_for(&status)
+
+    def apply_settings(self, config not None):
+        """Use those settings of a QueueConfig that can change while the store is open."""
+        cdef JobSettings settings
+        cdef Status status
+        read_job_settings(config, &settings)
+        with nogil:
+            status = apply_settings(self._c, self._retention, settings)
+        raise_for(&status)
 
     # Transactions and application data.
 

@@ -78,7 +78,8 @@ def connect(
 
     For PostgreSQL it is "postgresql://USER:PASSWORD@HOST/DATABASE", with any of libpq's parameters, plus `schema`
     (default "telha") and `pool_size` (default 10). `config`, `clock` and `create` apply only to PostgreSQL and work as
-    in `Queue.open`; give every process the same settings. The default clock is the database's.
+    in `Queue.open`; use `Queue.configure` for settings that all processes share.
+    The default clock is the database's.
 
     The returned queue has the same methods and errors as an embedded one. If the connection drops, a call is retried
     for up to `patience_secs`, without being applied twice, and then raises ServerUnreachable.

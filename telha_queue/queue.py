@@ -10,15 +10,19 @@ Jobs are accessed only through `self._engine`, so wrapping that attribute is eno
 from __future__ import annotations
 
 import builtins
+import logging
 import math
 import os
 import threading
-from collections.abc import Callable, Iterable
-from contextlib import ExitStack
-from typing import TYPE_CHECKING, Self
+import time
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import ExitStack, nullcontext
+from copy import copy
+from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
+from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
 from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
@@ -48,6 +52,8 @@ from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
     InvalidType,
+    JobError,
+    ServerUnreachable,
     StorageError,
     StoreClosed,
     StoreLocked,
@@ -79,6 +85,7 @@ from telha_queue.reports import (
     Changes,
     FsckReport,
     Pause,
+    Setting,
     SnapshotReport,
     WorkerInfo,
     WorkerSchedule,
@@ -95,8 +102,11 @@ MAX_CHANGE_NUMBER = 2**63 - 1
 MIN_KEPT_CHANGES = 1000
 MAX_KEPT_CHANGES = 2**32
 MAX_SUCCESSORS = MAX_BATCH_JOBS - 1  # completing the predecessor takes one slot in the batch
+_OVERRIDING_SOURCES = ("stored", "peer", "adjusted")
 
 Leases = Iterable[JobRecord | Lease]
+
+_settings_log = logging.getLogger("telha_queue.settings")
 
 
 class Queue(QueueBase):
@@ -126,7 +136,8 @@ class Queue(QueueBase):
         check.queue_components(engine, config, clock)
         self._engine = engine
         self._past_ttls_us: dict[int, int] = {}
-        self._configure(config if config is not None else QueueConfig())
+        self._own_config = config if config is not None else QueueConfig()
+        self._configure(self._own_config)
         self._now_us = GuardedClock(clock, start_us=engine.last_seen_us())
         self._named_scopes = set()
         self._reaper: Reaper | None = None
@@ -136,6 +147,7 @@ class Queue(QueueBase):
         self._before_close: set[Callable[[], object]] = set()
         self._clock = clock
         self._is_closed = False
+        self._start_settings(engine)
         subscribe = getattr(clock, "subscribe", None)
         if subscribe is not None:
             subscribe(engine.wake)
@@ -195,6 +207,7 @@ class Queue(QueueBase):
         """Open a shared queue. The launcher is closed with it, or if opening fails."""
         from telha_queue.shared.engine import SharedEngine
 
+        explicit = setting_rules.explicit_values(launcher.config)  # connecting replaces it with the owner's
         engine = SharedEngine(launcher)
         try:
             queue = cls(engine, launcher.config)
@@ -203,7 +216,8 @@ class Queue(QueueBase):
             raise
         queue._is_shared = queue._survives_fork = True
         queue._now_us = engine.clock
-        engine.follow_config(queue._configure)
+        queue._explicit = explicit
+        engine.follow_config(queue._follow_owner)
         return queue
 
     def close(self) -> None:
@@ -237,7 +251,7 @@ class Queue(QueueBase):
 
     @property
     def config(self) -> QueueConfig:
-        """The settings this queue was opened with. Those of a shared queue are its owner's."""
+        """The settings in force, as last read; see `settings`. Those of a shared queue are its owner's."""
         return self._config
 
     # Enqueueing (`enqueue` is compiled)
@@ -404,6 +418,7 @@ class Queue(QueueBase):
         and `wait_secs` applies as in `lease_next`. Once the job is completed, this never raises StorageError: if the
         queue is closed or the disk fails during the wait, it returns None.
         """
+        self._refresh_settings_if_due()
         lease_token, pairs, ttl_us = token(lease), kind_filter(kinds), self._ttl_us(lease_ttl_secs)
         wait_us = check.duration_us("wait_secs", wait_secs)
         record = self._engine.complete_and_lease(lease_token, pairs, ttl_us, self._now_us())
@@ -907,6 +922,29 @@ class Queue(QueueBase):
         self._now_us()  # raises StoreForked in a forked child
         return {self._engine.scope_of(key): weight for key, weight in self._engine.weights()}
 
+    # Stored settings
+
+    def configure(self, /, **settings: Any) -> None:
+        """Store settings in the queue, all or none, as in `configure(purge_after_secs=86400)`. None removes a setting.
+
+        The names are those of `QueueConfig` for retention, attempts, backoff, leases and fairness. A stored value
+        survives restarts, and every process uses it within seconds in place of its own. An argument of a single call or
+        job, such as `max_attempts`, still takes precedence. See docs/reference/configuration.md.
+
+        Raises ConfigError if a name or value is invalid or conflicts with another stored value, and UnsupportedByEngine
+        if the server or the owner of a shared queue is an older release.
+        """
+        values = setting_rules.validate(settings)
+        self._now_us()  # raises StoreForked in a forked child
+        if values:
+            self._store_settings(values)
+            self._fsync()
+
+    def settings(self) -> dict[str, Setting]:
+        """Return the current value and the source of each setting that `configure` accepts, and update `config`."""
+        self._now_us()  # raises StoreForked in a forked child
+        return {name: each._replace(value=copy(each.value)) for name, each in self._read_settings().items()}
+
     # Workers
 
     def workers(self, scope: Scope | None = None) -> builtins.list[WorkerInfo]:
@@ -937,6 +975,7 @@ class Queue(QueueBase):
         other workers are listed, or 2,000 with this scope.
         """
         info = check.worker_info(scope, kinds, worker_id, started_at, concurrency, running, schedules)
+        self._refresh_settings_if_due()  # a worker whose slots are all busy does not lease
         if not self._engine.announce_worker(info, self._now_us()):
             raise TooBusy(f"a queue lists at most {MAX_WORKERS} workers, and {MAX_WORKERS_PER_SCOPE} per scope")
 
@@ -983,6 +1022,8 @@ class Queue(QueueBase):
         at_us = self._now_us()
         if now_us is not None:
             at_us = self._now_us.advance_to(check.timestamp_us("now_us", now_us, at_us))
+        if self._refresh_time and not self._engine.capabilities.remote:
+            self._read_settings()  # never purge by an outdated value
         return self._engine.reap_expired(at_us)
 
     def archive(self, scope: Scope, job_ids: Iterable[UUID], *, actor: str = "") -> Outcomes:
@@ -1054,7 +1095,7 @@ class Queue(QueueBase):
         reserve_standard_descriptors()
         return self._engine.snapshot(directory)
 
-    # Private methods. The compiled base calls the first four.
+    # Private methods. The compiled base calls `_refresh_settings` and the first four.
 
     def _lease(
         self,
@@ -1066,6 +1107,7 @@ class Queue(QueueBase):
         ttl_secs: float | None,
         wait_secs: float,
     ) -> JobRecords:
+        self._refresh_settings_if_due()
         request = LeaseRequest(scope, n, max_bytes, kind_filter(kinds), worker(worker_id), self._ttl_us(ttl_secs))
         wait_us = check.duration_us("wait_secs", wait_secs)
         # A ticket costs a shared queue a round trip, and is needed only if no job is ready.
@@ -1125,8 +1167,72 @@ class Queue(QueueBase):
             self._fsync()
         return result
 
+    def _start_settings(self, engine: Engine) -> None:
+        self._settings: dict[str, Setting] = {}
+        self._warnings: set[str] = set()
+        self._explicit: dict[str, Any] = {}
+        self._worker_ttl_secs: float | None = None
+        if not hasattr(engine, "settings"):  # an application's own engine
+            return
+        if engine.capabilities.remote:  # its greeting had the settings
+            self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
+            return
+        self._explicit = setting_rules.explicit_values(self._own_config)
+        self._read_settings()
+        if engine.capabilities.networked:
+            self._refresh_time = time.monotonic()  # the first lease makes this process a worker
+
+    def _store_settings(self, values: Mapping[str, Any]) -> None:
+        self._engine.configure(values)
+        self._read_settings()
+
+    def _refresh_settings(self) -> None:
+        """Pick up the changes of other processes before a lease."""
+        self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
+        try:
+            self._read_settings(is_worker=True)
+        except ServerUnreachable:  # the lease would wait as long again
+            raise
+        except JobError as error:  # for example, an older server
+            _settings_log.debug("could not read the settings: %s", error)
+
+    def _read_settings(self, is_worker: bool = False) -> dict[str, Setting]:
+        # If two threads apply their results out of order, only a queue that refreshes would correct it.
+        with nullcontext() if self._refresh_time else self._reaper_lock:
+            settings = self._engine.settings(is_worker)
+            self._apply_settings(settings)
+        return settings
+
+    def _follow_owner(self, config: QueueConfig, settings: dict[str, Setting]) -> None:
+        """Adopt the settings of a shared queue's owner, which can change when a server takes over."""
+        self._own_config = config
+        self._apply_settings(settings)
+
+    def _set_worker_ttl(self, secs: float) -> None:
+        """Replace the default lease TTL in this process, unless one is stored."""
+        self._worker_ttl_secs = self._explicit["lease_ttl_secs"] = secs
+        self._apply_settings(self._settings)
+        if self._refresh_time:
+            self._refresh_time = time.monotonic()
+
+    def _apply_settings(self, settings: dict[str, Setting]) -> None:
+        self._settings = settings
+        is_remote = self._engine.capabilities.remote
+        used = {name: each for name, each in settings.items() if is_remote or each.source in _OVERRIDING_SOURCES}
+        stored = {name: each.value for name, each in settings.items() if each.source == "stored"}
+        if self._worker_ttl_secs is not None and "lease_ttl_secs" not in stored:
+            used["lease_ttl_secs"] = Setting(self._worker_ttl_secs, "environment")
+        self._configure(setting_rules.to_config(self._own_config, used))
+        warnings = {each.warning for each in settings.values() if each.warning} | {
+            f"using the stored {name}={value!r} instead of this process's {self._explicit[name]!r}"
+            for name, value in stored.items()
+            if self._explicit.get(name, value) != value
+        }
+        previous, self._warnings = self._warnings, warnings
+        for warning in sorted(warnings - previous):
+            _settings_log.warning("%s", warning)
+
     def _configure(self, config: QueueConfig) -> None:
-        """Apply settings. Those of a shared queue can change when a server takes over."""
         self._config = config
         self._max_payload_bytes = config.max_payload_bytes
         ttl_us = round(config.lease_ttl_secs * 1_000_000)

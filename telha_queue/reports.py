@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from enum import StrEnum
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from telha_queue.job import Exact, JobState
@@ -94,6 +94,8 @@ class FindingKind(StrEnum):
     """A stored job count differs from the number of jobs. Only PostgreSQL stores counts."""
     LIMIT_WRONG = "limit_wrong"
     """A row that stores a limit, a weight or a rate limit's start is malformed, and so has no effect."""
+    SETTING_WRONG = "setting_wrong"
+    """The value of a stored setting is damaged. Set it again, or unset it."""
 
 
 class Finding(NamedTuple):
@@ -227,3 +229,21 @@ class WorkerInfo(NamedTuple):
         return self.kinds is None or any(
             kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in self.kinds
         )
+
+
+class Setting(NamedTuple):
+    """The value that a queue uses for one setting, and where it comes from."""
+
+    value: Any
+    source: str
+    """One of:
+
+    - "stored": set with `Queue.configure`.
+    - "environment" or "process": a TELHA_JOBS_* variable or the `QueueConfig` of the process that opened the storage.
+      For a server or a shared queue, that is the server or the owner.
+    - "default".
+    - "peer": another process on PostgreSQL asked to keep or retry jobs for longer.
+    - "adjusted": the configured value is damaged, or conflicts with another setting.
+    """
+    warning: str = ""
+    """Describes a conflict or damage that the operator should resolve."""

@@ -101,13 +101,13 @@ class Scheduler {
     if (--leases_in_flight == 0 && is_changing) changed.notify_all();
   }
 
-  // Call after loading or changing the limits.
+  // Call after loading or changing the limits or the fairness.
   void configure(bool is_fair) noexcept {
     const bool has_lanes = std::ranges::count(limits.all, Limit::By::kGroup, &Limit::by) > 0;
-    is_fair_ = is_fair;
+    const bool changes_order = std::exchange(is_fair_, is_fair) != is_fair;
     is_active_ = is_fair || !limits.all.empty();
     may_be_active_.store(is_active_);
-    if (std::exchange(has_lanes_, has_lanes) != has_lanes || !is_active_) {
+    if (std::exchange(has_lanes_, has_lanes) != has_lanes || changes_order || !is_active_) {
       index_ = Index();
       has_jobs = false;
       scan_position.clear();

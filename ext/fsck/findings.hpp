@@ -47,6 +47,7 @@ enum class FindingCode : int {
   kPauseWrong,
   kCountWrong,
   kLimitWrong,
+  kSettingWrong,
   kCount
 };
 

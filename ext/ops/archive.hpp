@@ -51,7 +51,7 @@ class RetentionScan {
     idle_until_us_ = std::min(next_due_us_, add_saturating(started_us_, age_us));
   }
 
-  // Restarts the scan after an error, because jobs that were already scanned may still be due.
+  // Restarts the scan after an error or a change of settings, because jobs that were already scanned may still be due.
   void reset() noexcept {
     resume_key.clear();
     idle_until_us_ = 0;

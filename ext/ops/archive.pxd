@@ -99,16 +99,14 @@ cdef inline Status apply_retention(
     """Run one bounded pass that archives and purges the finished jobs that are old enough."""
     cdef CallGuard guard
     cdef MutexLock lock
-    cdef int64_t archive_us = store.settings.archive_after_us
-    cdef int64_t purge_us = store.settings.purge_after_us
-    cdef Status status
-    if archive_us == 0 and purge_us == 0:
-        return status
-    status = guard.enter(store)
+    cdef int64_t archive_us, purge_us
+    cdef Status status = guard.enter(store)
     if not status.ok():
         return status
     lock = MutexLock(store.reaper_mutex)
-    if retention.live.begin_if_due(now_us):
+    archive_us = store.job_settings.get().archive_after_us
+    purge_us = store.job_settings.get().purge_after_us
+    if (archive_us > 0 or purge_us > 0) and retention.live.begin_if_due(now_us):
         status = _run_pass(store, retention, JOBS, archive_us if archive_us > 0 else purge_us, now_us, counts)
     if status.ok() and purge_us > 0 and retention.archived.begin_if_due(now_us):
         status = _run_pass(store, retention, ARCHIVE, NEVER, now_us, counts)
@@ -183,7 +181,7 @@ cdef inline Status _scan_prefix(Store* store, RetentionPass* run, const char* pr
 
 cdef inline size_t _enqueues_allowed(Store* store, size_t jobs_changed) noexcept nogil:
     """Allow two new jobs for every three removed. A job that is archived and later purged is changed twice."""
-    if store.settings.archive_after_us > 0 and store.settings.purge_after_us > 0:
+    if store.job_settings.get().archive_after_us > 0 and store.job_settings.get().purge_after_us > 0:
         return (jobs_changed + 2) // 3
     return (2 * jobs_changed + 2) // 3
 
@@ -234,9 +232,9 @@ cdef inline Status _read_due(
 
 cdef inline int64_t _age_us(Store* store, RetentionPass* run) noexcept nogil:
     """The age at which a job in the scanned column family is archived or purged."""
-    if run.family == JOBS and store.settings.archive_after_us > 0:
-        return store.settings.archive_after_us
-    return store.settings.purge_after_us
+    if run.family == JOBS and store.job_settings.get().archive_after_us > 0:
+        return store.job_settings.get().archive_after_us
+    return store.job_settings.get().purge_after_us
 
 
 cdef inline bint _can_be_due(Store* store, RetentionPass* run, const char* key) noexcept nogil:
@@ -250,7 +248,7 @@ cdef inline bint _can_be_due(Store* store, RetentionPass* run, const char* key) 
 
 cdef inline bint _should_purge(Store* store, const RecordView* job, int64_t now_us) noexcept nogil:
     """Whether a finished job is old enough to purge and does not block any dependent."""
-    cdef int64_t purge_us = store.settings.purge_after_us
+    cdef int64_t purge_us = store.job_settings.get().purge_after_us
     return (
         purge_us > 0
         and add_saturating(finished_at_us(job[0]), purge_us) <= now_us
@@ -264,7 +262,7 @@ cdef inline bint _is_due(Store* store, RetentionPass* run, const RecordView* job
     if due_us > run.now_us:
         run.scan.observe_due(due_us)
         return False
-    if (run.family == JOBS and store.settings.archive_after_us > 0) or _should_purge(store, job, run.now_us):
+    if (run.family == JOBS and store.job_settings.get().archive_after_us > 0) or _should_purge(store, job, run.now_us):
         return True
     run.scan.observe_due(run.now_us)  # it blocks dependents; check again next round
     return False

@@ -300,7 +300,7 @@ cdef inline Status _check_duplicate(
     """
     cdef PinnableSlice stored
     cdef Status status
-    cdef int64_t ttl_us = store.settings.idempotency_us
+    cdef int64_t ttl_us = store.job_settings.get().idempotency_us
     cdef bint is_same = equal(job.kind, kind)
     if ttl_us > 0 and add_duration_us(<int64_t>job.created_at, ttl_us) <= now_us:
         return status_of(CODE_NOT_FOUND)

@@ -72,7 +72,7 @@ inline Status change_scheduler(Store* store, auto apply) noexcept {
     const Status status = change.commit();
     if (!status.ok()) return status;
     is_nil(value) ? limits.remove(rule.name) : limits.set(rule);
-    store->scheduler.configure(store->settings.is_fair);
+    store->scheduler.configure(store->job_settings.get()->is_fair);
     store->windows.restart(nullptr);  // an empty window costs nothing to maintain
     store->waiters.wake_scope(nullptr);
     return status;

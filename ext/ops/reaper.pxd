@@ -42,16 +42,17 @@ cdef inline Status reap(Store* store, int64_t now_us, ReapCounts* counts, List[R
     cdef List[string] expired
     cdef MutexLock pass_lock
     cdef MutexLock lock
-    cdef int64_t due_us = max(now_us - store.settings.lease_grace_us, 0)
+    cdef int64_t due_us
     cdef Status status
     store.reopen_if_failed()
     status = guard.enter(store)
     if not status.ok():
         return status
-    if now_us == INT64_MAX:
-        due_us = now_us  # deadline + grace saturates at INT64_MAX, so every lease is due
     store.advance_time(now_us)
     pass_lock = MutexLock(store.reaper_mutex)
+    due_us = max(now_us - store.job_settings.get().lease_grace_us, 0)
+    if now_us == INT64_MAX:
+        due_us = now_us  # deadline + grace saturates at INT64_MAX, so every lease is due
     while status.ok():
         lock = MutexLock(store.mutex)
         _pop_expired(store, due_us, &expired)

@@ -15,7 +15,7 @@ from python.values cimport read_command
 from record.command cimport COMPLETE, FAIL, Cause, Command, make_command
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
 from record.record cimport Bytes, nil
-from storage.storage cimport Durability, Settings
+from storage.storage cimport Durability, JobSettings, Settings
 from store.apply cimport MAX_INLINE_BYTES
 from store.lease_order cimport LeaseRequest
 from telha_queue._internal._codec cimport JobRecord
@@ -181,16 +181,21 @@ cdef inline int read_lease_request(tuple kinds, int64_t now_us, KindFilter* kind
 
 
 cdef inline int read_config(bytes path, config, Settings* out) except -1:
-    """Read a telha_queue.config.QueueConfig."""
+    """Read the fixed settings of a telha_queue.config.QueueConfig."""
     from telha_queue.config import DURABILITIES
 
-    cdef Bytes name
     out.set_path(PyBytes_AS_STRING(path), PyBytes_GET_SIZE(path))
     out.durability = <Durability><int>DURABILITIES.index(config.durability)
     out.group_sync_ms = config.group_sync_ms
     out.memtable_bytes = config.memtable_bytes
     out.block_cache_bytes = config.block_cache_bytes
     out.window_jobs = config.window_jobs
+    return 0
+
+
+cdef inline int read_job_settings(config, JobSettings* out) except -1:
+    """Read the other settings of a QueueConfig."""
+    cdef Bytes name
     out.is_fair = config.fairness == "fair"
     out.max_attempts = config.max_attempts
     out.max_crashes = config.max_crashes

@@ -53,6 +53,9 @@ cdef extern from "storage/settings.hpp" namespace "telha" nogil:
         uint64_t memtable_bytes
         uint64_t block_cache_bytes
         uint64_t window_jobs
+        void set_path(const char* data, size_t size) noexcept
+
+    cdef cppclass JobSettings:
         bint is_fair
         int64_t max_attempts
         int64_t max_crashes
@@ -63,9 +66,12 @@ cdef extern from "storage/settings.hpp" namespace "telha" nogil:
         int64_t idempotency_us
         int64_t archive_after_us
         int64_t purge_after_us
-        void set_path(const char* data, size_t size) noexcept
         void add_kind_base(const char* kind, size_t size, int64_t base_secs) noexcept
-        int64_t kind_base_secs(const char* kind, size_t size) noexcept
+        int64_t kind_base_secs(const char* kind, size_t size) noexcept const
+
+    cdef cppclass CurrentJobSettings:
+        const JobSettings* get() noexcept
+        void set(const JobSettings& settings) noexcept
 
 cdef extern from "storage/database.hpp" namespace "telha" nogil:
     cdef enum ColumnFamily "telha::ColumnFamily":

@@ -12,7 +12,7 @@ from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row
 from record.transitions cimport step
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, WriteBatch
 from storage.storage cimport (
-    ARCHIVE, CODE_INVALID_TRANSITION, EXPIRIES, IDEMPOTENCY, IDS, JOBS, LINKS, PAYLOADS, RESULTS, Status,
+    ARCHIVE, CODE_INVALID_TRANSITION, EXPIRIES, IDEMPOTENCY, IDS, JOBS, LINKS, PAYLOADS, RESULTS, JobSettings, Status,
     status_lease_conflict, status_rejected,
 )
 from store.lookup cimport ID_ROW_BYTES, encode_id_row
@@ -162,16 +162,17 @@ cdef inline void put_result(Store* store, WriteBatch* batch, const Row& row, Byt
 
 cdef inline void policy_for(Store* store, Bytes kind, Policy* out) noexcept nogil:
     """Fill in the retry policy for a kind. A per-kind backoff base raises the cap to at least that base."""
-    cdef int64_t base_secs = store.settings.kind_base_secs(kind.data, kind.size)
-    cdef int64_t cap_secs = store.settings.backoff_cap_secs
+    cdef const JobSettings* settings = store.job_settings.get()
+    cdef int64_t base_secs = settings.kind_base_secs(kind.data, kind.size)
+    cdef int64_t cap_secs = settings.backoff_cap_secs
     if base_secs < 0:
-        base_secs = store.settings.backoff_base_secs
+        base_secs = settings.backoff_base_secs
     else:
         cap_secs = max(base_secs, cap_secs)
-    out.max_attempts = <uint64_t>store.settings.max_attempts
-    out.lease_grace_us = store.settings.lease_grace_us
+    out.max_attempts = <uint64_t>settings.max_attempts
+    out.lease_grace_us = settings.lease_grace_us
     out.backoff_base_secs = <uint64_t>base_secs
-    out.backoff_factor = <uint64_t>store.settings.backoff_factor
+    out.backoff_factor = <uint64_t>settings.backoff_factor
     out.backoff_cap_secs = <uint64_t>cap_secs
-    out.max_crashes = <uint64_t>store.settings.max_crashes
+    out.max_crashes = <uint64_t>settings.max_crashes
     out.generation_floor = store.generation_floor

@@ -75,7 +75,7 @@ inline void load_start(Limits* limits, std::string_view row, std::string_view ke
   if (!status.ok()) return status;
   scheduler.limits = std::move(limits);
   scheduler.has_settings = true;
-  scheduler.configure(store->settings.is_fair);
+  scheduler.configure(store->job_settings.get()->is_fair);
   return status;
 }
 
@@ -197,7 +197,7 @@ inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
                                               rocksdb::WriteBatch* batch) noexcept {
   Scheduler& scheduler = store->scheduler;
   rocksdb::ColumnFamilyHandle* const meta = store->database.family(ColumnFamily::kMeta);
-  if (scope == nullptr && store->settings.is_fair) {
+  if (scope == nullptr && store->job_settings.get()->is_fair) {
     scheduler.turns.count_lease(kinds, ScopeKey(job.lane->flow->scope.data()));
   }
   scheduler.start(job, now_us, store->random(),

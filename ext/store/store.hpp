@@ -136,6 +136,7 @@ class Store : public StoreClock {
 
   OwnerLock owner;
   Settings settings;
+  CurrentJobSettings job_settings;  // constant while `reaper_mutex` or `mutex` is held
   Database database;
   WriteObservers observers;
   ClientCalls client_calls;

@@ -10,7 +10,8 @@ from cache.cache cimport (
 from record.record cimport Bytes, RecordView, decode, kOk, kUnsupportedVersion, matches_key
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, Snapshot, WriteBatch
 from storage.storage cimport (
-    CODE_UNSUPPORTED_VERSION, ColumnFamily, DataLoss, Database, OwnerLock, Settings, Status, WriteFailure,
+    CODE_UNSUPPORTED_VERSION, ColumnFamily, CurrentJobSettings, DataLoss, Database, OwnerLock, Settings, Status,
+    WriteFailure,
     status_corrupt,
 )
 
@@ -51,6 +52,7 @@ cdef extern from "store/store.hpp" namespace "telha" nogil:
         Store() noexcept
         OwnerLock owner
         Settings settings
+        CurrentJobSettings job_settings
         Database database
         WriteObservers observers
         Mutex reaper_mutex

@@ -96,7 +96,9 @@ class QueueBase:
     _lease_ttl_us: int
     _max_payload_bytes: int
     _named_scopes: set[bytes]
+    _refresh_time: float
 
+    def _refresh_settings_if_due(self) -> None: ...
     def enqueue(
         self,
         scope: Scope,

@@ -34,7 +34,7 @@ class Permission(StrEnum):
     LEASE = "lease"
     """Lease jobs, use those leases, and announce workers."""
     ADMIN = "admin"
-    """All of the above, plus queue-wide maintenance such as limits, snapshots, fsck and change feed retention."""
+    """All of the above, plus queue-wide maintenance such as limits, settings, snapshots, fsck and the change feed."""
 
 
 class Check(Enum):
@@ -157,6 +157,10 @@ class Operations:
     limit_usage = Declaration(Queue.limit_usage, Permission.READ, Check.CUSTOM, "LimitUsage", ("name",))
     weights = Declaration(Queue.weights, Permission.READ, Check.CUSTOM, "Weights")
     why_waiting = Declaration(Queue.why_waiting, Permission.READ, Check.CUSTOM, "WhyWaiting")
+
+    # Stored settings. Every worker needs to read them.
+    configure = Declaration(Queue.configure, Permission.ADMIN, Check.ALL_SCOPES, "Configure")
+    settings = Declaration(Queue.settings, None, Check.NONE, "Settings")
 
     # The list of workers.
     announce_worker = Declaration(Queue.announce_worker, Permission.LEASE, Check.CUSTOM, "AnnounceWorker")

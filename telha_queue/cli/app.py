@@ -166,6 +166,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "resume": "telha_queue.cli.pauses:resume",
         "paused": "telha_queue.cli.pauses:paused",
         "limits": "telha_queue.cli.app:limits",
+        "config": "telha_queue.cli.app:config",
         "info": "telha_queue.cli.info:info",
         "migrate": "telha_queue.cli.migrate:migrate",
         "recover": "telha_queue.cli.recover:recover",
@@ -237,6 +238,19 @@ def limits(ctx: click.Context) -> None:
 
         with list_limits.make_context("list", [], parent=ctx) as child:  # ctx.invoke would skip option callbacks
             list_limits.invoke(child)
+
+
+@click.group(
+    cls=LazyGroup,
+    import_paths={
+        "show": "telha_queue.cli.config:show",
+        "set": "telha_queue.cli.config:set_values",
+        "unset": "telha_queue.cli.config:unset",
+    },
+)
+@group_options
+def config() -> None:
+    """Manage the settings that are stored in the queue."""
 
 
 @click.group(

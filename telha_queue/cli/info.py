@@ -15,6 +15,7 @@ from telha_queue.cli.connection import database_url, explain_open_errors, open_q
 from telha_queue.cli.options import storage_options
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.render.text import size
+from telha_queue.reports import Setting
 
 if TYPE_CHECKING:
     from telha_queue.postgres import PostgresEngine
@@ -27,6 +28,7 @@ def info(path: str | None, as_json: bool) -> None:
     """Show the queue's path and size, its owner and clients, library versions and effective settings.
 
     The settings are the owner's. Without an owner, they are the defaults, overridden by TELHA_JOBS_* variables.
+    Stored settings take precedence.
     On PostgreSQL, shows the schema's size and version, the server's version and its durability settings instead.
     """
     if database_url() is None:
@@ -38,12 +40,13 @@ def info(path: str | None, as_json: bool) -> None:
 def _show_database(as_json: bool) -> None:
     with open_queue(None) as queue:
         facts, settings = cast("PostgresEngine", queue._engine).describe(), _settings(queue.config)
+        resolved = queue._settings
     if as_json:
         click.echo(json.dumps(facts | {"config": settings}))
         return
     store = [("url", facts.pop("url")), ("size", size(facts.pop("size_bytes")))]
     store += [(name.replace("_", " "), str(value) or "none") for name, value in facts.items()]
-    _show(store, [(name, f"{value}{_origin(name)}") for name, value in settings.items()])
+    _show(store, [(name, f"{value}{_origin(name, resolved, True)}") for name, value in settings.items()])
 
 
 def _show_directory(path: str, as_json: bool) -> None:
@@ -52,19 +55,19 @@ def _show_directory(path: str, as_json: bool) -> None:
     from telha_queue.shared.launch import describe
 
     with ExitStack() as stack, explain_open_errors(path):
-        config = open_briefly(stack, path, create=False).config
+        queue = open_briefly(stack, path, create=False)
         owner = describe(path)
     directory = Path(path).resolve()
     size_bytes = _size_bytes(directory)
     build = build_info()
-    settings = _settings(config)
+    settings = _settings(queue.config)
     if as_json:
         document = {"path": str(directory), "size_bytes": size_bytes, "build": build, "config": settings}
         click.echo(json.dumps(document | {"owner": owner and _owner_json(owner)}))
         return
     store = [("path", str(directory)), ("size", size(size_bytes)), *_owner_rows(owner)]
     store += [(name.replace("_", " "), str(value)) for name, value in build.items()]
-    _show(store, [(name, f"{value}{'' if owner else _origin(name)}") for name, value in settings.items()])
+    _show(store, [(name, f"{value}{_origin(name, queue._settings, not owner)}") for name, value in settings.items()])
 
 
 def _settings(config: QueueConfig) -> dict[str, Any]:
@@ -91,9 +94,11 @@ def _owner_rows(owner: OwnerInfo | None) -> list[tuple[str, str]]:
     ]
 
 
-def _origin(setting: str) -> str:
+def _origin(setting: str, resolved: dict[str, Setting], is_own: bool) -> str:
+    if setting in resolved and resolved[setting].source in ("stored", "peer", "adjusted"):
+        return f"  {resolved[setting].source}"
     variable = ENV_PREFIX + setting.upper()
-    return f"  from {variable}" if variable in os.environ else ""
+    return f"  from {variable}" if is_own and variable in os.environ else ""
 
 
 def _size_bytes(directory: Path) -> int:

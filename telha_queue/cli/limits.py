@@ -149,7 +149,7 @@ def weights(path: str | None, as_json: bool) -> None:
 def set_weight(path: str | None, as_json: bool, scope: Scope, weight: int, create: bool) -> None:
     """Give SCOPE a turn of WEIGHT consecutive leases.
 
-    WEIGHT is from 1 (the default) to 1000. It applies while the queue runs with TELHA_JOBS_FAIRNESS=fair.
+    WEIGHT is from 1 (the default) to 1000. It applies while the setting fairness is fair.
     """
     with open_queue(path, create=create) as queue:
         queue.set_weight(scope, weight)

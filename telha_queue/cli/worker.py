@@ -134,6 +134,8 @@ def _build_worker(queue: Queue, source: object, settings: dict[str, Any], flags:
     if isinstance(source, (BytesTask, Task)):
         source = [source]
     if isinstance(source, (list, tuple)):
+        if "--lease-ttl-secs" not in flags and settings.get("lease_ttl_secs") is not None:
+            queue._set_worker_ttl(settings.pop("lease_ttl_secs"))  # the variable yields to a stored value
         return Worker(queue, tasks=source, **settings)
     if flags:
         raise CommandError(

@@ -6,7 +6,7 @@ The server returns jobs in their stored encoding, so neither side converts indiv
 from __future__ import annotations
 
 import os
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Never
@@ -42,12 +42,23 @@ from telha_queue.errors import InvalidArgument, InvalidType, JobError, JobNotFou
 from telha_queue.job import KEY_BYTES, DeadJob, JobRecord, JobState, ReapReport, position_at
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.queue import Queue
-from telha_queue.reports import Changes, Finding, FindingKind, FsckReport, JobChange, Pause, SnapshotReport, WorkerInfo
+from telha_queue.reports import (
+    Changes,
+    Finding,
+    FindingKind,
+    FsckReport,
+    JobChange,
+    Pause,
+    Setting,
+    SnapshotReport,
+    WorkerInfo,
+)
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
-from telha_queue.wire.features import FINISH_FEATURE, LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE
+from telha_queue.wire.features import FINISH_FEATURE, LIMITS_FEATURE, SEARCH_FEATURE, SETTINGS_FEATURE, WORKERS_FEATURE
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of
+from telha_queue.wire.settings import configure_request, settings_of
 from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 from telha_queue.wire.workers import worker_message, worker_of
@@ -458,6 +469,16 @@ class ServerEngine:
     def weights(self) -> Weights:
         reply = self._read_limits("Weights", messages.Nothing())
         return [(self._key_of(row.scope), row.weight) for row in reply.weights]
+
+    # Settings.
+
+    def configure(self, values: Mapping[str, Any]) -> None:
+        self._require("stored settings", SETTINGS_FEATURE)
+        self.transport.call("Configure", configure_request(values))
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        self._require("stored settings", SETTINGS_FEATURE)
+        return settings_of(self.transport.call("Settings", messages.Nothing()))
 
     # Workers.
 

@@ -51,13 +51,12 @@ class LeaseStream:
         engine = (queue._blocking if isinstance(queue, AsyncQueue) else queue)._engine
         if not isinstance(engine, ServerEngine):
             raise InvalidType("LeaseStream requires a queue returned by telha_queue.connect or connect_async")
-        secs = queue.config.lease_ttl_secs if lease_ttl_secs is None else lease_ttl_secs
         request = messages.LeaseManyRequest(
             scope=None if scope is None else messages.Scope(key=scope_key(scope)),
             n=check.integer("n", n, 1, MAX_BATCH_JOBS),
             kinds=kinds_message(check.kind_filter(kinds)),
             worker_id=check.worker(worker_id),
-            lease_ttl_us=check.ttl_us(secs),
+            lease_ttl_us=None if lease_ttl_secs is None else check.ttl_us(lease_ttl_secs),
         )
         self._engine = engine
         self._acks: _Acknowledger | None = None

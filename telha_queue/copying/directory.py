@@ -15,6 +15,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
 from telha_queue.copying.staging import StagingDirectory, path_errors
 from telha_queue.engines.rocks import RocksEngine
+from telha_queue.engines.rocks.engine import SETTING_PREFIX
 from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, NONCE_BYTES, START_PREFIX, WEIGHT_PREFIX
 from telha_queue.engines.rocks.paths import sync, validate_path
 from telha_queue.errors import CorruptionError
@@ -46,6 +47,7 @@ _LOCATIONS = {
     Section.LIMITS: (Family.DEFAULT, LIMIT_PREFIX),
     Section.STARTS: (Family.DEFAULT, START_PREFIX),
     Section.WEIGHTS: (Family.DEFAULT, WEIGHT_PREFIX),
+    Section.SETTINGS: (Family.DEFAULT, SETTING_PREFIX),
     Section.CHANGES: (Family.CHANGES, b""),
     Section.FEED: (Family.DEFAULT, b"changes"),
     Section.FLOOR: (Family.DEFAULT, b"floor"),

@@ -19,7 +19,7 @@ class Section(StrEnum):
     """A part of a queue, in copy order. Targets rebuild their own indexes and counts.
 
     Rows are encoded as in docs/internals/format.md, without any constant key prefix. Records include their settlement
-    log or stamp. A setting has one row with an empty key, or none if it has its default value.
+    log or stamp. Each of the last three sections has one row with an empty key, or none by default.
     """
 
     JOBS = "jobs"
@@ -35,6 +35,7 @@ class Section(StrEnum):
     LIMITS = "limits"
     STARTS = "rate limit starts"  # in place of a nonce, those of one limit and time are numbered from 1 in value order
     WEIGHTS = "weights"
+    SETTINGS = "stored settings"
     CHANGES = "changes"
     FEED = "change feed settings"  # after the jobs, or writing them would add changes
     FLOOR = "generation floor"

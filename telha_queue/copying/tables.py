@@ -120,6 +120,7 @@ TABLES = {
         "scope, weight",
         lambda key, value: (key, int.from_bytes(value)),
     ),
+    Section.SETTINGS: Table("setting", "name, value", "ORDER BY name", "name, value", lambda *row: row),
     Section.CHANGES: Table(
         "change",
         """int8send(seq), int8send(at) || substr(int2send(state), 2) || scope || id

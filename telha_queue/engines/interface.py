@@ -13,8 +13,8 @@ from __future__ import annotations
 
 import builtins
 import os
-from collections.abc import Sequence
-from typing import NamedTuple, Protocol
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple, Protocol
 
 from telha_queue._internal._facade import LeaseToken as LeaseToken
 from telha_queue._internal._facade import NewJob as NewJob
@@ -23,7 +23,7 @@ from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recov
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
 from telha_queue.model.transitions import Command
-from telha_queue.reports import Changes, FsckReport, Pause, SnapshotReport, WorkerInfo
+from telha_queue.reports import Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope
 
 MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
@@ -438,6 +438,17 @@ class Engine(Protocol):
 
     def weights(self) -> Weights:
         """Return the weights other than 1, in key order."""
+
+    # Settings. _internal/settings.py has their rules.
+
+    def configure(self, values: Mapping[str, Any]) -> None:
+        """Store validated settings atomically and apply them. None removes one.
+
+        Raises ConfigError if the stored values would conflict.
+        """
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        """Read the storable settings again, apply them and return them. `is_worker` means that the caller leases."""
 
     # Workers. The list is not durable, and a snapshot or copy omits it.
 

@@ -26,12 +26,13 @@ from telha_queue.engines.interface import (
 from telha_queue.engines.separate_calls import finish_separately
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.job import JobState
-from telha_queue.reports import SnapshotReport, WorkerInfo
+from telha_queue.reports import Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
 from telha_queue.shared.pool import ConnectionPool
 from telha_queue.shared.protocol import METHODS, PROPERTIES, encode_terms
 from telha_queue.shared.renewal import owner_renewer
+from telha_queue.shared.settings import from_resolved
 from telha_queue.shared.snapshots import snapshot_through_owner
 
 _MAX_CACHED_SCOPES = 1024
@@ -66,10 +67,14 @@ class SharedEngine:
         """A local clock that follows the owner's."""
         return self._pool.clock
 
-    def follow_config(self, method: Callable[[QueueConfig], None]) -> None:
-        """Pass the owner's settings to a bound method after each new connection, without keeping its object alive."""
+    def follow_config(self, method: Callable[[QueueConfig, dict[str, Setting]], None]) -> None:
+        """Pass the owner's settings to a bound method now and after each new connection. Holds it weakly."""
         reference, launcher = weakref.WeakMethod(method), self.launcher
-        self._pool.on_connect = lambda: (apply := reference()) and apply(launcher.config)
+        self._pool.on_connect = lambda: (apply := reference()) and apply(launcher.config, launcher.resolved)
+        self._pool.on_connect()
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        return from_resolved(self._pool.call("settings", (is_worker,)))
 
     def set_scope_name(self, scope: bytes, name: str) -> None:
         named = scope_as_stored(scope, name)

@@ -25,10 +25,19 @@ from telha_queue.errors import (
     StoreClosed,
     StoreLocked,
 )
+from telha_queue.reports import Setting
 from telha_queue.shared import election, inheritance, spawn
 from telha_queue.shared.election import ElectionFile, Lock, Poller, Record, path_errors
 from telha_queue.shared.protocol import SOCKET_NAME, Channel, decode, encode, greet
-from telha_queue.shared.settings import Settings, conflicts, stated_settings, to_config, to_settings
+from telha_queue.shared.settings import (
+    Settings,
+    conflicts,
+    from_resolved,
+    stated_settings,
+    to_config,
+    to_settings,
+    without_overridden,
+)
 
 REPORT_MARK = b"\0report\0"
 """Separates a starting owner's report from anything that the interpreter printed before it."""
@@ -53,6 +62,8 @@ class OwnerInfo(NamedTuple):
     clients: tuple[int, ...]
     """The ids of the other connected processes."""
     config: QueueConfig
+    """Its own settings, without the stored values."""
+    resolved: dict[str, Setting]
 
 
 class _OwnerCrashed(Exception):
@@ -82,7 +93,9 @@ class Launcher:
         """
         settings = stated_settings(config)
         self.config = to_config(settings)
-        """The owner's settings as of the latest `connect`."""
+        """The owner's settings as of the latest `connect`, without the stored values."""
+        self.resolved: dict[str, Setting] = {}
+        """Its storable settings at that time."""
         names = () if passive else settings if stated is None else stated
         self._stated = {name: value for name, value in settings.items() if name in names}
         self._locks = [Lock.PASSIVE if passive else Lock.CLIENTS]
@@ -110,7 +123,7 @@ class Launcher:
                 try:
                     self._require_open()
                     if self._registration is None or not self._registration.is_current():
-                        self._run_off_main_thread(self._register, poller)
+                        self._register_despite_stored(poller, new_socket, wait)
                     if channel := _dial(self.directory, poller, new_socket, wait):
                         if not (may_replace and self._would_be_better_owner(channel)):
                             return self._accept(channel, poller)
@@ -165,6 +178,22 @@ class Launcher:
             raise outcome
         return outcome
 
+    def _register_despite_stored(self, poller: Poller, new_socket: NewSocket | None, wait: Wait | None) -> None:
+        """Register. After a conflict, ask the owner which settings are stored, and try again without those."""
+        try:
+            self._run_off_main_thread(self._register, poller)
+        except ConfigError:
+            while not (channel := _dial(self.directory, poller, new_socket, wait)):
+                if not self._run_off_main_thread(self._start_owner, poller):
+                    poller.pause()
+            with closing(channel):
+                self._adopt(channel)
+            self._run_off_main_thread(self._register, poller)
+
+    def _adopt(self, channel: Channel) -> None:
+        self.resolved = from_resolved(channel.greeting.resolved)
+        self._stated = without_overridden(self._stated, channel.greeting.settings, self.resolved)
+
     def _register(self, poller: Poller) -> None:
         """Agree on the settings and become a client."""
         with ExitStack() as stack:
@@ -211,6 +240,7 @@ class Launcher:
 
     def _accept(self, channel: Channel, poller: Poller) -> Channel:
         try:
+            self._adopt(channel)
             if Lock.SETTINGS in self._locks:
                 self._check(channel.greeting.settings)
             self.config = to_config(channel.greeting.settings)
@@ -297,7 +327,8 @@ def describe(path: str | os.PathLike[str]) -> OwnerInfo | None:
         except TimeoutError:
             raise ServerUnreachable(f"the owner of {directory.path} does not respond") from None
     greeting = channel.greeting
-    return OwnerInfo(greeting.pid, greeting.role, greeting.version, clients, to_config(greeting.settings))
+    config, resolved = to_config(greeting.settings), from_resolved(greeting.resolved)
+    return OwnerInfo(greeting.pid, greeting.role, greeting.version, clients, config, resolved)
 
 
 def is_in_use(path: str | os.PathLike[str]) -> bool:

@@ -11,7 +11,7 @@ import socket
 import sys
 import threading
 import time
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 
 from telha_queue._internal.directory import DirectoryHandle
 from telha_queue._internal.process import close_queues_before_stores
@@ -21,12 +21,13 @@ from telha_queue.errors import ConfigError, InvalidPath, JobError, StoreClosed, 
 from telha_queue.job import ReapReport
 from telha_queue.queue import Queue
 from telha_queue.reaper import Reaper
+from telha_queue.reports import Setting
 from telha_queue.shared import election, inheritance
 from telha_queue.shared.election import LOG_NAME, ElectionFile, Lock, Poller, Record, path_errors
-from telha_queue.shared.launch import REPORT_MARK
+from telha_queue.shared.launch import REPORT_MARK, describe
 from telha_queue.shared.protocol import SOCKET_NAME, decode, encode
 from telha_queue.shared.service import Service
-from telha_queue.shared.settings import conflicts, stated_settings, to_config, to_settings
+from telha_queue.shared.settings import conflicts, stated_settings, to_config, to_settings, without_overridden
 
 log = logging.getLogger("telha_queue.owner")
 
@@ -115,6 +116,8 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
             election.require_user(directory.path, old.uid)
         if not file.is_locked(Lock.SETTINGS):
             required = {name: value for name, value in required.items() if stated.get(name, value) == value}
+        if conflicts(stated, required):
+            required = without_overridden(required, stated, _read_resolved(path))
         if text := conflicts(stated, required):
             raise ConfigError(
                 f"{directory.path} is open in processes that require {text}; use those settings, or stop them first"
@@ -130,6 +133,14 @@ def take_over(path: str | os.PathLike[str], config: QueueConfig | None = None, *
         queue.after_close.push(file)
         stack.pop_all()
     return queue
+
+
+def _read_resolved(path: str | os.PathLike[str]) -> dict[str, Setting]:
+    """Return the storable settings, from the owner if there is one. Requires the election's mutex."""
+    if (owner := describe(path)) is None:
+        with suppress(StoreLocked), closing(_open_engine(path, QueueConfig(), False, False)) as engine:
+            return engine.settings(False)
+    return {} if owner is None else owner.resolved
 
 
 def borrow(path: str | os.PathLike[str], *, create: bool = False) -> Queue | None:

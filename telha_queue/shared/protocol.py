@@ -31,7 +31,7 @@ class Greeting(NamedTuple):
     pid: int
     role: str
     settings: dict[str, Any]
-    """The fields of the owner's `QueueConfig`."""
+    """The fields of the owner's own `QueueConfig`, without the stored values."""
     now_us: int
     instance: bytes
     """Random, and different for each `Service`."""
@@ -39,6 +39,8 @@ class Greeting(NamedTuple):
     """The server has reached `max_connections`, so a client that has another transport must use that."""
     allowances: dict[str, int] = {}  # noqa: RUF012
     """The limits and priority of a background owner; see `inheritance.Allowances`."""
+    resolved: dict[str, Any] = {}  # noqa: RUF012
+    """The result of `Engine.settings`."""
 
 
 class Method(NamedTuple):
@@ -60,7 +62,7 @@ _INLINE_WRITES = {
 }
 _INLINE_READS = {
     *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
-    *("next_due_us", "wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows"),
+    *("next_due_us", "wake", "last_seen_us", "now_us", "failure", "recovered", "corrupt_rows", "settings"),
     *("announce_worker", "withdraw_worker"),  # they change only the owner's memory
 }
 _REPEATABLE = {

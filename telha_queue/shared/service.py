@@ -35,6 +35,7 @@ from telha_queue.queue import Queue
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances
 from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
+from telha_queue.shared.settings import to_settings
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
 from telha_queue.shared.waits import ClientWaits
 
@@ -204,13 +205,11 @@ class Service:
         limit = os.sysconf("SC_OPEN_MAX")
         if sock.fileno() >= limit * 3 // 4:
             raise TooBusy(f"the queue's owner is near its limit of {limit} open files; raise `ulimit -n`")
-        config = self._queue.config
-        settings = config._asdict() | {"backoff_base_secs_by_kind": dict(config.backoff_base_secs_by_kind)}
+        settings = to_settings(self._queue._own_config)
         now_us = self._queue.now_us()
         is_full = self._max_connections is not None and len(self._pids) >= self._max_connections
-        greeting = Greeting(
-            PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full, self._allowances
-        )
+        greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
+        greeting = greeting._replace(allowances=self._allowances, resolved=_resolved(self._queue))
         connection = self._loop.add(sock)
         self._pids[connection] = pid
         self._waits.add(pid, connection)
@@ -268,6 +267,8 @@ class Service:
             **{name: partial(_read_property, self._queue, name) for name in PROPERTIES},
             **{name: partial(_call_if_valid, self._queue, name, rule) for name, rule in CALL_CHECKS.items()},
             "now_us": self._queue.now_us,
+            "configure": self._queue._store_settings,
+            "settings": lambda _: _resolved(self._queue),
             "ready_ticket": self._waits.ticket,
             "snapshot": partial(_snapshot, self._queue),
         }
@@ -289,6 +290,11 @@ class Service:
 
 def _read_property(queue: Queue, name: str) -> object:
     return getattr(queue._engine, name)
+
+
+def _resolved(queue: Queue) -> dict[str, tuple[Any, ...]]:
+    """Return the settings as plain tuples, which an older client can decode."""
+    return {name: tuple(setting) for name, setting in queue._settings.items()}
 
 
 def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:

@@ -6,8 +6,10 @@ import os
 from collections.abc import Mapping
 from typing import Any
 
+from telha_queue._internal.settings import STORABLE
 from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import short_repr
+from telha_queue.reports import Setting
 
 Settings = dict[str, Any]
 
@@ -20,6 +22,17 @@ def to_settings(config: QueueConfig) -> Settings:
 def to_config(settings: Settings) -> QueueConfig:
     """Build a configuration, ignoring settings that only another version knows. Raises ConfigError."""
     return QueueConfig(**{name: value for name, value in settings.items() if name in QueueConfig._fields})
+
+
+def from_resolved(resolved: Mapping[str, Any]) -> dict[str, Setting]:
+    """Convert an owner's result of `Engine.settings`, ignoring settings that only another version knows."""
+    return {name: Setting(*resolved[name][:3]) for name in STORABLE if name in resolved}
+
+
+def without_overridden(stated: Settings, current: Settings, resolved: Mapping[str, Setting]) -> Settings:
+    """Drop the stated settings that differ from `current` but have no effect, because a value is stored."""
+    stored = {name for name, setting in resolved.items() if setting.source == "stored"}
+    return {name: value for name, value in stated.items() if name not in stored or current.get(name, value) == value}
 
 
 def stated_settings(config: QueueConfig | None) -> Settings:

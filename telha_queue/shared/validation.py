@@ -16,6 +16,7 @@ from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import results_of, worker
 from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.settings import validate as validate_settings
 from telha_queue.config import (
     MAX_BATCH_BYTES,
     MAX_BATCH_JOBS,
@@ -165,6 +166,8 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "weight": _integer("weight", 1, MAX_WEIGHT),
         "worker": _worker_info,
         "started_at": _time,
+        "values": validate_settings,
+        "is_worker": partial(check.flag, "is_worker"),
     }
 
 

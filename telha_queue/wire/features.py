@@ -8,4 +8,6 @@ WORKERS_FEATURE = "workers"
 """The AnnounceWorker, WithdrawWorker and Workers calls."""
 FINISH_FEATURE = "finish"
 """The FinishMany call."""
-FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE, FINISH_FEATURE)
+SETTINGS_FEATURE = "settings"
+"""The Configure and Settings calls."""
+FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE, FINISH_FEATURE, SETTINGS_FEATURE)

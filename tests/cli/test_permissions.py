@@ -52,6 +52,8 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "limits set crm --running 2": (Permission.ADMIN, no_setup, "crm"),
     "limits remove crm": (Permission.ADMIN, no_setup, "removed"),
     "limits set-weight acme 3": (Permission.ADMIN, no_setup, "weight"),
+    "config set max_attempts=9": (Permission.ADMIN, no_setup, "stored"),
+    "config unset max_attempts": (Permission.ADMIN, no_setup, "default"),
     "jobs reap": (Permission.ADMIN, no_setup, "reclaimed"),
     "changes --keep 1000": (Permission.ADMIN, no_setup, "after"),
     "fsck --repair": (Permission.ADMIN, no_setup, "repaired"),
@@ -59,7 +61,7 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
 }
 READ_ONLY = {
     *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
-    *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights"),
+    *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights", "config show"),
 }
 LONG_RUNNING = {"worker", "mcp"}
 

@@ -600,6 +600,12 @@ def set_weight(machine, draw):
     machine.call("weights")
 
 
+@rule(2, "limits", max_transitions=0)
+def configure(machine, draw):
+    machine.call("configure", backoff_factor=draw.choice([None, 1, 2]))
+    machine.call("settings")
+
+
 @rule(24, "limits", max_transitions=None)
 def enqueue_groups(machine, draw):
     def spec():

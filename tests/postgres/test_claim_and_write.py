@@ -6,6 +6,7 @@ from unittest.mock import patch
 import pytest
 
 from telha_queue import JobState
+from telha_queue._internal import settings
 from telha_queue.engines.postgres import base, leasing
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
@@ -36,7 +37,9 @@ def run_three_jobs(engine):
     assert ids_of([first, second]) == ids_of(jobs[:2])
 
 
-def test_each_hot_operation_is_one_statement(engine):
+def test_each_hot_operation_is_one_statement(engine, monkeypatch):
+    monkeypatch.setattr(settings, "REFRESH_SECS", 1000)
+    engine.settings(True)
     with patch.object(engine.database, "run", wraps=engine.database.run) as run:
         run_three_jobs(engine)
     assert run.call_count == 5

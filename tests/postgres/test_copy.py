@@ -22,7 +22,8 @@ def test_a_released_queue_survives_the_round_trip(stored, postgres_url, tmp_path
     expected = json.loads((STORED / "format_1/contents.json").read_text())
     back = tmp_path / "back"
     report = copy_queue(stored, postgres_url)
-    assert [name for name, rows in report.rows.items() if not rows] == ["limits", "rate limit starts", "weights"]
+    empty = [name for name, rows in report.rows.items() if not rows]
+    assert empty == ["limits", "rate limit starts", "weights", "stored settings"]
     assert report.jobs == sum(name.startswith("job ") for name in expected)
     assert copy_queue(postgres_url, back).rows == report.rows
     assert (back / "telha.tokens").read_bytes() == (stored / "telha.tokens").read_bytes()
@@ -131,7 +132,8 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
     derived = {"arrival", "backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
-    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", "receipt", "worker", *derived}
+    of_processes = {"receipt", "setting_request", "worker"}
+    assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", *of_processes, *derived}
 
 
 def test_the_column_families_match_the_store(tmp_path):

@@ -276,6 +276,7 @@ CASES = {
         ["name_wrong"],
         ["name_wrong"],
     ),
+    "setting out of range": (lambda ldb, j: ldb.put("default", b"setting:max_attempts", b"0"), ["setting_wrong"], []),
     "scope name with malformed key": (
         lambda ldb, j: ldb.put("default", b"scope:x", b"acme"),
         ["name_wrong"],

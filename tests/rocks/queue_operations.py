@@ -62,6 +62,8 @@ def operations(queue: Queue, lease: JobRecord) -> dict[str, Callable[[], object]
         "paused": lambda: queue.paused(),
         "announce_worker": lambda: queue.announce_worker(ACME, worker_id="w", started_at=1),
         "withdraw_worker": lambda: queue.withdraw_worker("w", 1),
+        "configure": lambda: queue.configure(max_attempts=9),
+        "settings": lambda: queue.settings(),
         "workers": lambda: queue.workers(),
         "get": lambda: queue.get(ACME, lease.job_id),
         "find": lambda: queue.find(lease.job_id),

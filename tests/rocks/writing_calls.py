@@ -92,6 +92,7 @@ WRITES: dict[str, Callable[[Queue, Jobs], object]] = {
     "keep_changes": lambda q, _: q.keep_changes(5000),
     "set_limit": lambda q, _: q.set_limit("new", running=1),
     "remove_limit": lambda q, _: q.remove_limit("old"),
+    "configure": lambda q, _: q.configure(max_attempts=9),
     "set_weight": lambda q, _: q.set_weight(ACME, 3),
 }
 

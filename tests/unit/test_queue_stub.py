@@ -13,7 +13,7 @@ METHODS = {
     for node in STUB.body
     if isinstance(node, ast.ClassDef) and node.name == "QueueBase"
     for method in node.body
-    if isinstance(method, ast.FunctionDef)
+    if isinstance(method, ast.FunctionDef) and not method.name.startswith("_")
 }
 
 

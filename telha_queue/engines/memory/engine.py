@@ -9,12 +9,13 @@ from __future__ import annotations
 import builtins
 import os
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import nlargest
 from itertools import islice
 from secrets import randbits
-from typing import Never
+from typing import Any, Never
 
+from telha_queue._internal import settings as setting_rules
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
@@ -58,7 +59,7 @@ from telha_queue.job import (
 )
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
-from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, SnapshotReport, WorkerInfo
+from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 
@@ -73,9 +74,10 @@ class MemoryEngine:
     failure = None
 
     def __init__(self, config: QueueConfig | None = None, *, id_bits: Callable[[int], int] = randbits) -> None:
-        self._config = QueueConfig() if config is None else config
+        self._own_config = QueueConfig() if config is None else config
+        self._setting_rows: dict[bytes, bytes] = {}
         self._monitor = Monitor()
-        self._store = MemoryStore(self._config, self._monitor, id_bits)
+        self._store = MemoryStore(self._own_config, self._monitor, id_bits)
         self._rows = self._store.rows
         self._limits = self._store.limits
         self._round_robin = RoundRobin()
@@ -95,7 +97,7 @@ class MemoryEngine:
     def enqueue_many(self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int) -> Outcomes:
         with self._store.writing() as store:
             return enqueue.enqueue_many(
-                store, self._config, JobGroup(scope, list(jobs)), atomic, now_us, self._limits.backlog()
+                store, self._store.config, JobGroup(scope, list(jobs)), atomic, now_us, self._limits.backlog()
             )
 
     def lease_next(
@@ -108,7 +110,7 @@ class MemoryEngine:
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         command = Command(Operation.LEASE, worker_id=worker_id, ttl_us=ttl_us)
-        is_fair = scope is None and self._config.fairness == "fair"
+        is_fair = scope is None and self._store.config.fairness == "fair"
         with self._store.writing() as store:
             now_us = max(now_us, self._limits.trimmed_at_us)  # another thread may have overtaken this call
             leased: list[StoredJob] = []
@@ -190,7 +192,7 @@ class MemoryEngine:
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
         with self._store.writing() as store:
-            return enqueue.transact(store, self._config, changes, groups, puts, now_us, self._limits.backlog())
+            return enqueue.transact(store, self._store.config, changes, groups, puts, now_us, self._limits.backlog())
 
     def data_get(self, key: bytes) -> bytes | None:
         with self._monitor.locked():
@@ -407,6 +409,23 @@ class MemoryEngine:
         with self._monitor.locked():
             return sorted((scope, weight) for scope, weight in self._round_robin.weights.items() if weight != 1)
 
+    # Settings
+
+    def configure(self, values: Mapping[str, Any]) -> None:
+        with self._monitor.locked():
+            setting_rules.require_compatible(self._setting_rows, values)
+            for name, value in values.items():
+                if value is None:
+                    self._setting_rows.pop(name.encode(), None)
+                else:
+                    self._setting_rows[name.encode()] = setting_rules.encode(value)
+            settings = setting_rules.resolve(self._own_config, self._setting_rows)
+            self._store.config = setting_rules.to_config(self._own_config, settings)
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        with self._monitor.locked():
+            return setting_rules.resolve(self._own_config, self._setting_rows)
+
     # Workers
 
     def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
@@ -431,7 +450,7 @@ class MemoryEngine:
             expired = updates.expire(store, [job.job_id for job in pending if is_expired(job, now_us)], now_us)
         with self._store.writing() as store:
             finished = [self._rows[key].job_id for key in self._rows.finished()]  # unbounded, unlike on disk
-            archived, purged = retention.apply(store, self._config, finished, now_us)
+            archived, purged = retention.apply(store, self._store.config, finished, now_us)
         return ReapReport(reclaimed, len(dead), tuple(dead), 0, expired, archived, purged)
 
     def archive_many(

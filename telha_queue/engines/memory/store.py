@@ -35,7 +35,7 @@ class MemoryStore:
         self.data: dict[bytes, bytes] = {}
         self.scope_names: dict[bytes, str] = {}
         self.last_seen_us = 0
-        self._config = config
+        self.config = config
         self._monitor = monitor
         self._id_bits = id_bits
         self._last_created_us = 0
@@ -103,7 +103,7 @@ class MemoryStore:
         return make_job_id(created_at, self._id_bits(62)), created_at
 
     def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
-        return step(fields, command, now_us, policy_for(self._config, fields.kind))
+        return step(fields, command, now_us, policy_for(self.config, fields.kind))
 
     def put(self, job: StoredJob) -> None:
         job_id = job.fields.job_id

@@ -7,6 +7,7 @@ import os
 import threading
 from abc import ABC, abstractmethod
 from collections.abc import Callable
+from contextlib import suppress
 from functools import cache
 from secrets import randbits
 from typing import Any
@@ -18,9 +19,9 @@ from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
 from telha_queue.engines.postgres.scan_bounds import HORIZON_QUERY, ScanBounds
+from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
-from telha_queue.model.transitions import Policy, policy_for
 from telha_queue.scope import Scope
 
 TIDY_WRITES = 1000
@@ -40,10 +41,9 @@ class EngineBase(ABC):
         self, database: Database, config: QueueConfig | None = None, *, id_bits: Callable[[int], int] = randbits
     ) -> None:
         self.database = database
-        self._config = QueueConfig() if config is None else config
+        self._settings = SettingsCache(database, QueueConfig() if config is None else config)
+        self._policy = self._settings.policy
         self._id_bits = id_bits
-        self._default_policy = policy_for(self._config, "")
-        self._policies = {kind: policy_for(self._config, kind) for kind in self._config.backoff_base_secs_by_kind}
         self._last_seen_us = 0
         self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
@@ -70,9 +70,9 @@ class EngineBase(ABC):
         self._created_lock = threading.RLock()  # a signal handler may use the queue
         self._leases = LeaseCache()
 
-    def _policy(self, kind: str) -> Policy:
-        """Return the policy for a kind, without the generation floor that a late completion needs."""
-        return self._policies.get(kind, self._default_policy)
+    @property
+    def _config(self) -> QueueConfig:
+        return self._settings.config
 
     def _next_created_at(self, now_us: int, count: int = 1) -> int:
         """Reserve consecutive creation times and return the first."""
@@ -124,6 +124,9 @@ class EngineBase(ABC):
         if self.database.is_borrowed:
             return
         self._leases.update(write.leased, write.unleased_ids)
+        if not self.database.in_transaction:
+            with suppress(JobError):  # the caller's write has succeeded
+                self._settings.renew_if_due()
         self._writes_since_tidy += 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import os
-from typing import Never
+from collections.abc import Mapping
+from typing import Any, Never
 
+from telha_queue._internal import settings as setting_rules
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.postgres.change_feed import ChangeFeed
 from telha_queue.engines.postgres.fsck import Fsck
@@ -16,6 +18,7 @@ from telha_queue.engines.postgres.statistics import Statistics
 from telha_queue.engines.postgres.waits import Waits
 from telha_queue.engines.postgres.workers import Workers
 from telha_queue.errors import UnsupportedByEngine
+from telha_queue.reports import FsckReport, Setting
 
 
 class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, ChangeFeed, Fsck, Waits):
@@ -27,6 +30,16 @@ class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, Chang
     @property
     def failure(self) -> str | None:
         return self.database.failure
+
+    def configure(self, values: Mapping[str, Any]) -> None:
+        self._settings.store(values)
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        return self._settings.reload(is_worker)
+
+    def fsck(self, repair: bool) -> FsckReport:
+        self._settings.reload_if_stale()
+        return setting_rules.check(self._settings.stored_rows(), super().fsck(repair))
 
     def flush(self) -> None:
         self.database.require_open()  # a write is acknowledged only after it has committed

@@ -31,6 +31,7 @@ class Operations(Reaping):
         self, scope: bytes, jobs: Sequence[NewJob], atomic: bool, now_us: int, *, is_nearly_full: bool = False
     ) -> Outcomes:
         """Enqueue jobs that may have keys or dependencies, or may exceed a `waiting` limit."""
+        self._settings.reload_if_stale()
         group = JobGroup(scope, list(jobs))
         job_ids, keys = _referenced_by([group])
 
@@ -50,6 +51,7 @@ class Operations(Reaping):
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
+        self._settings.reload_if_stale()
         job_ids, keys = _referenced_by(groups)
         job_ids += [change.job_id for change in changes]
 

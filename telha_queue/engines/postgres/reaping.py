@@ -39,6 +39,7 @@ class Reaping(Attempts):
     """Implements `Engine.reap_expired`."""
 
     def reap_expired(self, now_us: int) -> ReapReport:
+        self._settings.reload_if_stale()
         reclaimed, dead, corrupt = self._reclaim_leases(now_us)
         expired = sum(self._sweep(updates.expire, self._scan(_EXPIRED, now_us), now_us))
         self._finish_releases()
@@ -67,6 +68,7 @@ class Reaping(Attempts):
 
     def _apply_retention(self, now_us: int) -> tuple[int, int]:
         def retire(rows: WorkingSet, job_ids: Sequence[bytes], now_us: int) -> tuple[int, int]:
+            self._settings.reload_if_stale()  # a pass over a backlog is long
             return retention.apply(rows, self._config, job_ids, now_us)
 
         pages = list(self._sweep(retire, self._retention_candidates(now_us), now_us))

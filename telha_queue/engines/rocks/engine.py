@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import os
+import threading
+from collections.abc import Mapping
 from heapq import nlargest
+from typing import Any
 
+from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._rocks import Store, raise_if_forked
 from telha_queue._internal.green import green_library, poll
 from telha_queue.config import QueueConfig
@@ -17,8 +21,11 @@ from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.job import JobRecords, id_range
-from telha_queue.reports import FsckReport, Pause, SnapshotReport, WorkerInfo
+from telha_queue.reports import FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
+
+SETTING_PREFIX = b"setting:"
+_MAX_SETTING_ROWS = 1000
 
 
 class RocksEngine(Store):
@@ -30,6 +37,13 @@ class RocksEngine(Store):
         super().__init__(path, config, recovers)
         self._scopes = ScopeCache()
         self._workers = WorkerRegistry()
+        self._own_config = self._config = config
+        self._settings_lock = threading.RLock()
+        try:
+            self.settings(False)
+        except BaseException:
+            self.close()
+            raise
 
     @classmethod
     def open(
@@ -91,6 +105,30 @@ class RocksEngine(Store):
     def weights(self) -> Weights:
         return read_weights(self)
 
+    def configure(self, values: Mapping[str, Any]) -> None:
+        rows = {
+            SETTING_PREFIX + name.encode(): b"" if value is None else setting_rules.encode(value)
+            for name, value in values.items()
+        }
+        raise_if_forked()  # the lock may have been inherited locked
+        with self._settings_lock:
+            setting_rules.require_compatible(self._setting_rows(), values)
+            self.write_settings(rows)
+            self.settings(False)
+
+    def settings(self, is_worker: bool) -> dict[str, Setting]:
+        raise_if_forked()
+        with self._settings_lock:
+            settings = setting_rules.resolve(self._own_config, self._setting_rows())
+            if (config := setting_rules.to_config(self._own_config, settings)) != self._config:
+                self.apply_settings(config)
+                self._config = config
+            return settings
+
+    def _setting_rows(self) -> dict[bytes, bytes]:
+        rows = self.list_meta_rows(SETTING_PREFIX, SETTING_PREFIX, _MAX_SETTING_ROWS)
+        return {key.removeprefix(SETTING_PREFIX): value for key, value in rows}
+
     def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
         return self._open_registry().announce(worker, now_us)
 
@@ -105,7 +143,8 @@ class RocksEngine(Store):
         return self._workers
 
     def fsck(self, repair: bool) -> FsckReport:
-        return check_meta_rows(self, repair, self.check_rows(repair))
+        report = check_meta_rows(self, repair, self.check_rows(repair))
+        return setting_rules.check(self._setting_rows(), report)
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
         return take_snapshot(self, validate_path(directory))

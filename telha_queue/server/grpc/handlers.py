@@ -22,6 +22,7 @@ from telha_queue.wire import messages
 from telha_queue.wire.jobs import job_message, jobs_message, outcomes_message
 from telha_queue.wire.limits import limits_message, reasons_message, usage_message, weights_message
 from telha_queue.wire.messages import CALLS
+from telha_queue.wire.settings import settings_message, values_of
 from telha_queue.wire.status_codes import utf8_safe
 from telha_queue.wire.values import job_id_of, scope_message, scope_of, secs_of
 from telha_queue.wire.workers import worker_message
@@ -89,6 +90,7 @@ _ENCODERS: dict[str, Callable[[Any, bool], Any]] = {
     "LimitList": lambda limits, _: limits_message(limits),
     "KeyUsages": lambda usages, _: usage_message(usages),
     "WeightList": lambda weights, _: weights_message(weights),
+    "SettingList": lambda settings, _: settings_message(settings),
     "WorkerList": lambda workers, _: messages.WorkerList(workers=map(worker_message, workers)),
     "FsckReport": lambda report, _: _fsck_report(report),
     "SnapshotReport": lambda report, _: _snapshot_report(report),
@@ -307,6 +309,12 @@ def _reap_expired(caller: Caller, request: Any) -> Any:
     return reply
 
 
+def _configure(caller: Caller, request: Any) -> Any:
+    caller.session.principal.require_operation("configure")  # before the values are parsed
+    caller.session.configure(**values_of(request))
+    return messages.Nothing()
+
+
 def _health(caller: Caller, request: Any) -> Any:
     return messages.HealthReport(failure=caller.session.failure, last_seen=caller.session.last_seen_us())
 
@@ -336,6 +344,7 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "ReadyTicket": _ready_ticket,
     "WaitReady": _wait_ready,
     "ReapExpired": _reap_expired,
+    "Configure": _configure,
     "Health": _health,
 }
 

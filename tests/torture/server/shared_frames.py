@@ -70,6 +70,8 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
         **dict.fromkeys(("max_keys", "weight"), 3),
         "spec": LimitSpec("fuzz", SCOPE.key, (("other", False),), "group", 1, 5, 10**6, True, 100),
         "worker": (SCOPE, (("k", True),), "worker", now_us, 4, 1, [("k", SCOPE, "every 1 s", (now_us,))]),
+        "values": {"max_crashes": 9, "fairness": None},
+        "is_worker": True,
         "ready_at_us": now_us,
         "scope": SCOPE.key,
         "name": SCOPE.name,

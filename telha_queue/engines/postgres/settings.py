@@ -1,0 +1,158 @@
+"""Stored settings, and the requests through which processes learn of each other's own settings."""
+
+from __future__ import annotations
+
+import logging
+import time
+from collections.abc import Mapping
+from typing import Any
+
+from telha_queue._internal import settings as rules
+from telha_queue.config import QueueConfig
+from telha_queue.engines.postgres.database import Database
+from telha_queue.errors import ConfigError, JobError, ServerUnreachable
+from telha_queue.model.transitions import Policy, policy_for
+from telha_queue.reports import Setting
+
+LONG_REQUEST_SECS = 86_400
+"""How long an explicit value that protects jobs counts after its process last used the queue."""
+SHORT_REQUEST_SECS = 60
+"""Likewise for other values, including the defaults of a process that leases jobs."""
+_RENEWED_AFTER = 0.1
+"""The part of a request's lifetime after which it is written again."""
+_PROTECTIVE = ("purge_after_secs", "idempotency_secs", "max_attempts", "max_crashes", "lease_grace_secs")
+
+_NOW = "(extract(epoch FROM statement_timestamp()) * 1000000)::bigint"
+_STORED = "SELECT name, value FROM {schema}.setting"
+_READ = f"""
+    SELECT name, value, NULL::bigint FROM {{schema}}.setting
+    UNION ALL SELECT name, value, expires_at - {_NOW} FROM {{schema}}.setting_request"""
+# Sorted, so that two processes cannot deadlock. A lost request is written again, so no call waits for its commit.
+_REQUEST = f"""
+    INSERT INTO {{schema}}.setting_request AS old (name, digest, value, expires_at)
+    SELECT name, sha256(value), value, {_NOW} + secs * 1000000
+    FROM unnest($1::bytea[], $2::bytea[], $3::bigint[]) AS request (name, value, secs),
+        set_config('synchronous_commit', 'off', true)
+    ORDER BY name
+    ON CONFLICT (name, digest) DO UPDATE SET expires_at = greatest(old.expires_at, excluded.expires_at)"""
+_DELETE_EXPIRED = f"""
+    DELETE FROM {{schema}}.setting_request USING set_config('synchronous_commit', 'off', true) WHERE (name, digest) IN (
+        SELECT name, digest FROM {{schema}}.setting_request WHERE expires_at <= {_NOW} FOR UPDATE SKIP LOCKED
+    )"""
+_STORE = """
+    INSERT INTO {schema}.setting (name, value) VALUES ($1, $2)
+    ON CONFLICT (name) DO UPDATE SET value = excluded.value"""
+
+_log = logging.getLogger("telha_queue.postgres")
+
+
+class SettingsCache:
+    """The settings that one engine applies. Thread-safe: of two concurrent reloads, either may win until the next."""
+
+    def __init__(self, database: Database, own: QueueConfig) -> None:
+        self._database = database
+        self._own = own
+        self._explicit = rules.explicit_values(own)
+        self._is_worker = False
+        self._has_logged_failure = self._has_found_tables = False
+        self._resolved: tuple[object, dict[str, Setting]] = None, {}
+        """The latest inputs of `rules.resolve`, and its result."""
+        self._reload_time = self._renew_time = 0.0
+        self._use(own)
+
+    def policy(self, kind: str) -> Policy:
+        """Return the current policy for a kind, without the generation floor that a late completion needs."""
+        if time.monotonic() >= self._reload_time:
+            self.reload_if_stale()
+        return self._policies.get(kind) or self._default_policy
+
+    def reload_if_stale(self) -> None:
+        """Reload, unless that was done recently or the engine is in a transaction of its own, which may hold locks."""
+        database = self._database
+        if time.monotonic() >= self._reload_time and (database.is_borrowed or not database.in_transaction):
+            self.reload()
+
+    def renew_if_due(self) -> None:
+        """Keep alive the requests of a process that only enqueues, and so has no other reason to reload."""
+        if self._explicit and (now := time.monotonic()) >= self._renew_time:
+            self._renew_time = now + SHORT_REQUEST_SECS  # even if this attempt fails
+            self.reload()
+
+    def reload(self, is_worker: bool = False) -> dict[str, Setting]:
+        """Read and apply the settings, and renew this process's requests."""
+        self._is_worker |= is_worker
+        rows = self._database.read(_READ, prepare=True) if self._has_tables() else []
+        stored = {name: value for name, value, left_us in rows if left_us is None}
+        requests = {(name, value): left_us for name, value, left_us in rows if left_us is not None}
+        lifetimes = self._lifetimes_secs()
+        if self._has_found_tables and not self._database.in_transaction:  # which would keep the rows locked
+            self._renew_time = time.monotonic() + SHORT_REQUEST_SECS
+            self._renew(lifetimes, requests)
+        inputs = stored, {request for request, left_us in requests.items() if left_us > 0}, lifetimes
+        previous, settings = self._resolved
+        if inputs != previous:
+            settings = rules.resolve(self._own, stored, inputs[1], lifetimes)
+            self._resolved = inputs, settings
+        self._use(rules.to_config(self._own, settings))
+        self._reload_time = time.monotonic() + rules.REFRESH_SECS
+        return settings
+
+    def store(self, values: Mapping[str, Any]) -> None:
+        """See `Engine.configure`."""
+        database = self._database
+        if not self._has_tables():
+            raise ConfigError(
+                f"{database.name}: the schema is too old to store settings; run telha migrate as its owner"
+            )
+
+        def work() -> None:
+            database.write("LOCK TABLE {schema}.setting IN SHARE ROW EXCLUSIVE MODE")  # readers are not blocked
+            rules.require_compatible(self.stored_rows(), values)
+            for name, value in values.items():
+                if value is None:
+                    database.write("DELETE FROM {schema}.setting WHERE name = $1", (name.encode(),))
+                else:
+                    database.write(_STORE, (name.encode(), rules.encode(value)))
+            database.await_standby()  # removing an absent value writes nothing
+
+        database.transaction(work)
+        self._reload_time = 0
+
+    def stored_rows(self) -> dict[bytes, bytes]:
+        """Return the stored form of each stored setting."""
+        return dict(self._database.read(_STORED) if self._has_tables() else ())
+
+    def _has_tables(self) -> bool:
+        """A role that cannot upgrade the schema uses the older one until its owner does."""
+        if not self._has_found_tables:
+            [(self._has_found_tables,)] = self._database.read("SELECT to_regclass('{schema}.setting') IS NOT NULL")
+        return self._has_found_tables
+
+    def _use(self, config: QueueConfig) -> None:
+        policies = {kind: policy_for(config, kind) for kind in config.backoff_base_secs_by_kind}
+        self.config, self._policies, self._default_policy = config, policies, policy_for(config, "")
+
+    def _lifetimes_secs(self) -> dict[str, int]:
+        """Return the names of the values that this process requests, with the lifetime of each request."""
+        return {
+            name: LONG_REQUEST_SECS if name in _PROTECTIVE and name in self._explicit else SHORT_REQUEST_SECS
+            for name in (rules.STORABLE if self._is_worker else self._explicit)
+            if name != "lease_ttl_secs"  # workers may well differ
+        }
+
+    def _renew(self, lifetimes_secs: dict[str, int], left_us: dict[tuple[bytes, bytes], int]) -> None:
+        own = [(name.encode(), rules.encode(getattr(self._own, name)), secs) for name, secs in lifetimes_secs.items()]
+        due = [row for row in own if left_us.get(row[:2], 0) < row[2] * (1 - _RENEWED_AFTER) * 1_000_000]
+        if not due:
+            return
+        try:
+            self._database.write(_REQUEST, [*zip(*due, strict=True)])
+            if min(left_us.values(), default=1) <= 0:
+                self._database.write(_DELETE_EXPIRED)
+        except ServerUnreachable as error:
+            error.outcome = "none"  # the caller's own write has not been sent
+            raise
+        except JobError as error:  # for example, a read-only role or a full disk
+            if not self._has_logged_failure:
+                self._has_logged_failure = True
+                _log.warning("could not share this process's settings with the others: %s", error)

@@ -1,0 +1,66 @@
+"""`telha config`."""
+
+import json
+
+import pytest
+
+from telha_queue import Queue, Scope
+from telha_queue.cli import worker as worker_command
+from telha_queue.worker import Worker
+
+
+def sources(result):
+    return {name: (each["value"], each["source"]) for name, each in json.loads(result.stdout)["settings"].items()}
+
+
+def test_set_show_and_unset(telha, monkeypatch):
+    assert telha("config", "set", "--create", "purge_after_secs=30d", "fairness=fair").stdout.split() == [
+        *("SETTING", "SOURCE", "VALUE", "purge_after_secs", "stored", "2592000", "(30", "d)"),
+        *("fairness", "stored", "fair"),
+    ]
+    by_kind = telha("config", "set", "backoff-base-secs-by-kind", '{"a=b": "5m"}', "--json")
+    assert sources(by_kind) == {"backoff_base_secs_by_kind": ({"a=b": 300}, "stored")}
+    monkeypatch.setenv("TELHA_JOBS_PURGE_AFTER_SECS", "1h")
+    shown = sources(telha("config", "show", "--json"))
+    assert (shown["purge_after_secs"], shown["max_attempts"]) == ((2_592_000, "stored"), (5, "default"))
+    assert "2592000  stored" in telha("info").stdout
+    assert sources(telha("config", "unset", "purge_after_secs", "--json")) == {
+        "purge_after_secs": (3600, "environment")
+    }
+    assert "but must exceed archive_after_secs" in telha("config", "set", "archive_after_secs=1d").stdout
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        ("max_attempts", "has no value"),
+        ("purge_after_secs=soon", "is not a number"),
+        ("durability=os", "cannot be stored"),
+        ("backoff_base_secs_by_kind=7", "must be a JSON object"),
+        ("purge_after_secs=1d archive_after_secs=2d", "greater than archive_after_secs"),
+    ],
+)
+def test_an_invalid_setting_creates_nothing(telha, path, arguments, message):
+    result = telha("config", "set", "--create", *arguments.split())
+    assert (result.exit_code, message in result.stderr, path.exists()) == (2, True, False)
+
+
+def test_a_postgres_url_names_the_queue(telha, postgres_url):
+    telha("config", "set", "--server", postgres_url, "--create", "max_attempts", 9)
+    shown = telha("config", "show", "--server", postgres_url, "--json", "max_attempts")
+    assert sources(shown) == {"max_attempts": (9, "stored")}
+
+
+@pytest.mark.parametrize(("flags", "ttl_secs"), [([], 7), (["--lease-ttl-secs"], 60)])
+def test_a_workers_variable_yields_to_a_stored_ttl_but_its_flag_does_not(path, monkeypatch, flags, ttl_secs):
+    def ttl_of_next_lease():
+        queue.enqueue(Scope.SYSTEM, "mail")
+        return queue.lease_next(Scope.SYSTEM, worker_id="w", **options).lease_ttl_us / 1_000_000
+
+    options = {}
+    monkeypatch.setattr(Worker, "__init__", lambda self, queue, tasks, **settings: options.update(settings))
+    with Queue.open(path) as queue:
+        worker_command._build_worker(queue, [], {"lease_ttl_secs": 60}, flags)
+        assert ttl_of_next_lease() == 60
+        queue.configure(lease_ttl_secs=7)
+        assert ttl_of_next_lease() == ttl_secs
