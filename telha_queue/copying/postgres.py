@@ -20,6 +20,7 @@ from telha_queue.engines.postgres import failures
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import PostgresEngine
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Columns, columns_of, read_row
+from telha_queue.engines.postgres.timeouts import NO_TIME_LIMITS
 from telha_queue.errors import ChangesLost, ChangesNotKept, InvalidArgument, StorageError, TooBusy
 from telha_queue.job import JobRecord
 from telha_queue.reports import FsckReport
@@ -27,8 +28,7 @@ from telha_queue.scope import Scope
 
 _UNFINISHED = "unfinished_copy"
 _JOB_COLUMNS = ", ".join(("version", *Columns._fields))
-_TIMEOUTS = """SET LOCAL statement_timeout = 0; SET LOCAL lock_timeout = '30s';
-    SET LOCAL idle_in_transaction_session_timeout = 0"""
+_TIMEOUTS = f"SET LOCAL lock_timeout = '30s'; {NO_TIME_LIMITS}"
 _FINGERPRINT = " UNION ALL ".join(
     f"SELECT '{table}', count(*), sum(xmin::text::bigint) FROM {{schema}}.{table}"
     for table in ("job", *ROW_TABLES, *SETTING_TABLES)

@@ -114,4 +114,4 @@ class Reaping(Attempts):
                 yield result
 
     def _select_ids(self, query: str, *params: object) -> list[bytes]:
-        return [row[0] for row in self.database.read(query, params)]
+        return [row[0] for row in self.database.read(query, params, is_large=True)]
