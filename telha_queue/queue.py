@@ -1180,7 +1180,7 @@ class Queue(QueueBase):
         self._explicit = setting_rules.explicit_values(self._own_config)
         self._read_settings()
         if engine.capabilities.networked:
-            self._refresh_time = time.monotonic()  # the first lease makes this process a worker
+            self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
 
     def _store_settings(self, values: Mapping[str, Any]) -> None:
         self._engine.configure(values)

@@ -123,10 +123,11 @@ class EngineBase(ABC):
         self.database.notify(ready=place is not None or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
             return
+        holds_leases = bool(self._leases.rows)
         self._leases.update(write.leased, write.unleased_ids)
         if not self.database.in_transaction:
             with suppress(JobError):  # the caller's write has succeeded
-                self._settings.renew_if_due()
+                self._settings.renew_if_due(holds_leases)
         self._writes_since_tidy += 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:

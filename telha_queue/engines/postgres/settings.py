@@ -72,9 +72,11 @@ class SettingsCache:
         if time.monotonic() >= self._reload_time and (database.is_borrowed or not database.in_transaction):
             self.reload()
 
-    def renew_if_due(self) -> None:
-        """Keep alive the requests of a process that only enqueues, and so has no other reason to reload."""
-        if self._explicit and (now := time.monotonic()) >= self._renew_time:
+    def renew_if_due(self, holds_leases: bool) -> None:
+        """Record the requests of a new worker, and keep alive those of a process that only enqueues."""
+        if holds_leases and not self._is_worker:
+            self.reload(is_worker=True)
+        elif self._explicit and (now := time.monotonic()) >= self._renew_time:
             self._renew_time = now + SHORT_REQUEST_SECS  # even if this attempt fails
             self.reload()
 
