@@ -18,7 +18,6 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
-from telha_queue.engines.postgres.scan_bounds import HORIZON_QUERY, ScanBounds
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
@@ -47,7 +46,6 @@ class EngineBase(ABC):
         self._last_seen_us = 0
         self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
-        self._bounds = ScanBounds(lambda: database.read(HORIZON_QUERY, prepare=True))
         self._reset_process_state()
         database.after_fork(self._reset_process_state)
 
@@ -116,11 +114,8 @@ class EngineBase(ABC):
     def _after_commit(self, write: Write, result: int) -> None:
         """Update the caches and wake waiters."""
         self._last_seen_us = max(self._last_seen_us, write.now_us)
-        place = write.first_pending_place
-        if place is not None:
-            self._bounds.include(place)
         may_free_slot = result == APPLIED_UNDER_LIMITS and write.has_finished
-        self.database.notify(ready=place is not None or may_free_slot, finished=write.has_finished)
+        self.database.notify(ready=write.first_pending_place is not None or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
             return
         holds_leases = bool(self._leases.rows)
@@ -128,7 +123,8 @@ class EngineBase(ABC):
         if not self.database.in_transaction:
             with suppress(JobError):  # the caller's write has succeeded
                 self._settings.renew_if_due(holds_leases)
-        self._writes_since_tidy += 1
+        # Under limits, each job adds a lane update. A lease must not be left to apply those of a bulk action.
+        self._writes_since_tidy += len(write.inserted) + len(write.updated) if result == APPLIED_UNDER_LIMITS else 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
             try:
                 self._tidy(write.now_us)
