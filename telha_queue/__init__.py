@@ -86,8 +86,8 @@ def connect(
 
     Workers can start before their server: if nothing is listening, this logs the problem and waits up to
     `patience_secs`. Permanent errors, such as an HTTP address or TLS on only one side, fail immediately. Raises
-    ServerUnreachable or Unauthenticated, and for PostgreSQL also PermissionDenied, TooBusy, ConfigError if the schema
-    needs `telha migrate`, and UnsupportedVersion if it is too new.
+    ServerUnreachable or Unauthenticated, and for PostgreSQL also PermissionDenied, TooBusy, ConfigError if the role
+    cannot upgrade an unusable schema, and UnsupportedVersion if it is too new.
     """
     if _selects_postgres(address, token, tls, config, clock, create):
         from telha_queue.postgres.queue import PostgresQueue
