@@ -10,6 +10,7 @@ import time
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, nullcontext, suppress
+from enum import Enum
 from functools import partial
 from itertools import cycle, islice, product
 from random import Random
@@ -34,6 +35,16 @@ RELEASE_SECS = 30
 PAUSE_SECS = 0.02
 LARGE_MESSAGE_BYTES = 16384
 IMPATIENT_JOBS = 5
+BLOCKED_LIMIT_CHANGES = "SELECT pid FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~ 'apply_limits'"
+
+
+class Moment(Enum):
+    """When a partition starts."""
+
+    RANDOM = "at a random time"
+    REQUEST = "during a large request"
+    REPLY = "during a large reply"
+    LOCK = "with locks held"
 
 
 class Partition(NamedTuple):
@@ -41,23 +52,22 @@ class Partition(NamedTuple):
 
     dropped: Direction
     secs: float
-    interrupts: Direction | None
-    """Starts in the middle of a large request or reply, or if None, at a random time."""
+    moment: Moment
     is_limited: bool
 
     def __str__(self) -> str:
-        moment = f"during large {self.interrupts.name}" if self.interrupts else "at a random time"
-        return f"dropping {self.dropped.name} for {self.secs} s {moment}{' under a limit' * self.is_limited}".lower()
+        limit = " under a limit" if self.is_limited else ""
+        return f"dropping {self.dropped.name.lower()} for {self.secs} s {self.moment.value}{limit}"
 
 
 FIRST_PARTITIONS = (
-    Partition(Direction.BOTH, LONG_SECS, Direction.REPLIES, is_limited=True),
-    Partition(Direction.REPLIES, LONG_SECS, None, is_limited=False),
-    Partition(Direction.REQUESTS, SHORT_SECS, Direction.REQUESTS, is_limited=True),
+    Partition(Direction.BOTH, LONG_SECS, Moment.REPLY, is_limited=True),
+    Partition(Direction.REPLIES, LONG_SECS, Moment.LOCK, is_limited=False),
+    Partition(Direction.REQUESTS, SHORT_SECS, Moment.REQUEST, is_limited=True),
 )
 ALL_PARTITIONS = tuple(
     Partition(*values)
-    for values in product(Direction.__members__.values(), (SHORT_SECS, LONG_SECS), (None, *Direction), (False, True))
+    for values in product(Direction.__members__.values(), (SHORT_SECS, LONG_SECS), Moment, (False, True))
 )
 
 
@@ -121,15 +131,9 @@ class _Run:
         loses_lease = partition.dropped is Direction.REPLIES and partition.secs == LONG_SECS
         workload.longest_call_secs.clear()
         with self._impatient_client(victims[0], partition) if loses_lease else nullcontext(lambda: None) as lease:
-            workload.overrides = dict.fromkeys(victims, scenarios.large) if partition.interrupts else {}
-            workload.wait(rng.uniform(0, 2))
-            if partition.interrupts:
-                wait_until(partial(self._is_transferring, victims, partition.interrupts))
-            with self._network.dropping(victims, partition.dropped):
+            with self._cut_off(victims, partition, rng):
                 end = time.monotonic() + partition.secs
                 workload.overrides = {}
-                if partition.interrupts and self._is_transferring(victims, partition.interrupts):
-                    self._counters[f"interrupted {partition.interrupts.name.lower()}"] += 1
                 lease()
                 workload.wait(end - time.monotonic())
             workload.advance(1)
@@ -140,8 +144,33 @@ class _Run:
         if blocked_secs > MAX_BLOCKED_SECS:
             self._failures.append(f"{partition}: clients {victims} blocked another for {blocked_secs:.0f} s")
 
-    def _is_transferring(self, clients: list[int], direction: Direction) -> bool:
-        return any(self._network.bytes_in_transit(client, direction) > LARGE_MESSAGE_BYTES for client in clients)
+    def _cut_off(self, victims: list[int], partition: Partition, rng: Random) -> ExitStack:
+        """Bring about the partition's moment and start dropping packets, until the returned stack is closed."""
+        workload, moment, partitioned = self._workload, partition.moment, ExitStack()
+        drop = partial(partitioned.enter_context, self._network.dropping(victims, partition.dropped))
+        if moment is Moment.RANDOM:
+            workload.wait(rng.random())
+            drop()
+        elif moment is Moment.LOCK:
+            workload.overrides = dict.fromkeys(victims, scenarios.changing_limits)
+            workload.advance(1)
+            with self._server.connect(autocommit=False) as blocker:  # keeps a victim's transaction open until the drop
+                blocker.execute("SELECT telha.lock_scheduler_v1()")
+                wait_until(lambda: self._server.execute(BLOCKED_LIMIT_CHANGES))
+                drop()
+        else:
+            direction = Direction.REQUESTS if moment is Moment.REQUEST else Direction.REPLIES
+
+            def is_in_transit() -> bool:
+                return self._network.bytes_in_transit(victims[0], direction) > LARGE_MESSAGE_BYTES
+
+            workload.overrides = dict.fromkeys(victims, scenarios.large)
+            workload.wait(rng.uniform(0, 2))
+            wait_until(lambda: not is_in_transit())  # a message that is already under way might end too soon
+            wait_until(is_in_transit)
+            drop()
+            self._counters[f"interrupted {direction.name.lower()}"] += is_in_transit()
+        return partitioned
 
     @contextmanager
     def _impatient_client(self, client: int, partition: Partition) -> Iterator[Callable[[], None]]:

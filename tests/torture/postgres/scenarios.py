@@ -101,4 +101,10 @@ def large(queue, scope, tag):
     yield queue.complete_many(second)
 
 
+def changing_limits(queue, scope, tag):
+    """Transactions whose locks block every other client, so not one of SCENARIOS either."""
+    yield queue.set_limit(scope.name, scope=scope, running=1000)
+    yield queue.remove_limit(scope.name)
+
+
 SCENARIOS = (plain, batch, worker_cycle, failing, keyed, dependent, transactional, contended, contended)
