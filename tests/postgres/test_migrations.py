@@ -12,6 +12,7 @@ import pytest
 from telha_queue import Scope, connect, errors
 from telha_queue.engines.postgres import migration_script, migration_steps
 from telha_queue.postgres import latest_version, migrate, migration_sql
+from tests.compat.stored_postgres import dump
 from tests.postgres.activity import wait_until_blocked
 from tests.postgres.schemas import assert_fully_upgraded, create_schema, wait_for_background_upgrade
 
@@ -21,7 +22,9 @@ SCOPE = Scope.named("shop")
 @pytest.fixture
 def add_migration(tmp_path, monkeypatch):
     """add_migration(sql): simulate a later release, and return the name of its migration."""
-    monkeypatch.setattr(migration_script, "DIRECTORY", shutil.copytree(migration_script.DIRECTORY, tmp_path / "migrations"))
+    monkeypatch.setattr(
+        migration_script, "DIRECTORY", shutil.copytree(migration_script.DIRECTORY, tmp_path / "migrations")
+    )
 
     def add(sql):
         path = migration_script.DIRECTORY / f"{latest_version() + 1:04}_next"
@@ -132,7 +135,8 @@ def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role,
     create_schema(postgres, postgres_schema, version)
     postgres.execute(f"""
         GRANT USAGE ON SCHEMA {postgres_schema} TO {role["user"]};
-        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {postgres_schema} TO {role["user"]}""")
+        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA {postgres_schema} TO {role["user"]};
+        GRANT SELECT ON ALL SEQUENCES IN SCHEMA {postgres_schema} TO {role["user"]}""")
     url, remedy = postgres.url(schema=postgres_schema, **role), "run telha migrate as the schema's owner"
     if version == 1:
         with pytest.raises(errors.ConfigError, match=remedy):
@@ -147,6 +151,7 @@ def test_role_that_cannot_upgrade(postgres, postgres_url, postgres_schema, role,
     denied = """SELECT relname FROM pg_class WHERE relnamespace = %s::regnamespace AND relkind = 'r'
         AND NOT (has_table_privilege(%s, oid, 'DELETE') AND NOT has_table_privilege(%s, oid, 'TRUNCATE'))"""
     assert postgres.execute(denied, [postgres_schema, role["user"], role["user"]]) == []
+    assert dump(postgres, postgres_schema, "--role", role["user"])
 
 
 @pytest.mark.matrix

@@ -113,7 +113,10 @@ def upgrade(session: Session, address: Address, patience_secs: float) -> list[st
                 return [migration.path.name for migration in pending]
             except JobError as error:
                 if sqlstate(error) in _ALREADY_EXISTS:
-                    raise ConfigError(f"{error}; give the queue a schema of its own with ?schema=NAME") from None
+                    raise ConfigError(
+                        f"{error}; give the queue a schema of its own with ?schema=NAME, "
+                        "or remove the remains of an earlier queue with DROP SCHEMA ... CASCADE"
+                    ) from None
                 if sqlstate(error) != WRONG_VERSION:  # which means that another process was first
                     raise
         return []

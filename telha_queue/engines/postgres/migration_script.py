@@ -10,6 +10,8 @@ import re
 from pathlib import Path
 from typing import NamedTuple
 
+from telha_queue.engines.postgres.timeouts import NO_TIME_LIMITS
+
 DIRECTORY = Path(__file__).with_name("migrations")
 WRONG_VERSION = "23T01"
 """The SQLSTATE of a script that was built for another version. Its class makes it an IntegrityError."""
@@ -17,8 +19,6 @@ WRONG_VERSION = "23T01"
 LOCK = "SELECT pg_advisory_xact_lock(hashtextextended('telha migrate {schema}', 0));"
 LOCK_TIMEOUT = "SET LOCAL lock_timeout = '100ms';"
 """Writers queue up behind a waiting migration. It also gives up before either side can be aborted as a deadlock."""
-NO_TIMEOUTS = """SELECT set_config(name, '0', true) FROM pg_settings
-WHERE name IN ('statement_timeout', 'lock_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout');"""
 
 # These queries read the catalog itself: the cache behind to_regclass can be stale after a wait for an advisory lock.
 NAMESPACE = """(SELECT oid FROM pg_namespace WHERE '"' || nspname || '"' = '{schema}')"""
@@ -43,6 +43,8 @@ CREATE TABLE {{schema}}.migration (
 _OBJECTS = f"""(
     SELECT oid, 'TABLE' AS kind, oid::regclass::text AS name, relowner AS owner, relacl AS acl, relname = 'job' AS model
     FROM pg_class WHERE relkind = 'r' AND relnamespace = {NAMESPACE}
+    UNION ALL SELECT oid, 'SEQUENCE', oid::regclass::text, NULL, relacl, relname = 'change_arrival_seq'
+    FROM pg_class WHERE relkind = 'S' AND relnamespace = {NAMESPACE}
     UNION ALL SELECT oid, 'FUNCTION', oid::regprocedure::text, proowner, proacl, proname = 'write_v1'
     FROM pg_proc WHERE pronamespace = {NAMESPACE}
     UNION ALL SELECT reltype, 'TYPE', reltype::regtype::text, relowner, NULL, relname = 'job_v1'
@@ -144,5 +146,6 @@ END $$;"""
         # Take the strongest locks first, so that nothing waits for a lock after a long index build.
         for step in sorted(steps(after), key=lambda step: step.action == "CREATE"):
             body.append(step.sql.replace("DROP INDEX", "DROP INDEX IF EXISTS"))
+    start = f"BEGIN;\n{NO_TIME_LIMITS};\nSET LOCAL lock_timeout = 0;"
     settings = [LOCK_TIMEOUT, "SET LOCAL search_path = {schema}, pg_temp;"]
-    return "\n".join(["BEGIN;", NO_TIMEOUTS, LOCK, check, *settings, *body, "COMMIT;\n"])
+    return "\n".join([start, LOCK, check, *settings, *body, "COMMIT;\n"])

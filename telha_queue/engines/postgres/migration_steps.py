@@ -16,8 +16,9 @@ from typing import TypeVar
 
 from telha_queue.engines.postgres.address import Address
 from telha_queue.engines.postgres.failures import ROLLED_BACK, sqlstate
-from telha_queue.engines.postgres.migration_script import LOCK_TIMEOUT, NAMESPACE, NO_TIMEOUTS, Step, steps
+from telha_queue.engines.postgres.migration_script import LOCK_TIMEOUT, NAMESPACE, Step, steps
 from telha_queue.engines.postgres.session import OwnedSession, Session, log
+from telha_queue.engines.postgres.timeouts import KEEPALIVES, NO_TIME_LIMITS, set_statement
 from telha_queue.errors import JobError
 
 T = TypeVar("T")
@@ -43,7 +44,7 @@ _sessions: set[OwnedSession] = set()
 
 def pending(session: Session) -> list[Step]:
     """Return the steps that the schema lacks."""
-    is_done = dict(session.execute(_RELATIONS))
+    is_done: dict[str, bool] = dict(session.execute(_RELATIONS))
     if "job" not in is_done:  # a copy is in progress
         return []
     return [step for step in steps() if (step.name in is_done if step.action == "DROP" else not is_done.get(step.name))]
@@ -91,13 +92,13 @@ def retry_while_locked(work: Callable[[], T], patience_secs: float) -> T:
 def _try_to_finish(address: Address) -> bool:
     # CONCURRENTLY cannot run in a transaction and a pooler loses session locks, so a second connection holds the lock.
     with _session(address) as guard:
-        guard.script(f"BEGIN; {NO_TIMEOUTS}")
+        guard.script(f"BEGIN; {NO_TIME_LIMITS}; {set_statement(KEEPALIVES, is_local=True)}")
         [(has_turn,)] = guard.execute(_TAKE_TURN)
         if has_turn:
             guard.script("SELECT")  # drops the previous statement's snapshot, for which a build would wait
             with _session(address) as session:
                 if session.is_direct:
-                    session.script(NO_TIMEOUTS.replace("true", "false"))
+                    session.script(NO_TIME_LIMITS.replace("true", "false") + "; SET lock_timeout = 0")
                 for step in pending(session):
                     _run(session, step)
         guard.script("COMMIT")
