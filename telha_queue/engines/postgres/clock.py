@@ -18,7 +18,7 @@ class DatabaseClock:
     Most calls of a queue begin by reading the time, so each reading first calls `notice_fork`.
     """
 
-    def __init__(self, notice_fork: Callable[[], object]) -> None:
+    def __init__(self, notice_fork: Callable[[], None]) -> None:
         self._notice_fork = notice_fork
         self._offset_us = 0
         self._next_sync_us = 0

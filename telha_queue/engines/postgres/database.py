@@ -12,6 +12,7 @@ import time
 import weakref
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
+from functools import partial
 from typing import Any, TypeVar
 
 import psycopg
@@ -82,8 +83,7 @@ class Database:
         self.checks_clock = checks_clock
         self._process_id = os.getpid()
         self._restart_locks: dict[int, threading.RLock] = {}
-        this = weakref.ref(self)  # the threads refer to the clock, and must not keep an unused queue alive
-        self.clock = DatabaseClock(lambda: (database := this()) and database.notice_fork())
+        self.clock = DatabaseClock(partial(_notice_fork, weakref.ref(self)))
         self.failure: str | None = None
         """Why the latest attempt to reach the server failed, or None if it succeeded."""
         self._is_closed = False
@@ -387,6 +387,12 @@ def statement(sql: str, params: Sequence[Any], prepare: bool, is_large: bool) ->
     if is_large:
         return lambda session: session.execute_and_commit(sql, params)
     return lambda session: session.execute(sql, params, prepare)
+
+
+def _notice_fork(reference: weakref.ref[Database]) -> None:
+    """The reference is weak because threads refer to the clock, and must not keep an unused queue alive."""
+    if (database := reference()) is not None:
+        database.notice_fork()
 
 
 def _in_savepoint(session: Session, work: Callable[[], T]) -> T:
