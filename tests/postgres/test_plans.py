@@ -4,25 +4,31 @@ from itertools import product
 
 import pytest
 
+from telha_queue import JobSpec, Scope, connect
 from telha_queue.job import JobState, position_at
 from telha_queue.model.transitions import Operation
+from telha_queue.search import JobFilter
 from tests.postgres.engines import NOW, OTHER_SCOPE, SCOPE, enqueue, ids_of, lease, open_engine, token_of
 
 WORK = """
 SELECT sum(pg_stat_get_xact_tuples_returned(oid))::bigint FROM pg_class
 WHERE relnamespace = $1::text::regnamespace AND relname LIKE 'job%'
 """
+SCANS = """
+SELECT sum(pg_stat_get_xact_numscans(oid))::bigint FROM pg_class WHERE relnamespace = $1::text::regnamespace
+"""
+ACME = Scope.named("acme")
 MAIL = (("mail", True),)
 
 
-def rows_read(engine, work):
-    """Return how many rows and index entries of `job` the server reads during `work`."""
+def rows_read(engine, work, query=WORK):
+    """Return how many rows and index entries of `job` the server reads during `work`, or with `SCANS`, its scans."""
     database = engine.database
 
     def measure():
-        [(before,)] = database.read(WORK, [database.schema])
+        [(before,)] = database.read(query, [database.schema])
         work()
-        return database.read(WORK, [database.schema])[0][0] - before
+        return database.read(query, [database.schema])[0][0] - before
 
     return database.transaction(measure)
 
@@ -79,3 +85,43 @@ def test_a_paused_backlog_is_not_read(postgres_url):
         jobs, leased = enqueue(engine) + enqueue(engine, scope=bytes(32)) + enqueue(engine), []
         assert rows_read(engine, lambda: leased.extend(lease(engine, 5, scope=None))) < 1000
         assert ids_of(leased) == ids_of(jobs)
+
+
+def fill_groups(queue, groups, jobs_per_group):
+    for _ in range(jobs_per_group):
+        queue.enqueue_many(ACME, [JobSpec("mail", b"", group=str(group)) for group in range(groups)])
+
+
+@pytest.mark.parametrize("rule", [{"running": 1, "ordered": True}, {"rate": (1, 60)}])
+@pytest.mark.matrix
+def test_counting_ready_jobs_does_not_seek_to_each_short_lane(postgres_url, rule):
+    with connect(postgres_url) as queue:
+        queue.set_limit("one", by="group", **rule)
+        fill_groups(queue, 500, 2)
+        assert len(queue.lease_many(ACME, 200, worker_id="w")) == 200
+        counts = []
+        assert rows_read(queue._engine, lambda: counts.append(queue.ready_count()), SCANS) < 50
+        assert counts == [300]
+
+
+@pytest.mark.matrix
+def test_counting_ready_jobs_does_not_read_long_lanes(postgres_url):
+    with connect(postgres_url) as queue:
+        queue.set_limit("two", by="group", running=2)
+        queue.enqueue_many(ACME, [JobSpec("mail", b"", group=group) for group in "abc" * 300])
+        counts = []
+        assert rows_read(queue._engine, lambda: counts.append(queue.ready_count())) < 20
+        assert counts == [6]
+
+
+@pytest.mark.matrix
+def test_the_lease_after_a_bulk_action_does_not_visit_each_lane(postgres_url):
+    with connect(postgres_url) as queue:
+        queue.set_limit("one", by="group", running=1)
+        fill_groups(queue, 1000, 2)
+        leased = []
+        for action, count in ("cancel", 0), ("retry", 1):
+            queue.bulk(action, JobFilter(), actor="operator")
+            assert rows_read(queue._engine, lambda: leased.extend(queue.lease_many(ACME, 1, worker_id="w")), SCANS) < 50
+            assert len(leased) == count
+        assert not queue.fsck().found
