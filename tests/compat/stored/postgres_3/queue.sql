@@ -1,0 +1,2690 @@
+SET statement_timeout = 0;
+SET lock_timeout = 0;
+SET idle_in_transaction_session_timeout = 0;
+SET client_encoding = 'UTF8';
+SET standard_conforming_strings = on;
+SELECT pg_catalog.set_config('search_path', '', false);
+SET check_function_bodies = false;
+SET xmloption = content;
+SET client_min_messages = warning;
+SET row_security = off;
+CREATE SCHEMA stored_queue;
+CREATE TYPE stored_queue.blob_v1 AS (
+	id bytea,
+	is_result boolean,
+	value bytea
+);
+CREATE TYPE stored_queue.change_v1 AS (
+	scope bytea,
+	id bytea,
+	kind bytea,
+	state bigint,
+	at bigint,
+	transition bytea
+);
+CREATE TYPE stored_queue.claimed_v1 AS (
+	id bytea,
+	version bigint,
+	scope bytea,
+	state smallint,
+	place bytea,
+	archived boolean,
+	moved_at bigint,
+	record bytea,
+	stamp_worker bytea,
+	stamp_ttl bigint,
+	stamp_floor bigint
+);
+CREATE TYPE stored_queue.count_v1 AS (
+	scope bytea,
+	kind bytea,
+	state smallint,
+	delta bigint
+);
+CREATE TYPE stored_queue.data_v1 AS (
+	key bytea,
+	value bytea
+);
+CREATE TYPE stored_queue.job_v1 AS (
+	id bytea,
+	expected_version bigint,
+	scope bytea,
+	place bytea,
+	state smallint,
+	archived boolean,
+	ready boolean,
+	moved_at bigint,
+	payload_bytes bigint,
+	not_before bigint,
+	expires_at bigint,
+	deadline bigint,
+	kind bytea,
+	transition bytea,
+	record bytea,
+	job_group bytea,
+	requeued boolean
+);
+CREATE TYPE stored_queue.key_v1 AS (
+	scope bytea,
+	is_unique boolean,
+	key bytea,
+	expected bytea,
+	id bytea
+);
+CREATE TYPE stored_queue.lane_v1 AS (
+	scope bytea,
+	kind bytea,
+	job_group bytea
+);
+CREATE TYPE stored_queue.link_v1 AS (
+	dependency bytea,
+	dependent bytea,
+	is_added boolean
+);
+CREATE TYPE stored_queue.release_v1 AS (
+	id bytea,
+	at bigint
+);
+CREATE TYPE stored_queue.scan_bound_v1 AS (
+	scope bytea,
+	kind_bounds bytea[],
+	server_start double precision,
+	pauses bytea,
+	next_xid bigint,
+	running_xids bigint[],
+	kinds bytea[],
+	after bytea,
+	not_before bigint
+);
+SET default_tablespace = '';
+SET default_table_access_method = heap;
+CREATE TABLE stored_queue.job_limit (
+    name bytea NOT NULL,
+    scope bytea,
+    kinds bytea[],
+    per text NOT NULL,
+    running bigint,
+    rate_count bigint,
+    rate_us bigint,
+    ordered boolean NOT NULL,
+    waiting bigint,
+    kind_bounds bytea[] NOT NULL,
+    CONSTRAINT job_limit_per_check CHECK ((per = ANY (ARRAY['group'::text, 'scope'::text, 'kind'::text, 'all'::text])))
+);
+CREATE TYPE stored_queue.search_v1 AS (
+	now bigint,
+	yields_at timestamp with time zone,
+	limits stored_queue.job_limit[],
+	has_pauses boolean,
+	skipped_places bytea[],
+	skipped_keys bytea[]
+);
+CREATE TYPE stored_queue.usage_v1 AS (
+	running bigint,
+	starts bigint,
+	full_until bigint,
+	holder bytea
+);
+CREATE TYPE stored_queue.version_v1 AS (
+	id bytea,
+	version bigint
+);
+CREATE FUNCTION stored_queue.add_time_v1(p_at bigint, p_us bigint) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    RETURN (LEAST(p_at, ('9223372036854775807'::bigint - p_us)) + p_us);
+CREATE FUNCTION stored_queue.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET extra_float_digits TO '1'
+    AS $$
+DECLARE
+    b "stored_queue".scan_bound_v1 := "stored_queue".lower_bound_v1(convert_from(p_previous, 'UTF8')::"stored_queue".scan_bound_v1);
+    v_buffers bigint := "stored_queue".buffers_read_v1();
+    v_snapshot pg_snapshot := pg_current_snapshot();
+    v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+BEGIN
+    IF b.kinds IS NULL THEN
+        b.kinds := "stored_queue".ready_kinds_v1(p_scope, '');
+        b.after := '';
+        b.not_before := 0;
+    END IF;
+    b.scope := p_scope;
+    b.kind_bounds := p_kind_bounds;
+    b.server_start := date_part('epoch', pg_postmaster_start_time());
+    b.pauses := "stored_queue".pauses_digest_v1();
+    -- Not the snapshot's xmax: after a crash, the ids above the last durable commit are used again.
+    b.next_xid := coalesce((
+        SELECT xid + 1 FROM "stored_queue".arrival WHERE xid < pg_snapshot_xmax(v_snapshot)::text::bigint
+        ORDER BY xid DESC LIMIT 1
+    ), 0);
+    b.running_xids := ARRAY(SELECT pg_snapshot_xip(v_snapshot)::text::bigint);
+    b.not_before := (
+        SELECT not_before FROM "stored_queue".job WHERE NOT ready AND not_before >= b.not_before ORDER BY not_before LIMIT 1
+    );
+    SELECT coalesce(array_agg(kind), '{}'), substr((min(head))[1], 1, 24) INTO b.kinds, b.after FROM (
+        SELECT kind, CASE WHEN v_skips_scopes THEN "stored_queue".unpaused_candidates_v1(ARRAY[kind], b.after, 1, 0)
+            ELSE "stored_queue".candidates_v1(p_scope, ARRAY[kind], b.after, 1, 0) END
+        FROM unnest("stored_queue".unpaused_v1(p_scope, b.kinds)) kind WHERE width_bucket(kind, p_kind_bounds) % 2 = 1
+        OFFSET 0
+    ) heads (kind, head) WHERE cardinality(head) > 0;
+    IF p_previous IS NULL AND "stored_queue".buffers_read_v1() - v_buffers < p_min_buffers THEN
+        RETURN NULL;
+    END IF;
+    RETURN convert_to(b::text, 'UTF8');
+END $$;
+CREATE FUNCTION stored_queue.advance_feed_v1(p_batch bigint, p_waits boolean, OUT numbered bigint, OUT deleted bigint) RETURNS record
+    LANGUAGE plpgsql
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_oldest bigint := (SELECT oldest FROM "stored_queue".feed);
+    v_newest bigint;
+    v_kept bigint;
+    v_row tid;
+BEGIN
+    numbered := 0;
+    deleted := 0;
+    IF NOT EXISTS (SELECT FROM "stored_queue".change WHERE seq IS NULL)
+        AND NOT EXISTS (SELECT FROM "stored_queue".change WHERE seq <= v_oldest)
+    THEN
+        RETURN;
+    ELSIF p_waits THEN
+        SELECT oldest, newest INTO v_oldest, v_newest FROM "stored_queue".feed FOR UPDATE;
+    ELSE
+        SELECT oldest, newest INTO v_oldest, v_newest FROM "stored_queue".feed FOR UPDATE SKIP LOCKED;
+        IF NOT FOUND THEN
+            RETURN;
+        END IF;
+    END IF;
+    FOR v_row IN SELECT ctid FROM "stored_queue".change WHERE seq IS NULL ORDER BY arrival LIMIT p_batch LOOP
+        numbered := numbered + 1;
+        UPDATE "stored_queue".change SET seq = v_newest + numbered WHERE ctid = v_row;
+    END LOOP;
+    v_newest := v_newest + numbered;
+    v_kept := (SELECT changes_kept FROM "stored_queue".meta);
+    IF v_newest - v_oldest > v_kept + v_kept / 4 THEN
+        v_oldest := v_newest - v_kept;
+    END IF;
+    UPDATE "stored_queue".feed SET oldest = v_oldest, newest = v_newest;
+    DELETE FROM "stored_queue".change
+    WHERE ctid = ANY(ARRAY(SELECT ctid FROM "stored_queue".change WHERE seq <= v_oldest ORDER BY seq LIMIT p_batch));
+    GET DIAGNOSTICS deleted = ROW_COUNT;
+END $$;
+CREATE FUNCTION stored_queue.apply_limits_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_before "stored_queue".meta;
+    v_bounds_backlog boolean := EXISTS (SELECT FROM "stored_queue".job_limit WHERE waiting IS NOT NULL);
+    v_kinds bytea[];
+BEGIN
+    SELECT * INTO v_before FROM "stored_queue".meta FOR UPDATE;
+    WITH limits AS (SELECT kind_bounds FROM "stored_queue".job_limit WHERE coalesce(running, rate_count) IS NOT NULL)
+    SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
+        SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
+            SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
+            FROM limits, unnest(kind_bounds) bound
+        ) bounds (bound, is_inside)
+    ) edges WHERE is_edge;
+    IF EXISTS (
+        SELECT FROM unnest(v_kinds || v_before.limited_kinds) bound
+        WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
+    ) THEN
+        LOCK TABLE "stored_queue".job IN SHARE MODE;
+        INSERT INTO "stored_queue".lane_update
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM "stored_queue".job
+        WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
+        GROUP BY scope, kind, job_group;
+    END IF;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    UPDATE "stored_queue".meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
+    DELETE FROM "stored_queue".lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM "stored_queue".lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM "stored_queue".scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    INSERT INTO "stored_queue".lane_update SELECT scope, kind, job_group FROM "stored_queue".lane WHERE closed_until IS NOT NULL;
+    UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+END $$;
+CREATE FUNCTION stored_queue.backlog_keys_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(l stored_queue.job_limit, key bytea, added bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT l, k.* FROM "stored_queue".job_limit l, LATERAL (
+        SELECT "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group), count(*) FROM unnest(p_jobs) j
+        WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.job_group <> '') GROUP BY 1
+    ) k
+    WHERE l.waiting IS NOT NULL
+$$;
+CREATE FUNCTION stored_queue.buffers_read_v1() RETURNS bigint
+    LANGUAGE sql
+    AS $$
+    SELECT pg_stat_get_xact_blocks_fetched('"stored_queue".job'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_ready_in_scope'::regclass)
+        + pg_stat_get_xact_blocks_fetched('"stored_queue".job_delayed'::regclass)
+$$;
+CREATE FUNCTION stored_queue.candidates_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN ARRAY(
+            SELECT head.place FROM unnest(p_kinds) k (kind), LATERAL (
+                SELECT j.place FROM "stored_queue".job j
+                WHERE j.ready AND j.state = 0 AND j.kind = k.kind AND j.place > p_after
+                    AND coalesce(j.expires_at > p_now, true)
+                ORDER BY j.place LIMIT p_n
+            ) head
+            ORDER BY head.place LIMIT p_n
+        );
+    END IF;
+    RETURN ARRAY(
+        SELECT head.place FROM unnest(p_kinds) k (kind), (VALUES (false), (true)) g (grouped), LATERAL (
+            SELECT j.place FROM "stored_queue".job j
+            WHERE j.ready AND j.scope = p_scope AND j.kind = k.kind AND j.grouped = g.grouped AND j.place > p_after
+                AND coalesce(j.expires_at > p_now, true)
+            ORDER BY j.place LIMIT p_n
+        ) head
+        ORDER BY head.place LIMIT p_n
+    );
+END $$;
+CREATE FUNCTION stored_queue.check_limits_v1(s stored_queue.search_v1, p_level integer, p_scope bytea, p_kind bytea, p_group bytea, OUT is_open boolean, OUT only_place bytea, OUT closed_until bigint) RETURNS record
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_never CONSTANT bigint := 9223372036854775807;
+    l "stored_queue".job_limit;
+    u "stored_queue".usage_v1;
+    v_key bytea;
+    v_holder "stored_queue".job;
+BEGIN
+    is_open := false;
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN p_level <> CASE l.per WHEN 'group' THEN 2 WHEN 'scope' THEN 1 ELSE num_nonnulls(l.scope) END
+            OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        v_key := "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group);
+        u := "stored_queue".key_usage_v1(l, v_key, s.now);
+        closed_until := CASE WHEN u.running >= l.running THEN v_never ELSE u.full_until END;
+        IF closed_until IS NOT NULL OR (l.ordered AND sha256(l.name) || v_key = ANY (s.skipped_keys)) THEN
+            RETURN;
+        ELSIF u.holder IS NOT NULL THEN
+            SELECT * INTO v_holder FROM "stored_queue".job WHERE id = substr(u.holder, 10);
+            IF NOT v_holder.ready OR v_holder.kind <> p_kind OR v_holder.scope <> p_scope THEN
+                closed_until := v_never;
+            ELSIF "stored_queue".is_eligible_v1(s, v_holder) THEN
+                only_place := u.holder;
+            END IF;
+            RETURN;
+        END IF;
+    END LOOP;
+    is_open := true;
+END $$;
+CREATE FUNCTION stored_queue.claim_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_after bytea, p_due_after bigint, p_filter bytea, p_continues boolean) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_is_repeat boolean;
+    v_has_due boolean;
+    v_has_pauses boolean;
+    v_skips_scopes boolean := false;
+    v_exact_kinds bytea[] := p_kinds;
+    v_stored "stored_queue".scan_bound_v1;
+    v_bound "stored_queue".scan_bound_v1;  -- v_stored, lowered by later arrivals
+    v_after bytea := p_after;
+    v_has_news boolean;
+    v_prefix bytea;
+    v_rows tid[];
+    v_count bigint;
+    v_floor bigint;
+    v_changes_kept bigint;
+    v_limited_kinds bytea[];
+    v_is_scheduled boolean := p_filter IS NOT NULL OR p_continues;
+BEGIN
+    IF p_n = 0 THEN
+        RETURN;
+    END IF;
+    -- Waits for an earlier attempt. Inserting the receipt first would also do, but an idle poll must not write.
+    PERFORM pg_advisory_xact_lock(p_version);
+    -- A call that was delayed or sent again must not grant a lease that is already partly over.
+    IF p_checks_clock AND p_now - "stored_queue".clock_v1() NOT BETWEEN -250000 AND 5000000 THEN
+        p_now := "stored_queue".clock_v1();
+    END IF;
+    -- Enabling the feed and raising the floor lock `job` to wait for running writes, so lock it before reading them.
+    LOCK TABLE "stored_queue".job IN ROW EXCLUSIVE MODE;
+    IF length(p_after) > 25 THEN
+        v_stored := convert_from(p_after, 'UTF8')::"stored_queue".scan_bound_v1;
+        v_bound := "stored_queue".lower_bound_v1(v_stored);
+        v_after := '';
+        p_due_after := CASE WHEN v_bound.kinds IS NULL THEN 0 ELSE v_bound.not_before END;
+    END IF;
+    SELECT generation_floor, changes_kept, limited_kinds, EXISTS (SELECT FROM "stored_queue".receipt WHERE call = p_call),
+        (
+            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+            ORDER BY not_before LIMIT 1
+        ),
+        EXISTS (SELECT FROM "stored_queue".pause)
+    INTO v_floor, v_changes_kept, v_limited_kinds, v_is_repeat, v_has_due, v_has_pauses FROM "stored_queue".meta;
+    IF v_is_repeat THEN
+        -- The update makes this call wait for a synchronous standby, as in write_v1.
+        UPDATE "stored_queue".receipt SET leased = leased WHERE call = p_call;
+        RETURN QUERY
+        SELECT id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        FROM "stored_queue".job WHERE state = 1 AND claim = p_version;
+        RETURN;
+    END IF;
+    IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
+        v_is_scheduled := EXISTS (
+            SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+            UNION ALL
+            SELECT FROM unnest(p_prefixes) prefix, unnest(v_limited_kinds) bound
+            WHERE position(prefix IN bound) = 1 AND width_bucket(bound, v_limited_kinds) % 2 = 1
+        );
+    END IF;
+    -- If two calls marked due jobs at once, one could lease a job of an ordered key ahead of the other's.
+    IF v_is_scheduled OR (v_has_due AND v_limited_kinds IS NOT NULL) THEN
+        PERFORM "stored_queue".lock_scheduler_v1();
+        IF p_checks_clock THEN  -- the wait must not count as part of a rate window
+            p_now := greatest(p_now, "stored_queue".clock_v1());
+        END IF;
+        v_has_due := (
+            SELECT true FROM "stored_queue".job WHERE NOT ready AND not_before <= p_now ORDER BY not_before LIMIT 1
+        );
+        p_due_after := 0;
+    END IF;
+    IF v_has_due THEN
+        -- The record does not change, so neither does the version.
+        WITH due AS (
+            UPDATE "stored_queue".job SET ready = true WHERE id = ANY (ARRAY(
+                SELECT id FROM "stored_queue".job WHERE NOT ready AND not_before BETWEEN p_due_after AND p_now
+                ORDER BY not_before LIMIT 10000 FOR NO KEY UPDATE SKIP LOCKED
+            ))
+            RETURNING scope, kind, job_group, place
+        ), noted AS (
+            INSERT INTO "stored_queue".lane_update SELECT * FROM due WHERE width_bucket(kind, v_limited_kinds) % 2 = 1
+        ), arrived AS (
+            INSERT INTO "stored_queue".arrival (scope, kind, place)
+            SELECT scope, kind, (min(ARRAY[place]))[1] FROM due GROUP BY scope, kind
+        )
+        SELECT least(v_after, substr((min(ARRAY[place]))[1], 1, 9)), count(*) INTO v_after, v_count FROM due;
+    END IF;
+    -- The lanes are updated before the kinds are listed, so that the list includes the kinds of all lanes.
+    IF v_is_scheduled AND v_limited_kinds IS NOT NULL AND (NOT "stored_queue".update_lanes_v1(p_now) OR v_count = 10000) THEN
+        RETURN NEXT "stored_queue".unfinished_claim_v1();
+        RETURN;
+    END IF;
+    IF v_bound.kinds IS NOT NULL AND (v_has_due OR v_is_scheduled) THEN
+        v_bound := "stored_queue".lower_bound_v1(v_stored);
+    END IF;
+    IF v_bound.kinds IS NOT NULL THEN
+        p_kinds := v_bound.kinds;
+        v_after := v_bound.after;
+    ELSE
+        FOREACH v_prefix IN ARRAY p_prefixes LOOP
+            p_kinds := p_kinds || "stored_queue".ready_kinds_v1(p_scope, v_prefix);
+        END LOOP;
+    END IF;
+    IF v_has_pauses THEN
+        p_kinds := "stored_queue".unpaused_v1(p_scope, p_kinds);
+        v_skips_scopes := p_scope IS NULL AND EXISTS (SELECT FROM "stored_queue".pause WHERE scope <> '');
+    END IF;
+    IF v_is_scheduled THEN
+        RETURN QUERY SELECT * FROM "stored_queue".schedule_v1(
+            p_n, p_call, p_version, p_now, p_scope, p_kinds, p_max_bytes, p_worker, p_ttl, p_filter, p_continues,
+            v_has_pauses
+        );
+        RETURN;
+    END IF;
+    IF cardinality(p_kinds) = 0 THEN
+        RETURN;
+    END IF;
+    -- One kind needs no merge. A job that exceeds its share of p_max_bytes yields NULL, for lock_ready_v1 to decide.
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
+            WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND NOT grouped AND place > v_after
+                AND NOT EXISTS (  -- jobs with groups must be merged in
+                    SELECT FROM "stored_queue".job
+                    WHERE ready AND scope = p_scope AND kind = p_kinds[1] AND grouped AND place > v_after
+                    ORDER BY place DESC OFFSET 0
+                )
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    ELSIF cardinality(p_kinds) = 1 AND NOT v_skips_scopes THEN
+        v_rows := ARRAY(
+            SELECT CASE WHEN p_n = 1 OR payload_bytes <= p_max_bytes / p_n THEN ctid END FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind = p_kinds[1] AND place > v_after
+                AND (not_before > p_now OR expires_at <= greatest(p_now, moved_at)) IS NOT TRUE
+            ORDER BY place LIMIT p_n FOR NO KEY UPDATE SKIP LOCKED
+        );
+    END IF;
+    IF v_rows[1] IS NULL OR array_position(v_rows, NULL) > 0 THEN
+        v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, v_after, p_n, p_max_bytes, p_now, v_skips_scopes);
+        IF cardinality(v_rows) = 0 AND v_after <> '' AND v_bound.kinds IS NULL THEN
+            v_rows := "stored_queue".lock_ready_v1(p_scope, p_kinds, '', p_n, p_max_bytes, p_now, v_skips_scopes);
+        END IF;
+    END IF;
+    v_count := cardinality(v_rows);
+    IF v_count = 0 THEN
+        -- While others took these jobs, one may have arrived that is of another kind or ahead of the bound.
+        IF v_bound.kinds IS NOT NULL THEN
+            v_stored := "stored_queue".lower_bound_v1(v_stored);
+            v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+        ELSE
+            v_has_news := EXISTS (
+                SELECT FROM unnest(p_prefixes) prefix
+                WHERE NOT "stored_queue".unpaused_v1(p_scope, "stored_queue".ready_kinds_v1(p_scope, prefix)) <@ p_kinds
+            );
+        END IF;
+        IF v_has_news THEN
+            RETURN QUERY SELECT * FROM "stored_queue".claim_v1(
+                p_n, p_call, p_version, p_now, p_checks_clock, p_scope, v_exact_kinds, p_prefixes, p_max_bytes,
+                p_worker, p_ttl, p_after, coalesce(p_due_after, 0), p_filter, p_continues
+            );
+        END IF;
+        RETURN;
+    END IF;
+    INSERT INTO "stored_queue".receipt VALUES (p_call, v_count);
+    IF cardinality(p_kinds) = 1 AND p_scope IS NOT NULL THEN
+        INSERT INTO "stored_queue".count_delta
+        VALUES (p_scope, p_kinds[1], 0, -v_count, p_now), (p_scope, p_kinds[1], 1, v_count, p_now);
+    ELSE
+        INSERT INTO "stored_queue".count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM (SELECT scope, kind FROM "stored_queue".job WHERE ctid = ANY (v_rows) OFFSET 0) locked GROUP BY scope, kind;
+    END IF;
+    IF v_changes_kept > 0 THEN
+        INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, 1, greatest(p_now, moved_at), 'leased' FROM "stored_queue".job
+        WHERE ctid = ANY (v_rows) ORDER BY place;
+    END IF;
+    RETURN QUERY UPDATE "stored_queue".job SET
+        version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+        expires_at = NULL, moved_at = greatest(p_now, moved_at),
+        deadline = least(greatest(p_now, moved_at), 9223372036854775807 - p_ttl) + p_ttl,
+        stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_floor
+    WHERE ctid = ANY (v_rows)
+    RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor;
+END $$;
+CREATE FUNCTION stored_queue.clock_v1() RETURNS bigint
+    LANGUAGE sql
+    RETURN ((date_part('epoch'::text, clock_timestamp()) * (1000000)::double precision))::bigint;
+CREATE FUNCTION stored_queue.created_at_v1(place bytea) RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT ('x' || encode(substr(place, 2, 8), 'hex'))::bit(64)::bigint
+$$;
+CREATE FUNCTION stored_queue.estimate_archived_v1(p_exact bigint) RETURNS bigint
+    LANGUAGE sql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+    SELECT CASE WHEN count(*) < p_exact THEN count(*) ELSE greatest(
+        count(*),
+        pg_stat_get_live_tuples(max(tableoid))
+            - (SELECT coalesce(sum(delta), 0)::bigint FROM "stored_queue".count_delta WHERE state >= 0)
+    ) END FROM (SELECT tableoid FROM "stored_queue".job WHERE archived ORDER BY scope LIMIT p_exact) sample
+$$;
+CREATE FUNCTION stored_queue.first_eligible_v1(s stored_queue.search_v1, p_scope bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_best bytea;
+    v_kind bytea;
+    v_after bytea := '';
+    v_check record;
+    v_head record;
+BEGIN
+    IF s.has_pauses THEN
+        p_free := "stored_queue".unpaused_v1(p_scope, p_free);
+    END IF;
+    WHILE cardinality(p_free) > 0 LOOP
+        v_best := (CASE WHEN s.has_pauses AND p_scope IS NULL
+            THEN "stored_queue".unpaused_candidates_v1(p_free, v_after, 1, s.now)
+            ELSE "stored_queue".candidates_v1(p_scope, p_free, v_after, 1, s.now) END)[1];
+        EXIT WHEN v_best IS NULL OR v_best <> ALL (s.skipped_places);
+        v_after := v_best;
+    END LOOP;
+    FOREACH v_kind IN ARRAY p_limited LOOP
+        v_check := "stored_queue".check_limits_v1(s, 0, p_scope, v_kind, '');
+        v_best := least(v_best, v_check.only_place);
+        CONTINUE WHEN NOT v_check.is_open;
+        v_after := '';
+        LOOP
+            IF p_scope IS NULL THEN
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
+                WHERE closed_until IS NULL AND kind = v_kind AND place > v_after ORDER BY place LIMIT 1;
+            ELSE
+                SELECT ctid, h, place, closed_until INTO v_head FROM "stored_queue".scope_head h
+                WHERE scope = p_scope AND kind = v_kind;
+            END IF;
+            EXIT WHEN NOT FOUND OR v_head.closed_until IS NOT NULL OR v_head.place >= v_best;
+            v_after := v_head.place;
+            v_best := least(v_best, "stored_queue".search_lanes_v1(s, v_head.ctid, v_head.h));
+            EXIT WHEN p_scope IS NOT NULL OR v_best <= v_after;
+        END LOOP;
+    END LOOP;
+    RETURN v_best;
+END $$;
+CREATE FUNCTION stored_queue.first_in_turn_v1(s stored_queue.search_v1, p_from bytea, p_limited bytea[], p_free bytea[]) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_scope bytea;
+    v_place bytea;
+    v_kind bytea;
+    v_check record;
+BEGIN
+    LOOP
+        v_scope := NULL;
+        FOREACH v_kind IN ARRAY p_limited LOOP
+            v_check := "stored_queue".check_limits_v1(s, 0, NULL, v_kind, '');
+            IF v_check.is_open THEN
+                v_scope := least(v_scope, (
+                    SELECT scope FROM "stored_queue".scope_head
+                    WHERE closed_until IS NULL AND kind = v_kind AND scope >= p_from ORDER BY scope, place LIMIT 1
+                ));
+            ELSIF v_check.only_place IS NOT NULL THEN
+                v_scope := least(v_scope, (
+                    SELECT CASE WHEN scope >= p_from THEN scope END FROM "stored_queue".job
+                    WHERE id = substr(v_check.only_place, 10)
+                ));
+            END IF;
+        END LOOP;
+        IF cardinality(p_free) > 0 THEN
+            v_scope := least(v_scope, "stored_queue".next_ready_scope_v1(p_from, v_scope, p_free));
+        END IF;
+        EXIT WHEN v_scope IS NULL;
+        v_place := "stored_queue".first_eligible_v1(s, v_scope, p_limited, p_free);
+        EXIT WHEN v_place IS NOT NULL;
+        p_from := v_scope || decode('00', 'hex');
+    END LOOP;
+    RETURN v_place;
+END $$;
+CREATE FUNCTION stored_queue.is_due_v1(p_not_before bigint, p_expires_at bigint, p_moved_at bigint, p_now bigint) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    RETURN (((p_not_before > p_now) OR (p_expires_at <= GREATEST(p_now, p_moved_at))) IS NOT TRUE);
+CREATE TABLE stored_queue.job (
+    version bigint NOT NULL,
+    moved_at bigint NOT NULL,
+    payload_bytes bigint NOT NULL,
+    not_before bigint,
+    expires_at bigint,
+    deadline bigint,
+    stamp_ttl bigint,
+    stamp_floor bigint,
+    claim bigint,
+    state smallint NOT NULL,
+    archived boolean NOT NULL,
+    ready boolean NOT NULL,
+    requeued boolean NOT NULL,
+    grouped boolean NOT NULL,
+    id bytea NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea NOT NULL,
+    stamp_worker bytea,
+    record bytea NOT NULL
+)
+WITH (fillfactor='80', autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_index_cleanup='on', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.is_eligible_v1(s stored_queue.search_v1, j stored_queue.job) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN "stored_queue".is_due_v1(j.not_before, j.expires_at, j.moved_at, s.now)
+        AND j.place <> ALL (s.skipped_places) AND NOT "stored_queue".is_paused_v1(j.scope, j.kind)
+        AND NOT EXISTS (
+            SELECT FROM unnest(s.limits) l,
+                "stored_queue".key_usage_v1(l, "stored_queue".limit_key_v1(l.per, j.scope, j.kind, j.job_group), s.now) u
+            WHERE "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
+                AND (u.running >= l.running OR u.full_until IS NOT NULL OR u.holder <> j.place)
+        );
+END $$;
+CREATE FUNCTION stored_queue.is_paused_v1(p_scope bytea, p_kind bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN EXISTS (SELECT FROM "stored_queue".pause WHERE scope IN ('', p_scope) AND kind IN ('', p_kind));
+END $$;
+CREATE FUNCTION stored_queue.is_wanted_v1(p_kind bytea, p_kinds bytea[]) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN width_bucket(p_kind, p_kinds) % 2 = 1
+        AND NOT EXISTS (SELECT FROM "stored_queue".pause WHERE scope = '' AND kind = p_kind);
+END $$;
+CREATE FUNCTION stored_queue.keep_changes_v1(p_kept bigint, OUT after bigint) RETURNS bigint
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM FROM "stored_queue".feed FOR UPDATE;
+    IF (SELECT changes_kept = 0 FROM "stored_queue".meta) <> (p_kept = 0) THEN
+        PERFORM "stored_queue".restart_feed_v1(0);
+    END IF;
+    UPDATE "stored_queue".meta SET changes_kept = p_kept;
+    UPDATE "stored_queue".feed SET oldest = greatest(oldest, newest - p_kept) RETURNING oldest INTO after;
+END $$;
+CREATE FUNCTION stored_queue.kept_arrivals_v1() RETURNS bigint
+    LANGUAGE sql IMMUTABLE
+    RETURN 50000;
+CREATE FUNCTION stored_queue.key_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint) RETURNS stored_queue.usage_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_low bytea := CASE WHEN l.per IN ('group', 'scope') THEN p_key ELSE coalesce(l.scope, '') END;
+    v_high bytea := CASE l.per WHEN 'group' THEN v_low ELSE v_low || decode(repeat('ff', 33), 'hex') END;
+    v_kinds bytea[] := CASE l.per WHEN 'kind' THEN ARRAY[p_key, p_key || decode('00', 'hex')] ELSE l.kind_bounds END;
+    u "stored_queue".usage_v1;
+BEGIN
+    IF l.running IS NOT NULL THEN
+        SELECT count(*) INTO u.running FROM (
+            SELECT FROM "stored_queue".job
+            WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+            ORDER BY scope || job_group LIMIT l.running
+        ) leased;
+    END IF;
+    IF l.rate_count IS NOT NULL THEN
+        SELECT * INTO u.starts, u.full_until FROM "stored_queue".rate_usage_v1(l, p_key, p_now);
+    END IF;
+    IF l.ordered AND l.per = 'group' THEN
+        SELECT place INTO u.holder FROM "stored_queue".job
+        WHERE requeued AND scope || job_group = p_key AND width_bucket(kind, v_kinds) % 2 = 1 ORDER BY place LIMIT 1;
+    ELSIF l.ordered THEN
+        SELECT place INTO u.holder FROM "stored_queue".job
+        WHERE requeued AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+        ORDER BY place LIMIT 1;
+    END IF;
+    RETURN u;
+END $$;
+CREATE FUNCTION stored_queue.lane_jobs_v1(p_scope bytea, p_kind bytea, p_group bytea, p_from bytea, p_now bigint) RETURNS TABLE(place bytea, is_due boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    (
+        SELECT place, "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) FROM "stored_queue".job
+        WHERE p_group = '' AND ready AND scope = p_scope AND kind = p_kind AND NOT grouped AND place >= p_from
+        ORDER BY place
+    ) UNION ALL (
+        SELECT place, "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) FROM "stored_queue".job
+        WHERE p_group <> '' AND grouped AND state = 0 AND scope || job_group = p_scope || p_group AND kind = p_kind
+            AND ready::integer = 1 AND place >= p_from  -- a plain `ready` would also allow the index job_ready
+        ORDER BY place
+    )
+$$;
+CREATE FUNCTION stored_queue.limit_key_v1(p_per text, p_scope bytea, p_kind bytea, p_group bytea) RETURNS bytea
+    LANGUAGE sql IMMUTABLE
+    RETURN CASE p_per WHEN 'group'::text THEN (p_scope || p_group) WHEN 'scope'::text THEN p_scope WHEN 'kind'::text THEN p_kind ELSE '\x'::bytea END;
+CREATE FUNCTION stored_queue.limit_matches_v1(l stored_queue.job_limit, p_scope bytea, p_kind bytea, p_grouped boolean) RETURNS boolean
+    LANGUAGE sql IMMUTABLE
+    AS $$
+    SELECT (l.scope IS NULL OR l.scope = p_scope) AND width_bucket(p_kind, l.kind_bounds) % 2 = 1
+        AND (p_grouped OR l.per <> 'group')
+$$;
+CREATE FUNCTION stored_queue.list_bands_v1(p_scope bytea, p_state smallint, OUT band_scope bytea, OUT priority bytea) RETURNS SETOF record
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_state smallint := p_state;
+    v_place bytea := '';
+BEGIN
+    band_scope := coalesce(p_scope, '');
+    LOOP
+        SELECT scope, state, place INTO band_scope, v_state, v_place FROM "stored_queue".job
+        WHERE (archived, scope, state, place) > (false, band_scope, v_state, v_place) AND archived <= false
+        ORDER BY archived, scope, state, place LIMIT 1;
+        EXIT WHEN NOT FOUND OR band_scope <> p_scope;
+        IF v_state = p_state THEN
+            priority := substr(v_place, 1, 1);
+            v_place := priority || decode('ff', 'hex');  -- above every created_at
+            RETURN NEXT;
+        ELSE
+            v_state := CASE WHEN v_state < p_state THEN p_state ELSE 5 END;  -- 5 is above every state
+            v_place := '';
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_finished_v1(p_scope bytea, p_state smallint, p_archived boolean, p_since bigint, p_before_at bigint, p_before_id bytea, p_limit bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    IF p_scope IS NULL THEN
+        RETURN QUERY SELECT * FROM "stored_queue".job
+        WHERE state >= 2 AND archived = p_archived AND state = p_state
+            AND moved_at >= p_since AND (moved_at, id) < (p_before_at, p_before_id)
+        ORDER BY moved_at DESC, id DESC LIMIT p_limit;
+    ELSE
+        RETURN QUERY SELECT * FROM "stored_queue".job
+        WHERE state NOT IN (0, 1) AND scope = p_scope AND archived = p_archived AND state = p_state
+            AND moved_at >= p_since AND (moved_at, id) < (p_before_at, p_before_id)
+        ORDER BY moved_at DESC, id DESC LIMIT p_limit;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.list_jobs_v1(p_archived boolean, p_scope bytea, p_states smallint[], p_kinds bytea[], p_group bytea, v_scope bytea, v_state smallint, v_place bytea, v_wanted bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_found bigint;
+BEGIN
+    IF v_scope < p_scope THEN
+        SELECT p_scope, 0, '' INTO v_scope, v_state, v_place;
+    END IF;
+    WHILE v_wanted > 0 LOOP
+        SELECT scope, state, place INTO v_scope, v_state, v_place FROM "stored_queue".job
+        WHERE (archived, scope, state, place) > (p_archived, v_scope, v_state, v_place) AND archived <= p_archived
+        ORDER BY archived, scope, state, place LIMIT 1;
+        EXIT WHEN NOT FOUND OR v_scope <> p_scope;
+        IF v_state = ANY(p_states) THEN
+            RETURN QUERY SELECT * FROM "stored_queue".job
+            WHERE archived = p_archived AND scope = v_scope AND state = v_state AND place >= v_place
+                AND width_bucket(kind, p_kinds) % 2 = 1 AND job_group = coalesce(p_group, job_group)
+            ORDER BY place LIMIT v_wanted;
+            GET DIAGNOSTICS v_found = ROW_COUNT;
+            v_wanted := v_wanted - v_found;
+        END IF;
+        v_state := v_state + 1;
+        v_place := '';
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_scopes_v1() RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_archived boolean := false;
+    v_scope bytea := '';
+BEGIN
+    LOOP
+        SELECT archived, scope INTO v_archived, v_scope FROM "stored_queue".job
+        WHERE (archived, scope) > (v_archived, v_scope) ORDER BY archived, scope LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        RETURN NEXT v_scope;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.list_unfinished_v1(p_scope bytea, p_state smallint, p_low bytea, p_high bytea, p_limit bigint) RETURNS SETOF stored_queue.job
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN QUERY
+    WITH band AS (
+        SELECT band_scope, priority FROM "stored_queue".list_bands_v1(p_scope, p_state), LATERAL (
+            SELECT place FROM "stored_queue".job
+            WHERE NOT archived AND scope = band_scope AND state = p_state
+                AND place >= priority || p_low AND place < priority || p_high
+            ORDER BY place DESC LIMIT 1
+        ) newest
+        ORDER BY substr(place, 2) DESC LIMIT p_limit
+    )
+    SELECT page.* FROM band, LATERAL (
+        SELECT * FROM "stored_queue".job
+        WHERE NOT archived AND scope = band_scope AND state = p_state
+            AND place >= priority || p_low AND place < priority || p_high
+        ORDER BY place DESC LIMIT p_limit
+    ) page
+    ORDER BY substr(page.place, 2) DESC LIMIT p_limit;
+END $$;
+CREATE FUNCTION stored_queue.load_v1(ids bytea[], scopes bytea[], are_unique boolean[], keys bytea[]) RETURNS TABLE(key_number bigint, job_id bytea, release_at bigint, generation_floor bigint, found_job stored_queue.job)
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    RETURN QUERY
+    WITH wanted AS MATERIALIZED (
+        SELECT NULL::bigint AS number, id FROM unnest(ids) id
+        UNION ALL
+        SELECT w.number, (
+            SELECT k.id FROM "stored_queue".job_key k WHERE (k.scope, k.is_unique, k.key) = (w.scope, w.is_unique, w.key)
+        )
+        FROM unnest(scopes, are_unique, keys) WITH ORDINALITY w (scope, is_unique, key, number)
+    )
+    SELECT w.number, w.id, (SELECT r.at FROM "stored_queue".pending_release r WHERE r.id = w.id),
+        (SELECT m.generation_floor FROM "stored_queue".meta m), (SELECT j FROM "stored_queue".job j WHERE j.id = w.id)
+    FROM wanted w;
+END
+$$;
+CREATE FUNCTION stored_queue.lock_backlogs_v1(p_jobs stored_queue.lane_v1[]) RETURNS TABLE(spec stored_queue.job_limit, key bytea, pending bigint, fits boolean)
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    k record;
+BEGIN
+    INSERT INTO "stored_queue".backlog_lock
+    SELECT DISTINCT hashtext(encode((b.l).name || b.key, 'hex')) & 65535 FROM "stored_queue".backlog_keys_v1(p_jobs) b
+    ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket WHERE false;  -- only locks the row
+    FOR k IN SELECT * FROM "stored_queue".backlog_keys_v1(p_jobs) LOOP
+        spec := k.l;
+        key := k.key;
+        IF spec.per = 'group' THEN
+            SELECT count(*) INTO pending FROM (
+                SELECT kind FROM "stored_queue".job WHERE grouped AND state = 0 AND scope || job_group = key
+                ORDER BY kind, ready::integer
+            ) j WHERE width_bucket(kind, spec.kind_bounds) % 2 = 1;
+        ELSE
+            SELECT coalesce(sum(delta), 0) INTO pending FROM "stored_queue".count_delta
+            WHERE state = 0 AND "stored_queue".limit_key_v1(spec.per, scope, kind, '') = key
+                AND "stored_queue".limit_matches_v1(spec, scope, kind, false);
+        END IF;
+        fits := pending + k.added <= spec.waiting;
+        RETURN NEXT;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.lock_jobs_v1(p_versions stored_queue.version_v1[]) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    RETURN cardinality(p_versions) = (
+        SELECT count(*) FROM unnest(p_versions) v,
+        LATERAL (SELECT FROM "stored_queue".job j WHERE j.id = v.id AND j.version = v.version FOR NO KEY UPDATE) locked
+    );
+END $$;
+CREATE FUNCTION stored_queue.lock_ready_v1(p_scope bytea, p_kinds bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint, p_skips_scopes boolean) RETURNS tid[]
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_rows tid[] := '{}';
+    v_wanted bigint := p_n + 2;
+    v_start CONSTANT bytea := p_after;
+    v_places bytea[];
+    v_seen bytea[] := '{}';
+    v_seen_before bytea[] := '{}';
+    v_job record;
+BEGIN
+    LOOP
+        IF p_skips_scopes THEN
+            v_places := "stored_queue".unpaused_candidates_v1(p_kinds, p_after, v_wanted, p_now);
+        ELSE
+            v_places := "stored_queue".candidates_v1(p_scope, p_kinds, p_after, v_wanted, p_now);
+        END IF;
+        FOR v_job IN
+            SELECT locked.* FROM unnest(v_places) c (place), LATERAL (
+                SELECT j.ctid, j.payload_bytes FROM "stored_queue".job j
+                -- CASE hides the conditions from the planner, which leaves it only the primary key.
+                WHERE j.id = substr(c.place, 10) AND CASE WHEN j.ready AND j.place = c.place THEN
+                    coalesce(j.not_before <= p_now, true) AND coalesce(j.expires_at > greatest(p_now, j.moved_at), true)
+                END
+                FOR NO KEY UPDATE SKIP LOCKED
+            ) locked
+            LIMIT p_n - cardinality(v_rows)
+        LOOP
+            p_max_bytes := p_max_bytes - v_job.payload_bytes;
+            IF p_max_bytes < 0 AND cardinality(v_rows) > 0 THEN
+                RETURN v_rows;
+            END IF;
+            v_rows := v_rows || v_job.ctid;
+        END LOOP;
+        EXIT WHEN cardinality(v_rows) = p_n;
+        v_seen := v_seen || v_places;
+        IF cardinality(v_places) = v_wanted THEN
+            p_after := v_places[v_wanted];
+            v_wanted := least(v_wanted * 2, p_n + 256);
+        ELSE
+            -- If others took every candidate, newer jobs may have arrived meanwhile. Look again until none has.
+            EXIT WHEN cardinality(v_rows) > 0 OR v_seen <@ v_seen_before;
+            v_seen_before := v_seen;
+            v_seen := '{}';
+            p_after := v_start;
+        END IF;
+    END LOOP;
+    RETURN v_rows;
+END $$;
+CREATE FUNCTION stored_queue.lock_scheduler_v1() RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    PERFORM pg_advisory_xact_lock(tableoid::integer, 1818324581) FROM "stored_queue".meta;  -- "lane"
+END $$;
+CREATE FUNCTION stored_queue.lower_bound_v1(b stored_queue.scan_bound_v1) RETURNS stored_queue.scan_bound_v1
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kept_from bigint;
+    v_kinds bytea[];
+    v_first bytea[];
+    v_not_before bigint;
+BEGIN
+    IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time()) THEN
+        RETURN NULL;
+    END IF;
+    IF b.pauses IS NOT NULL THEN
+        IF b.pauses IS DISTINCT FROM "stored_queue".pauses_digest_v1() THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    SELECT max(xid) - "stored_queue".kept_arrivals_v1(), min(not_before), min(ARRAY[place]) FILTER (WHERE is_wanted),
+        array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
+    INTO v_kept_from, v_not_before, v_first, v_kinds
+    FROM (
+        SELECT * FROM "stored_queue".arrival WHERE xid >= b.next_xid
+        UNION ALL SELECT * FROM "stored_queue".arrival WHERE xid = ANY (b.running_xids)
+    ) unseen, LATERAL (
+        SELECT place IS NOT NULL AND scope = coalesce(b.scope, scope) AND width_bucket(kind, b.kind_bounds) % 2 = 1
+    ) wanted (is_wanted);
+    IF least(b.next_xid, b.running_xids[1]) < v_kept_from THEN
+        IF b.next_xid < v_kept_from OR EXISTS (
+            SELECT FROM unnest(b.running_xids) xid
+            WHERE xid < v_kept_from AND pg_visible_in_snapshot(xid::text::xid8, pg_current_snapshot())
+        ) THEN
+            RETURN NULL;
+        END IF;
+    END IF;
+    IF cardinality(v_kinds) > 1 THEN
+        v_kinds := ARRAY(SELECT DISTINCT unnest(v_kinds));
+    END IF;
+    b.kinds := b.kinds || v_kinds;
+    b.after := least(b.after, substr(v_first[1], 1, 24));  -- a prefix sorts before the place
+    b.not_before := least(b.not_before, v_not_before);
+    RETURN b;
+END $$;
+CREATE FUNCTION stored_queue.marked_jobs_v1(p_scope bytea, p_kind bytea, p_grouped boolean, p_now bigint) RETURNS TABLE(place bytea, job_group bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, job_group FROM "stored_queue".job
+    WHERE ready AND scope = p_scope AND kind = p_kind AND grouped = p_grouped
+        AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
+    ORDER BY place
+$$;
+CREATE FUNCTION stored_queue.next_due_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+BEGIN
+    RETURN (
+        SELECT min((
+            SELECT not_before FROM "stored_queue".scheduled_jobs_v1(p_scope, wanted, p_now)
+            WHERE not_before > p_now ORDER BY not_before LIMIT 1
+        ))
+        FROM "stored_queue".scheduled_kinds_v1(p_kinds) wanted
+    );
+END $$;
+CREATE FUNCTION stored_queue.next_ready_scope_v1(p_from bytea, p_before bytea, p_kinds bytea[]) RETURNS bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_sample CONSTANT integer := 1000;
+    v_sample_after CONSTANT integer := 32;
+    v_kind bytea := '';
+    v_misses integer := 0;
+    v_few record;
+BEGIN
+    LOOP
+        SELECT scope, kind INTO p_from, v_kind FROM "stored_queue".job
+        WHERE ready AND (scope, kind) > (p_from, v_kind) ORDER BY scope, kind LIMIT 1;
+        IF NOT FOUND OR p_from >= p_before OR v_kind = ANY (p_kinds) THEN
+            RETURN p_from;
+        END IF;
+        v_misses := v_misses + 1;
+        IF v_misses = v_sample_after THEN  -- the kinds are rare, so reading all their jobs may be quicker
+            SELECT count(*) AS jobs, min(ARRAY[scope]) FILTER (WHERE scope >= p_from) AS first INTO v_few FROM (
+                SELECT j.scope FROM unnest(p_kinds) k (kind), LATERAL (
+                    SELECT scope FROM "stored_queue".job WHERE ready AND state = 0 AND kind = k.kind ORDER BY place
+                ) j LIMIT v_sample
+            ) sample;
+            IF v_few.jobs < v_sample THEN
+                RETURN v_few.first[1];
+            END IF;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.next_window_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET enable_incremental_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    v_sample CONSTANT integer := 32;
+BEGIN
+    RETURN (
+        SELECT min(CASE
+            WHEN s.number = v_sample THEN "stored_queue".add_time_v1(s.at, l.rate_us)
+            WHEN l.per IN ('group', 'scope') AND substr(s.key, 1, 32) <> p_scope THEN NULL
+            WHEN l.per = 'kind' AND width_bucket(s.key, p_kinds) % 2 = 0 THEN NULL
+            ELSE ("stored_queue".rate_usage_v1(l, s.key, p_now)).full_until
+        END)
+        FROM "stored_queue".job_limit l, LATERAL (
+            SELECT key, at, row_number() OVER () AS number FROM (
+                SELECT key, at FROM "stored_queue".limit_start WHERE name = l.name AND at > p_now - l.rate_us
+                ORDER BY at LIMIT v_sample
+            ) oldest
+        ) s
+        WHERE l.rate_us IS NOT NULL AND (l.scope <> p_scope) IS NOT TRUE AND EXISTS (
+            SELECT FROM unnest(p_kinds || l.kind_bounds) bound
+            WHERE width_bucket(bound, p_kinds) % 2 = 1 AND width_bucket(bound, l.kind_bounds) % 2 = 1
+        )
+    );
+END $$;
+CREATE FUNCTION stored_queue.oldest_ready_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS bigint
+    LANGUAGE plpgsql STABLE
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    SET plan_cache_mode TO 'force_generic_plan'
+    AS $$
+DECLARE
+    -- Visiting each scope avoids scanning the backlog of a paused one.
+    by_scope boolean := p_scope IS NOT NULL OR EXISTS (SELECT FROM "stored_queue".pause WHERE scope > '');
+    last_place CONSTANT bytea := decode(repeat('ff', 25), 'hex');
+    v_scope bytea := coalesce(p_scope, '');
+    v_kind bytea := '';
+    v_place bytea := '';
+    v_grouped boolean := false;
+    v_due bigint;
+    oldest bigint;
+BEGIN
+    -- Among jobs without a due time, only the first of each kind and priority can be the oldest.
+    LOOP
+        IF by_scope THEN
+            SELECT scope, kind, grouped, place INTO v_scope, v_kind, v_grouped, v_place FROM "stored_queue".job
+            WHERE ready AND (scope, kind, grouped, place) > (v_scope, v_kind, v_grouped, v_place)
+                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+            ORDER BY scope, kind, grouped, place LIMIT 1;
+        ELSE
+            SELECT kind, place INTO v_kind, v_place FROM "stored_queue".job
+            WHERE ready AND state = 0 AND (kind, place) > (v_kind, v_place)
+                AND not_before IS NULL AND (expires_at IS NULL OR expires_at > p_now)
+            ORDER BY kind, place LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND OR v_scope <> p_scope;
+        IF "stored_queue".is_wanted_v1(v_kind, p_kinds)
+            AND NOT EXISTS (SELECT FROM "stored_queue".pause WHERE scope = v_scope AND kind IN ('', v_kind))
+        THEN
+            oldest := least(oldest, "stored_queue".created_at_v1(v_place));
+            v_place := substr(v_place, 1, 1) || last_place;
+        ELSE
+            v_place := last_place;
+        END IF;
+    END LOOP;
+    FOR v_kind IN SELECT * FROM "stored_queue".scheduled_kinds_v1(p_kinds) LOOP
+        FOR v_due, v_place IN
+            SELECT * FROM "stored_queue".scheduled_jobs_v1(p_scope, v_kind, p_now)
+            WHERE not_before <= p_now ORDER BY not_before
+        LOOP
+            EXIT WHEN v_due >= oldest;
+            oldest := least(oldest, greatest(v_due, "stored_queue".created_at_v1(v_place)));
+        END LOOP;
+    END LOOP;
+    RETURN oldest;
+END $$;
+CREATE FUNCTION stored_queue.pauses_digest_v1() RETURNS bytea
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT sha256(string_agg(sha256(scope) || sha256(kind), '' ORDER BY scope, kind)) FROM "stored_queue".pause
+$$;
+CREATE FUNCTION stored_queue.pending_dependents_v1(job_id bytea, after_id bytea, page_size bigint) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+BEGIN
+    RETURN QUERY
+    SELECT dependent FROM "stored_queue".link
+    WHERE dependency = job_id AND dependent > after_id AND (SELECT state FROM "stored_queue".job WHERE id = dependent) = 0
+    ORDER BY dependent LIMIT page_size;
+END
+$$;
+CREATE FUNCTION stored_queue.pending_kinds_v1(p_scope bytea, p_kinds bytea[]) RETURNS TABLE(scope bytea, kind bytea, grouped boolean, most bigint)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT c.scope, c.kind, g.grouped, (
+        SELECT min(least(running, rate_count)) FROM "stored_queue".job_limit l
+        WHERE "stored_queue".limit_matches_v1(l, c.scope, c.kind, g.grouped)
+    )
+    FROM (
+        SELECT scope, kind FROM "stored_queue".count_delta
+        WHERE state = 0 AND scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1
+        GROUP BY scope, kind HAVING sum(delta) > 0 OFFSET 0
+    ) c, (VALUES (false), (true)) g (grouped)
+    WHERE NOT "stored_queue".is_paused_v1(c.scope, c.kind)
+$$;
+CREATE FUNCTION stored_queue.rate_usage_v1(l stored_queue.job_limit, p_key bytea, p_now bigint, OUT starts bigint, OUT full_until bigint) RETURNS record
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_after bigint := p_now - l.rate_us;
+BEGIN
+    starts := coalesce(1 + (
+        SELECT seq FROM "stored_queue".limit_start WHERE name = l.name AND key = p_key ORDER BY at DESC, seq DESC LIMIT 1
+    ) - (
+        SELECT seq FROM "stored_queue".limit_start WHERE name = l.name AND key = p_key AND at > v_after
+        ORDER BY at, seq LIMIT 1
+    ), 0);
+    IF starts >= l.rate_count THEN
+        SELECT "stored_queue".add_time_v1(at, l.rate_us) INTO full_until FROM "stored_queue".limit_start
+        WHERE name = l.name AND key = p_key AND at > v_after ORDER BY at, seq OFFSET starts - l.rate_count LIMIT 1;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.ready_kinds_v1(p_scope bytea, p_prefix bytea) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kinds bytea[] := '{}';
+    v_kind bytea := p_prefix || E'\\xff'::bytea;  -- never occurs in UTF-8
+BEGIN
+    -- In descending order, because dead index entries collect at the start of each kind.
+    LOOP
+        IF p_scope IS NULL THEN
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        ELSE
+            SELECT kind INTO v_kind FROM "stored_queue".job
+            WHERE ready AND scope = p_scope AND kind >= p_prefix AND kind < v_kind ORDER BY kind DESC LIMIT 1;
+        END IF;
+        EXIT WHEN NOT FOUND;
+        v_kinds := v_kinds || v_kind;
+    END LOOP;
+    RETURN v_kinds;
+END $$;
+CREATE FUNCTION stored_queue.record_start_v1(p_name bytea, p_key bytea, p_at bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_seq bigint;
+    v_latest bigint;
+BEGIN
+    SELECT seq + 1, at INTO v_seq, v_latest FROM "stored_queue".limit_start
+    WHERE name = p_name AND key = p_key ORDER BY at DESC, seq DESC LIMIT 1;
+    IF v_latest > p_at THEN  -- calls do not always arrive in the order of their times
+        WITH later AS (
+            UPDATE "stored_queue".limit_start SET seq = seq + 1
+            WHERE name = p_name AND key = p_key AND at > p_at RETURNING seq
+        )
+        SELECT min(seq) - 1 INTO v_seq FROM later;
+    END IF;
+    INSERT INTO "stored_queue".limit_start VALUES (p_name, p_key, p_at, coalesce(v_seq, 0));
+END $$;
+CREATE FUNCTION stored_queue.refill_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF pg_trigger_depth() = 1 THEN  -- not for the DELETE in replace_row_v1
+        PERFORM "stored_queue".restore_rows_v1();
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE FUNCTION stored_queue.replace_row_v1() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+BEGIN
+    IF TG_TABLE_NAME = 'migration' THEN
+        DELETE FROM "stored_queue".migration WHERE telha_version = NEW.telha_version;
+    ELSE
+        EXECUTE 'DELETE FROM "stored_queue".' || quote_ident(TG_TABLE_NAME);
+    END IF;
+    RETURN NEW;
+END $$;
+CREATE FUNCTION stored_queue.restart_feed_v1(p_at_least bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    AS $$
+DECLARE
+    v_newest bigint;
+BEGIN
+    SELECT newest INTO v_newest FROM "stored_queue".feed FOR UPDATE;
+    LOCK TABLE "stored_queue".job IN SHARE MODE;
+    WITH discarded AS (DELETE FROM "stored_queue".change WHERE seq IS NULL RETURNING 1)
+    SELECT greatest(v_newest + count(*), p_at_least) INTO v_newest FROM discarded;
+    UPDATE "stored_queue".feed SET oldest = v_newest, newest = v_newest;
+END $$;
+CREATE FUNCTION stored_queue.restore_limits_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET lock_timeout TO '3s'
+    AS $$
+BEGIN
+    UPDATE "stored_queue".meta SET limited_kinds = NULL;
+    LOCK TABLE "stored_queue".job IN SHARE MODE;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".lane;
+    DELETE FROM "stored_queue".scope_head;
+    PERFORM "stored_queue".apply_limits_v1();
+    WITH starts AS (DELETE FROM "stored_queue".limit_start RETURNING *)
+    INSERT INTO "stored_queue".limit_start
+    SELECT name, key, at, row_number() OVER (PARTITION BY name, key ORDER BY at) FROM starts;
+END $$;
+CREATE FUNCTION stored_queue.restore_rows_v1() RETURNS void
+    LANGUAGE sql
+    AS $$
+    INSERT INTO "stored_queue".meta SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".meta);
+    INSERT INTO "stored_queue".feed SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".feed);
+    INSERT INTO "stored_queue".access_tokens SELECT WHERE NOT EXISTS (SELECT FROM "stored_queue".access_tokens);
+    INSERT INTO "stored_queue".migration SELECT generate_series(1, 2) EXCEPT SELECT telha_version FROM "stored_queue".migration;
+$$;
+CREATE FUNCTION stored_queue.schedule_v1(p_n bigint, p_call bytea, p_version bigint, p_now bigint, p_scope bytea, p_kinds bytea[], p_max_bytes bigint, p_worker bytea, p_ttl bigint, p_filter bytea, p_continues boolean, p_has_pauses boolean) RETURNS SETOF stored_queue.claimed_v1
+    LANGUAGE plpgsql
+    SET enable_incremental_sort TO 'off'
+    AS $$
+DECLARE
+    v_max_jobs CONSTANT integer := 128;  -- each job leaves row versions that the next one must step over
+    v_max_time CONSTANT interval := '500ms';
+    s "stored_queue".search_v1 := (p_now, clock_timestamp() + v_max_time, NULL, p_has_pauses, '{}'::bytea[], '{}'::bytea[]);
+    l "stored_queue".job_limit;
+    v_meta "stored_queue".meta;
+    v_limited bytea[] := '{}';
+    v_free bytea[] := '{}';
+    v_kind bytea;
+    v_turn "stored_queue".turn;
+    v_stays boolean;
+    v_place bytea;
+    v_job record;
+    v_claimed "stored_queue".claimed_v1;
+    v_leased "stored_queue".lane_v1[] := '{}';
+BEGIN
+    SELECT * INTO v_meta FROM "stored_queue".meta;
+    s.limits := ARRAY(SELECT spec FROM "stored_queue".job_limit spec WHERE coalesce(running, rate_count) IS NOT NULL);
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        IF width_bucket(v_kind, v_meta.limited_kinds) % 2 = 1 THEN
+            v_limited := v_limited || v_kind;
+        ELSE
+            v_free := v_free || v_kind;
+        END IF;
+    END LOOP;
+    IF p_filter IS NOT NULL THEN
+        SELECT * INTO v_turn FROM "stored_queue".turn WHERE filter = p_filter;
+    END IF;
+    WHILE cardinality(v_leased) < p_n LOOP
+        IF cardinality(v_leased) = v_max_jobs THEN
+            v_place := '';
+        ELSIF p_filter IS NULL THEN
+            v_place := "stored_queue".first_eligible_v1(s, p_scope, v_limited, v_free);
+        ELSE
+            v_stays := EXISTS (SELECT FROM "stored_queue".weight WHERE scope = v_turn.scope AND weight > v_turn.used);
+            v_place := coalesce(
+                "stored_queue".first_in_turn_v1(
+                    s, coalesce(v_turn.scope || decode(CASE WHEN v_stays THEN '' ELSE '00' END, 'hex'), ''),
+                    v_limited, v_free
+                ),
+                "stored_queue".first_in_turn_v1(s, '', v_limited, v_free)
+            );
+        END IF;
+        IF v_place = '' THEN
+            RETURN NEXT "stored_queue".unfinished_claim_v1();
+        END IF;
+        EXIT WHEN v_place IS NULL OR v_place = '';
+        SELECT ctid, scope, kind, job_group, grouped, payload_bytes, greatest(p_now, moved_at) AS at INTO v_job
+        FROM "stored_queue".job WHERE id = substr(v_place, 10)
+            AND CASE WHEN ready AND place = v_place THEN "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now) END
+        FOR NO KEY UPDATE SKIP LOCKED;
+        IF NOT FOUND OR "stored_queue".would_overtake_v1(s, v_job.scope, v_job.kind, v_job.job_group, v_place) THEN
+            s.skipped_places := s.skipped_places || v_place;
+            s.skipped_keys := s.skipped_keys || ARRAY(
+                SELECT sha256(spec.name) || "stored_queue".limit_key_v1(spec.per, j.scope, j.kind, j.job_group)
+                FROM "stored_queue".job j, unnest(s.limits) spec
+                WHERE j.id = substr(v_place, 10) AND spec.ordered
+                    AND "stored_queue".limit_matches_v1(spec, j.scope, j.kind, j.grouped)
+            );
+            CONTINUE;
+        END IF;
+        p_max_bytes := p_max_bytes - v_job.payload_bytes;
+        EXIT WHEN p_max_bytes < 0 AND (p_continues OR cardinality(v_leased) > 0);
+        UPDATE "stored_queue".job SET
+            version = p_version, claim = p_version, state = 1, ready = false, requeued = false, not_before = NULL,
+            expires_at = NULL, moved_at = v_job.at, deadline = "stored_queue".add_time_v1(v_job.at, p_ttl),
+            stamp_worker = p_worker, stamp_ttl = p_ttl, stamp_floor = v_meta.generation_floor
+        WHERE ctid = v_job.ctid
+        RETURNING id, version, scope, state, place, archived, moved_at, record, stamp_worker, stamp_ttl, stamp_floor
+        INTO v_claimed;
+        RETURN NEXT v_claimed;
+        v_leased := v_leased || (v_job.scope, v_job.kind, v_job.job_group)::"stored_queue".lane_v1;
+        v_turn.used := CASE WHEN v_stays AND v_job.scope = v_turn.scope THEN v_turn.used + 1 ELSE 1 END;
+        v_turn.scope := v_job.scope;
+        FOREACH l IN ARRAY s.limits LOOP
+            IF l.rate_count IS NOT NULL AND "stored_queue".limit_matches_v1(l, v_job.scope, v_job.kind, v_job.grouped) THEN
+                PERFORM "stored_queue".record_start_v1(
+                    l.name, "stored_queue".limit_key_v1(l.per, v_job.scope, v_job.kind, v_job.job_group), v_job.at
+                );
+            END IF;
+        END LOOP;
+        IF v_meta.changes_kept > 0 THEN
+            INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+            VALUES (v_job.scope, v_claimed.id, v_job.kind, 1, v_job.at, 'leased');
+        END IF;
+    END LOOP;
+    IF cardinality(v_leased) > 0 THEN
+        INSERT INTO "stored_queue".receipt VALUES (p_call, cardinality(v_leased));
+        INSERT INTO "stored_queue".count_delta
+        SELECT scope, kind, unnest('{0,1}'::smallint[]), unnest(ARRAY[-count(*), count(*)]), p_now
+        FROM unnest(v_leased) GROUP BY scope, kind;
+        IF p_filter IS NOT NULL THEN
+            INSERT INTO "stored_queue".turn VALUES (p_filter, v_turn.scope, v_turn.used, p_now)
+            ON CONFLICT (filter) DO UPDATE SET scope = excluded.scope, used = excluded.used, at = excluded.at;
+        END IF;
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.scheduled_jobs_v1(p_scope bytea, p_kind bytea, p_now bigint) RETURNS TABLE(not_before bigint, place bytea)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT not_before, place FROM "stored_queue".job
+    WHERE kind = p_kind AND not_before IS NOT NULL AND scope = coalesce(p_scope, scope)
+        AND (expires_at IS NULL OR expires_at > p_now)
+        AND scope NOT IN (SELECT scope FROM "stored_queue".pause WHERE kind IN ('', p_kind))
+$$;
+CREATE FUNCTION stored_queue.scheduled_kinds_v1(p_kinds bytea[]) RETURNS SETOF bytea
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_kind bytea := '';
+BEGIN
+    LOOP
+        SELECT kind INTO v_kind FROM "stored_queue".job WHERE not_before IS NOT NULL AND kind > v_kind ORDER BY kind LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        IF "stored_queue".is_wanted_v1(v_kind, p_kinds) THEN
+            RETURN NEXT v_kind;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.schema_version() RETURNS integer
+    LANGUAGE sql
+    AS $$SELECT 3$$;
+CREATE TABLE stored_queue.scope_head (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE FUNCTION stored_queue.search_lanes_v1(s stored_queue.search_v1, p_row tid, p_head stored_queue.scope_head) RETURNS bytea
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_check record := "stored_queue".check_limits_v1(s, 1, p_head.scope, p_head.kind, '');
+    v_after bytea := substr(p_head.place, 1, 24);  -- a prefix, so the first lane sorts after it
+    v_lane record;
+    v_job record;
+    v_first_open bytea;
+    v_corrected integer := 0;
+    v_best bytea;
+BEGIN
+    IF v_check.closed_until IS NOT NULL THEN
+        UPDATE "stored_queue".scope_head SET closed_until = v_check.closed_until WHERE ctid = p_row;
+        RETURN CASE WHEN clock_timestamp() > s.yields_at THEN ''::bytea END;
+    END IF;
+    IF NOT v_check.is_open OR (s.has_pauses AND "stored_queue".is_paused_v1(p_head.scope, p_head.kind)) THEN
+        RETURN v_check.only_place;
+    END IF;
+    LOOP
+        SELECT ctid, job_group, place INTO v_lane FROM "stored_queue".lane
+        WHERE closed_until IS NULL AND scope = p_head.scope AND kind = p_head.kind AND place > v_after
+        ORDER BY place LIMIT 1;
+        EXIT WHEN NOT FOUND OR v_lane.place >= v_best;
+        IF v_corrected > 0 AND clock_timestamp() > s.yields_at THEN
+            RETURN '';
+        END IF;
+        v_after := v_lane.place;
+        SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+        LIMIT 1;
+        IF NOT FOUND THEN
+            DELETE FROM "stored_queue".lane WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        ELSIF v_job.place > v_after THEN
+            UPDATE "stored_queue".lane SET place = v_job.place WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        END IF;
+        v_check := "stored_queue".check_limits_v1(s, 2, p_head.scope, p_head.kind, v_lane.job_group);
+        IF v_check.closed_until IS NOT NULL THEN
+            UPDATE "stored_queue".lane SET closed_until = v_check.closed_until WHERE ctid = v_lane.ctid;
+            v_corrected := v_corrected + 1;
+            CONTINUE;
+        END IF;
+        v_first_open := coalesce(v_first_open, v_after);
+        IF v_check.is_open AND (NOT v_job.is_due OR v_job.place = ANY (s.skipped_places)) THEN
+            SELECT * INTO v_job FROM "stored_queue".lane_jobs_v1(p_head.scope, p_head.kind, v_lane.job_group, v_after, s.now)
+            WHERE is_due AND place <> ALL (s.skipped_places) LIMIT 1;
+        END IF;
+        v_best := least(v_best, CASE WHEN v_check.is_open THEN v_job.place ELSE v_check.only_place END);
+        EXIT WHEN v_best <= v_after;
+    END LOOP;
+    IF v_first_open IS NULL THEN
+        DELETE FROM "stored_queue".scope_head WHERE ctid = p_row;
+    ELSIF v_first_open > p_head.place THEN
+        UPDATE "stored_queue".scope_head SET place = v_first_open WHERE ctid = p_row;
+    END IF;
+    RETURN CASE WHEN v_corrected > 0 AND clock_timestamp() > s.yields_at THEN '' ELSE v_best END;
+END $$;
+CREATE FUNCTION stored_queue.set_aside_v1(p_id bytea, p_version bigint) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_job "stored_queue".job;
+    v_state smallint;
+BEGIN
+    SELECT * INTO v_job FROM "stored_queue".job WHERE id = p_id AND version = p_version AND kind <> '' FOR NO KEY UPDATE;
+    IF NOT FOUND THEN
+        RETURN;
+    END IF;
+    v_state := CASE WHEN v_job.stamp_worker IS NULL THEN v_job.state ELSE 0 END;
+    UPDATE "stored_queue".job SET
+        version = ~version, kind = '', state = v_state, ready = false, not_before = NULL, expires_at = NULL,
+        requeued = false, deadline = NULL, stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    WHERE id = p_id;
+    IF NOT v_job.archived THEN
+        INSERT INTO "stored_queue".lane_update VALUES (v_job.scope, v_job.kind, v_job.job_group);
+        INSERT INTO "stored_queue".count_delta
+        VALUES (v_job.scope, v_job.kind, v_job.state, -1, 0), (v_job.scope, '', v_state, 1, 0);
+    END IF;
+END $$;
+CREATE FUNCTION stored_queue.swap_keys_v1(p_keys stored_queue.key_v1[], p_versions stored_queue.version_v1[]) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    k "stored_queue".key_v1;
+BEGIN
+    FOREACH k IN ARRAY p_keys LOOP
+        IF k.expected IS NULL THEN
+            INSERT INTO "stored_queue".job_key VALUES (k.scope, k.is_unique, k.key, coalesce(k.id, ''))
+            ON CONFLICT DO NOTHING;
+        ELSE
+            UPDATE "stored_queue".job_key SET id = coalesce(k.id, '')
+            WHERE (scope, is_unique, key, id) = (k.scope, k.is_unique, k.key, k.expected);
+        END IF;
+        IF NOT FOUND THEN
+            RAISE SQLSTATE 'TQ100';
+        END IF;
+        IF k.id IS NULL THEN
+            DELETE FROM "stored_queue".job_key WHERE (scope, is_unique, key) = (k.scope, k.is_unique, k.key);
+        END IF;
+    END LOOP;
+    IF p_versions IS NOT NULL AND NOT "stored_queue".lock_jobs_v1(p_versions) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.tidy_scheduler_v1(p_now bigint) RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_unused_before bigint := p_now - 604800000000;
+    l "stored_queue".job_limit;
+BEGIN
+    IF NOT EXISTS (SELECT FROM "stored_queue".lane_update) AND NOT EXISTS (SELECT FROM "stored_queue".limit_start)
+        AND NOT EXISTS (SELECT FROM "stored_queue".turn WHERE at < v_unused_before)
+    THEN
+        RETURN;
+    END IF;
+    PERFORM "stored_queue".lock_scheduler_v1();
+    DELETE FROM "stored_queue".turn WHERE at < v_unused_before;
+    DELETE FROM "stored_queue".lane_update
+    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM "stored_queue".meta)), 0) % 2 = 0;
+    PERFORM "stored_queue".update_lanes_v1(0);
+    FOR l IN SELECT * FROM "stored_queue".job_limit WHERE rate_us IS NOT NULL LOOP
+        -- The extra 10 seconds are for callers whose time is behind this one's.
+        DELETE FROM "stored_queue".limit_start WHERE name = l.name AND at <= greatest(p_now - l.rate_us, 0) - 10000000;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.tidy_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET jit TO 'off'
+    AS $_$
+DECLARE
+    v_now bytea := int8send("stored_queue".clock_v1());
+BEGIN
+    IF NOT pg_try_advisory_xact_lock((SELECT tableoid::integer FROM "stored_queue".meta), 1953064057) THEN  -- "tidy"
+        RETURN;
+    END IF;
+    WITH folded AS (
+        DELETE FROM "stored_queue".count_delta WHERE (scope, kind, state) IN (
+            SELECT scope, kind, state FROM "stored_queue".count_delta GROUP BY scope, kind, state
+            HAVING count(*) > 1 OR (sum(delta) = 0 AND max(at) < (SELECT max(at) FROM "stored_queue".count_delta))
+        ) IS TRUE  -- makes it a hash lookup instead of a join, whose plan would depend on volatile statistics
+        RETURNING *
+    )
+    INSERT INTO "stored_queue".count_delta
+    SELECT scope, kind, state, sum(delta), max(at) FROM folded GROUP BY scope, kind, state
+    HAVING sum(delta) <> 0 OR max(at) = (SELECT max(at) FROM "stored_queue".count_delta);  -- keeps the latest time
+    EXECUTE $delete$
+        DELETE FROM "stored_queue".receipt WHERE call = ANY (ARRAY(
+            SELECT call FROM "stored_queue".receipt WHERE call < $1 ORDER BY call LIMIT 10000 FOR UPDATE SKIP LOCKED
+        ))
+    $delete$ USING v_now;
+    PERFORM "stored_queue".trim_arrivals_v1();
+END $_$;
+CREATE FUNCTION stored_queue.trim_arrivals_v1() RETURNS void
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    AS $$
+BEGIN
+    DELETE FROM "stored_queue".arrival WHERE xid >= (SELECT pg_snapshot_xmax(pg_current_snapshot())::text::bigint)
+        AND xid IS DISTINCT FROM pg_current_xact_id_if_assigned()::text::bigint;
+    DELETE FROM "stored_queue".arrival WHERE xid < (SELECT max(xid) FROM "stored_queue".arrival) - "stored_queue".kept_arrivals_v1();
+END $$;
+CREATE FUNCTION stored_queue.unfinished_claim_v1() RETURNS stored_queue.claimed_v1
+    LANGUAGE sql STABLE
+    RETURN json_populate_record(NULL::stored_queue.claimed_v1, '{"id": ""}'::json);
+CREATE FUNCTION stored_queue.unmarked_jobs_v1(p_scope bytea, p_kinds bytea[], p_now bigint) RETURNS TABLE(place bytea, scope bytea, kind bytea, job_group bytea, is_limited boolean)
+    LANGUAGE sql STABLE
+    AS $$
+    SELECT place, scope, kind, job_group, EXISTS (
+        SELECT FROM "stored_queue".job_limit l
+        WHERE coalesce(running, rate_count) IS NOT NULL AND "stored_queue".limit_matches_v1(l, j.scope, j.kind, j.grouped)
+    )
+    FROM "stored_queue".job j
+    WHERE NOT ready AND not_before <= p_now AND "stored_queue".is_due_v1(not_before, expires_at, moved_at, p_now)
+        AND scope = coalesce(p_scope, scope) AND width_bucket(kind, p_kinds) % 2 = 1
+        AND NOT "stored_queue".is_paused_v1(scope, kind)
+$$;
+CREATE FUNCTION stored_queue.unpaused_candidates_v1(p_kinds bytea[], p_after bytea, p_n bigint, p_now bigint) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    v_head_size bigint := 2 * p_n + 256;
+    v_places bytea[] := '{}';
+    v_found bytea[];
+    v_paused bytea[];
+    v_kind bytea;
+    v_scope bytea;
+    v_seen bigint;
+    v_blocked_kinds bytea[] := '{}';
+BEGIN
+    FOREACH v_kind IN ARRAY p_kinds LOOP
+        v_paused := ARRAY(SELECT scope FROM "stored_queue".pause WHERE kind IN ('', v_kind));
+        SELECT count(*), coalesce(array_agg(place) FILTER (WHERE scope <> ALL (v_paused)), '{}') INTO v_seen, v_found
+        FROM (
+            SELECT scope, place FROM "stored_queue".job
+            WHERE ready AND state = 0 AND kind = v_kind AND place > p_after AND coalesce(expires_at > p_now, true)
+            ORDER BY place LIMIT v_head_size
+        ) head;
+        IF v_seen = v_head_size AND cardinality(v_found) < p_n THEN
+            v_blocked_kinds := v_blocked_kinds || v_kind;
+        ELSE
+            v_places := v_places || v_found;
+        END IF;
+    END LOOP;
+    v_scope := decode(repeat('ff', 33), 'hex');
+    WHILE cardinality(v_blocked_kinds) > 0 LOOP
+        SELECT scope INTO v_scope FROM "stored_queue".job WHERE ready AND scope < v_scope ORDER BY scope DESC LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_places := v_places
+            || "stored_queue".candidates_v1(v_scope, "stored_queue".unpaused_v1(v_scope, v_blocked_kinds), p_after, p_n, p_now);
+    END LOOP;
+    RETURN ARRAY(SELECT unnest(v_places) ORDER BY 1 LIMIT p_n);
+END $$;
+CREATE FUNCTION stored_queue.unpaused_v1(p_scope bytea, p_kinds bytea[]) RETURNS bytea[]
+    LANGUAGE plpgsql STABLE
+    AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT k.kind FROM unnest(p_kinds) k (kind)
+        WHERE NOT EXISTS (SELECT FROM "stored_queue".pause p WHERE p.scope IN ('', p_scope) AND p.kind IN ('', k.kind))
+    );
+END $$;
+CREATE FUNCTION stored_queue.update_jobs_v1(p_jobs stored_queue.job_v1[], p_version bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    v_count bigint;
+BEGIN
+    UPDATE "stored_queue".job j SET
+        version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+        moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before, expires_at = w.expires_at,
+        deadline = w.deadline, record = w.record, requeued = w.requeued,
+        stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+    FROM (SELECT * FROM unnest(p_jobs) ORDER BY id) w
+    -- Without a plain equality, the only possible join is one primary key lookup per job.
+    WHERE j.id = ANY (ARRAY[w.id]) AND (j.version = w.expected_version) IS TRUE;
+    GET DIAGNOSTICS v_count = ROW_COUNT;
+    IF v_count < cardinality(p_jobs) THEN
+        RAISE SQLSTATE 'TQ100';
+    END IF;
+    RETURN true;
+EXCEPTION WHEN SQLSTATE 'TQ100' THEN
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.update_lanes_v1(p_now bigint) RETURNS boolean
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET enable_sort TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_batch CONSTANT integer := 10000;
+    v_many CONSTANT integer := 100;
+    v_updates "stored_queue".lane_update[];
+    v_opened "stored_queue".lane_update[];
+    v_empty tid[];
+    v_behind tid[];
+    v_heads tid[];
+BEGIN
+    WITH taken AS (
+        DELETE FROM "stored_queue".lane_update u
+        WHERE ctid = ANY (ARRAY(SELECT ctid FROM "stored_queue".lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
+    )
+    SELECT array_agg(u) INTO v_updates FROM taken;
+    IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
+        WITH touched AS MATERIALIZED (
+            SELECT l.*,
+                (SELECT place FROM "stored_queue".lane_jobs_v1(u.scope, u.kind, u.job_group, l.place, 0) LIMIT 1) AS first
+            FROM (SELECT DISTINCT scope, kind, job_group FROM unnest(v_updates) WHERE place IS NULL) u, LATERAL (
+                SELECT ctid AS location, place FROM "stored_queue".lane
+                WHERE scope = u.scope AND job_group = u.job_group AND kind = u.kind OFFSET 0
+            ) l
+        )
+        SELECT array_agg(location) FILTER (WHERE first IS NULL), array_agg(location) FILTER (WHERE first > place)
+        INTO v_empty, v_behind FROM touched;
+        DELETE FROM "stored_queue".lane WHERE ctid = ANY (v_empty);
+        UPDATE "stored_queue".lane l SET place = coalesce(
+            (SELECT place FROM "stored_queue".lane_jobs_v1(l.scope, l.kind, l.job_group, l.place, 0) LIMIT 1), place
+        ) WHERE ctid = ANY (v_behind);
+    END IF;
+    v_opened := ARRAY(
+        SELECT (scope, kind, job_group, place)::"stored_queue".lane_update FROM (
+            (SELECT * FROM "stored_queue".lane WHERE closed_until <= p_now ORDER BY closed_until LIMIT v_batch)
+            UNION ALL
+            SELECT l.* FROM unnest(v_updates) u, LATERAL (
+                SELECT * FROM "stored_queue".lane WHERE scope = u.scope AND job_group = u.job_group OFFSET 0
+            ) l WHERE l.closed_until IS NOT NULL
+        ) closed
+        UNION ALL SELECT u FROM unnest(v_updates) u WHERE place IS NOT NULL
+    );
+    IF cardinality(v_opened) > 0 THEN
+        WITH opened AS (
+            INSERT INTO "stored_queue".lane
+            SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, place FROM unnest(v_opened) ORDER BY 1, 2, 3, 4
+            ON CONFLICT (scope, job_group, kind) DO UPDATE
+            SET place = least(lane.place, excluded.place), closed_until = NULL
+            WHERE excluded.place < lane.place OR lane.closed_until IS NOT NULL
+            RETURNING *
+        )
+        INSERT INTO "stored_queue".scope_head SELECT DISTINCT ON (1, 2) scope, kind, place FROM opened ORDER BY 1, 2, 3
+        ON CONFLICT (scope, kind) DO UPDATE SET place = excluded.place WHERE excluded.place < scope_head.place;
+    END IF;
+    v_heads := ARRAY(
+        SELECT ctid FROM "stored_queue".scope_head WHERE closed_until <= p_now
+        UNION ALL
+        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates)) u, LATERAL (
+            SELECT ctid, closed_until FROM "stored_queue".scope_head WHERE scope = u.scope OFFSET 0
+        ) h WHERE h.closed_until IS NOT NULL
+    );
+    IF cardinality(v_heads) > 0 THEN
+        UPDATE "stored_queue".scope_head SET closed_until = NULL WHERE ctid = ANY (v_heads);
+    END IF;
+    RETURN coalesce(cardinality(v_updates), 0) < v_batch AND cardinality(v_opened) < v_batch;
+END $$;
+CREATE FUNCTION stored_queue.would_overtake_v1(s stored_queue.search_v1, p_scope bytea, p_kind bytea, p_group bytea, p_place bytea) RETURNS boolean
+    LANGUAGE plpgsql STABLE
+    AS $$
+DECLARE
+    l "stored_queue".job_limit;
+BEGIN
+    FOREACH l IN ARRAY s.limits LOOP
+        CONTINUE WHEN NOT l.ordered OR NOT "stored_queue".limit_matches_v1(l, p_scope, p_kind, p_group <> '');
+        PERFORM FROM "stored_queue".lane_update
+        WHERE place < p_place AND "stored_queue".limit_matches_v1(l, scope, kind, job_group <> '')
+            AND "stored_queue".limit_key_v1(l.per, scope, kind, job_group)
+                = "stored_queue".limit_key_v1(l.per, p_scope, p_kind, p_group)
+        ORDER BY scope LIMIT 1;
+        IF FOUND THEN
+            RETURN true;
+        END IF;
+    END LOOP;
+    RETURN false;
+END $$;
+CREATE FUNCTION stored_queue.write_related_v1(p_blobs stored_queue.blob_v1[], p_links stored_queue.link_v1[], p_releases stored_queue.release_v1[], p_data stored_queue.data_v1[]) RETURNS void
+    LANGUAGE plpgsql
+    AS $$
+DECLARE
+    l "stored_queue".link_v1;
+    r "stored_queue".release_v1;
+    d "stored_queue".data_v1;
+BEGIN
+    INSERT INTO "stored_queue".blob SELECT * FROM unnest(p_blobs)
+    ON CONFLICT (id, is_result) DO UPDATE SET value = excluded.value;
+    FOREACH l IN ARRAY coalesce(p_links, '{}') LOOP
+        IF l.is_added THEN
+            INSERT INTO "stored_queue".link VALUES (l.dependency, l.dependent) ON CONFLICT DO NOTHING;
+        ELSE
+            DELETE FROM "stored_queue".link WHERE (dependency, dependent) = (l.dependency, l.dependent);
+        END IF;
+    END LOOP;
+    FOREACH r IN ARRAY coalesce(p_releases, '{}') LOOP
+        IF r.at IS NULL THEN
+            DELETE FROM "stored_queue".pending_release WHERE id = r.id;
+        ELSE
+            INSERT INTO "stored_queue".pending_release VALUES (r.id, r.at) ON CONFLICT (id) DO UPDATE SET at = excluded.at;
+        END IF;
+    END LOOP;
+    FOREACH d IN ARRAY coalesce(p_data, '{}') LOOP
+        IF d.value IS NULL THEN
+            DELETE FROM "stored_queue".data WHERE key = d.key;
+        ELSE
+            INSERT INTO "stored_queue".data VALUES (d.key, d.value) ON CONFLICT (key) DO UPDATE SET value = excluded.value;
+        END IF;
+    END LOOP;
+END $$;
+CREATE FUNCTION stored_queue.write_v1(p_call bytea, p_version bigint, p_now bigint, p_checks_clock boolean, p_versions stored_queue.version_v1[], p_inserted stored_queue.job_v1[], p_updated stored_queue.job_v1[], p_counts stored_queue.count_v1[], p_deleted stored_queue.version_v1[] DEFAULT NULL::stored_queue.version_v1[], p_keys stored_queue.key_v1[] DEFAULT NULL::stored_queue.key_v1[], p_blobs stored_queue.blob_v1[] DEFAULT NULL::stored_queue.blob_v1[], p_links stored_queue.link_v1[] DEFAULT NULL::stored_queue.link_v1[], p_releases stored_queue.release_v1[] DEFAULT NULL::stored_queue.release_v1[], p_data stored_queue.data_v1[] DEFAULT NULL::stored_queue.data_v1[], p_changes stored_queue.change_v1[] DEFAULT NULL::stored_queue.change_v1[], p_derives_changes boolean DEFAULT true, p_checks_backlog boolean DEFAULT true) RETURNS integer
+    LANGUAGE plpgsql
+    SET plan_cache_mode TO 'force_generic_plan'
+    SET enable_seqscan TO 'off'
+    SET enable_bitmapscan TO 'off'
+    SET jit TO 'off'
+    AS $$
+DECLARE
+    v_is_current boolean := true;
+    v_meta "stored_queue".meta;
+    v_jobs "stored_queue".job_v1[] := p_updated || p_inserted;
+    w "stored_queue".job_v1 := v_jobs[1];
+BEGIN
+    IF p_call IS NOT NULL THEN
+        -- This waits for an earlier attempt that is still running.
+        INSERT INTO "stored_queue".receipt VALUES (p_call) ON CONFLICT DO NOTHING;
+        IF NOT FOUND THEN
+            -- A commit can be visible before a synchronous standby has it. Writing makes this call wait for that.
+            UPDATE "stored_queue".receipt SET leased = NULL WHERE call = p_call;
+            RETURN (SELECT 1 + num_nonnulls(limited_kinds) FROM "stored_queue".meta);
+        END IF;
+    END IF;
+    -- A past time is accepted: a call that is sent again has one, and it cannot expire a lease early.
+    IF p_checks_clock AND p_now > "stored_queue".clock_v1() + 5000000 THEN
+        RAISE 'the time of the call is more than 5 seconds ahead of the database clock' USING ERRCODE = 'TQ001';
+    END IF;
+    -- Enabling the feed or a limit locks `job` to wait for running writes, so lock it before reading the settings.
+    LOCK TABLE "stored_queue".job IN ROW EXCLUSIVE MODE;
+    SELECT * INTO v_meta FROM "stored_queue".meta;
+    IF v_meta.bounds_backlog AND p_checks_backlog AND p_inserted IS NOT NULL THEN
+        PERFORM FROM "stored_queue".lock_backlogs_v1(ARRAY(
+            SELECT (scope, kind, job_group)::"stored_queue".lane_v1 FROM unnest(p_inserted)
+            UNION ALL SELECT (scope, kind, job_group)::"stored_queue".lane_v1 FROM unnest(p_updated) WHERE state = 0
+        )) WHERE NOT fits;
+        IF FOUND THEN
+            DELETE FROM "stored_queue".receipt WHERE call = p_call;
+            RETURN -1;
+        END IF;
+    END IF;
+    IF p_keys IS NOT NULL THEN
+        v_is_current := "stored_queue".swap_keys_v1(p_keys, p_versions);
+    ELSIF p_versions IS NOT NULL THEN
+        v_is_current := "stored_queue".lock_jobs_v1(p_versions);
+    END IF;
+    IF v_is_current AND cardinality(p_updated) = 1 THEN  -- needs no join and no subtransaction
+        UPDATE "stored_queue".job SET
+            version = p_version, place = w.place, state = w.state, archived = w.archived, ready = w.ready,
+            moved_at = w.moved_at, payload_bytes = w.payload_bytes, not_before = w.not_before,
+            expires_at = w.expires_at, deadline = w.deadline, record = w.record, requeued = w.requeued,
+            stamp_worker = NULL, stamp_ttl = NULL, stamp_floor = NULL
+        WHERE id = w.id AND version = w.expected_version;
+        v_is_current := FOUND;
+    ELSIF v_is_current AND p_updated IS NOT NULL THEN
+        v_is_current := "stored_queue".update_jobs_v1(p_updated, p_version);
+    END IF;
+    IF NOT v_is_current THEN
+        DELETE FROM "stored_queue".receipt WHERE call = p_call;
+        RETURN 0;
+    END IF;
+    IF p_inserted IS NOT NULL THEN
+        INSERT INTO "stored_queue".job (
+            version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, grouped
+        )
+        SELECT p_version, id, scope, place, state, archived, ready, moved_at, payload_bytes, kind, record,
+            not_before, expires_at, deadline, requeued, job_group, job_group <> ''
+        FROM unnest(p_inserted);
+    END IF;
+    IF cardinality(v_jobs) > 1 THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
+        SELECT scope, kind, (min(ARRAY[place]) FILTER (WHERE ready))[1], min(not_before) FILTER (WHERE NOT ready)
+        FROM unnest(v_jobs) WHERE ready OR not_before IS NOT NULL GROUP BY scope, kind;
+    ELSIF w.ready OR w.not_before IS NOT NULL THEN
+        INSERT INTO "stored_queue".arrival (scope, kind, place, not_before)
+        VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
+    END IF;
+    IF p_deleted IS NOT NULL THEN
+        DELETE FROM "stored_queue".job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+        DELETE FROM "stored_queue".blob WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+    END IF;
+    IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
+        PERFORM "stored_queue".write_related_v1(p_blobs, p_links, p_releases, p_data);
+    END IF;
+    IF p_counts IS NOT NULL THEN
+        INSERT INTO "stored_queue".count_delta SELECT scope, kind, state, delta, p_now FROM unnest(p_counts);
+    END IF;
+    IF v_meta.limited_kinds IS NOT NULL THEN
+        INSERT INTO "stored_queue".lane_update
+        SELECT DISTINCT ON (1, 2, 3) scope, kind, job_group, CASE WHEN ready THEN place END
+        FROM unnest(v_jobs)
+        WHERE state <> 1 AND NOT archived AND width_bucket(kind, v_meta.limited_kinds) % 2 = 1 ORDER BY 1, 2, 3, 4;
+    END IF;
+    IF v_meta.changes_kept > 0 THEN
+        INSERT INTO "stored_queue".change (scope, id, kind, state, at, transition)
+        SELECT scope, id, kind, state, at, convert_from(transition, 'UTF8') FROM unnest(p_changes)
+        UNION ALL
+        SELECT scope, id, kind, state, moved_at, convert_from(transition, 'UTF8') FROM unnest(v_jobs)
+        WHERE p_derives_changes AND transition <> 'extended';
+    END IF;
+    RETURN 1 + num_nonnulls(v_meta.limited_kinds);
+END $$;
+CREATE TABLE stored_queue.access_tokens (
+    is_only_row boolean DEFAULT true NOT NULL,
+    document bytea,
+    version bytea,
+    csrf_secret bytea DEFAULT (uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())) NOT NULL,
+    CONSTRAINT access_tokens_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.arrival (
+    xid bigint DEFAULT ((pg_current_xact_id())::text)::bigint NOT NULL,
+    number bigint NOT NULL,
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    place bytea,
+    not_before bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+ALTER TABLE stored_queue.arrival ALTER COLUMN number ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.arrival_number_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.backlog_lock (
+    bucket integer NOT NULL
+);
+CREATE TABLE stored_queue.blob (
+    id bytea NOT NULL,
+    is_result boolean NOT NULL,
+    value bytea NOT NULL
+);
+CREATE TABLE stored_queue.change (
+    arrival bigint NOT NULL,
+    seq bigint,
+    scope bytea NOT NULL,
+    id bytea NOT NULL,
+    kind bytea NOT NULL,
+    state smallint NOT NULL,
+    at bigint NOT NULL,
+    transition text NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.change REPLICA IDENTITY FULL;
+ALTER TABLE stored_queue.change ALTER COLUMN arrival ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME stored_queue.change_arrival_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
+CREATE TABLE stored_queue.count_delta (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    state smallint NOT NULL,
+    delta bigint NOT NULL,
+    at bigint NOT NULL
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000');
+ALTER TABLE ONLY stored_queue.count_delta REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.data (
+    key bytea NOT NULL,
+    value bytea NOT NULL
+);
+CREATE TABLE stored_queue.feed (
+    is_only_row boolean DEFAULT true NOT NULL,
+    oldest bigint DEFAULT 0 NOT NULL,
+    newest bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT feed_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.job_key (
+    scope bytea NOT NULL,
+    is_unique boolean NOT NULL,
+    key bytea NOT NULL,
+    id bytea NOT NULL
+);
+CREATE TABLE stored_queue.lane (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea NOT NULL,
+    closed_until bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+CREATE TABLE stored_queue.lane_update (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    job_group bytea NOT NULL,
+    place bytea
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.lane_update REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.limit_start (
+    name bytea NOT NULL,
+    key bytea NOT NULL,
+    at bigint NOT NULL,
+    seq bigint
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='10000', vacuum_truncate='false');
+ALTER TABLE ONLY stored_queue.limit_start REPLICA IDENTITY FULL;
+CREATE TABLE stored_queue.link (
+    dependency bytea NOT NULL,
+    dependent bytea NOT NULL
+);
+CREATE TABLE stored_queue.meta (
+    is_only_row boolean DEFAULT true NOT NULL,
+    generation_floor bigint DEFAULT 0 NOT NULL,
+    changes_kept bigint DEFAULT 0 NOT NULL,
+    limited_kinds bytea[],
+    bounds_backlog boolean DEFAULT false NOT NULL,
+    CONSTRAINT meta_is_only_row_check CHECK (is_only_row)
+);
+CREATE TABLE stored_queue.migration (
+    telha_version integer NOT NULL,
+    applied_at timestamp with time zone DEFAULT now() NOT NULL
+);
+CREATE TABLE stored_queue.pause (
+    scope bytea NOT NULL,
+    kind bytea NOT NULL,
+    at bigint NOT NULL,
+    actor bytea NOT NULL
+);
+CREATE TABLE stored_queue.pending_release (
+    id bytea NOT NULL,
+    at bigint NOT NULL
+);
+CREATE TABLE stored_queue.receipt (
+    call bytea NOT NULL,
+    leased integer
+)
+WITH (autovacuum_vacuum_scale_factor='0', autovacuum_vacuum_threshold='50000', vacuum_truncate='false');
+CREATE TABLE stored_queue.scope (
+    scope bytea NOT NULL,
+    name bytea NOT NULL
+);
+CREATE TABLE stored_queue.setting (
+    name bytea NOT NULL,
+    value bytea NOT NULL
+);
+CREATE TABLE stored_queue.setting_request (
+    name bytea NOT NULL,
+    digest bytea NOT NULL,
+    value bytea NOT NULL,
+    expires_at bigint NOT NULL
+);
+CREATE TABLE stored_queue.turn (
+    filter bytea NOT NULL,
+    scope bytea NOT NULL,
+    used integer NOT NULL,
+    at bigint NOT NULL
+)
+WITH (fillfactor='50');
+CREATE TABLE stored_queue.weight (
+    scope bytea NOT NULL,
+    weight integer NOT NULL
+);
+CREATE TABLE stored_queue.worker (
+    id bytea NOT NULL,
+    started_at bigint NOT NULL,
+    scope bytea NOT NULL,
+    seen_at bigint NOT NULL,
+    details bytea NOT NULL
+)
+WITH (fillfactor='50', vacuum_truncate='false');
+INSERT INTO stored_queue.access_tokens VALUES (true, '\x7b0a202276657273696f6e223a20312c0a2022746f6b656e73223a205b0a20207b0a20202022746f6b656e5f6964223a20223865383836336563222c0a202020226e616d65223a2022726561646572222c0a20202022736861323536223a202237386631323561383134663861313364336537313737666333306239663962363663323333373332343765353632333538326431366164316135656563363738222c0a2020202273636f706573223a205b0a202020202261636d65220a2020205d2c0a202020227065726d697373696f6e73223a205b0a2020202022726561643a776f726b5f6974656d220a2020205d2c0a20202022637265617465645f6174223a20313739383237373535303532343532332c0a20202022657870697265735f6174223a206e756c6c0a20207d0a205d0a7d', '\x4f799911fe2045d9880ac08e9bb38388', '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (726, 1, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x800006379da05b600001977420dc007000a6c1aa6176b8c48f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (991, 2, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x800006379da05b600101977420dc007001aacca6dae4d55dfb', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (995, 3, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x800006379da05b600201977420dc007002b4b344e406b69220', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (998, 4, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x800006379da05b600301977420dc007003bc0d1e78a5e45c87', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1001, 5, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x800006379da05b600401977420dc007004891ead95d5049f4a', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1006, 6, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x800006379da05b600601977420dc00700688551e81c2627c6c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1009, 7, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x800006379da05b600701977420dc007007b9eafcb76b41d53e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1010, 8, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x800006379da05b600801977420dc007008bce53f9886d867bc', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1012, 9, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x800006379da05b600901977420dc00700985dcbda497a34b7c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1015, 10, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', NULL, 1750000012000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1021, 11, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x800006379da079e48001977420e3d07000b2459630e7cfa827', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1025, 12, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', '\x800006379da079e48101977420e3d0700194f9f7831bc27d74', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1029, 13, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x800006379da079e48201977420e3d07002a7dac450f83c9595', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1031, 14, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', NULL, 1750003602000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1032, 15, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x800006379da079e48401977420e3d070048876b28e54ff3880', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1033, 16, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x800006379da079e48501977420e3d07005b72e5f4e28652cd3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1035, 17, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x800006379da079e48601977420e3d0700682e3fe78c553f6f7', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1037, 18, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x800006379da079e48701977420e3d070078042defb17ff389c', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1039, 19, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x800006379da079e48801977420e3d070089ad3fd5e337dc49f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1040, 20, '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x030006379da079e48801977420e3d070089ad3fd5e337dc49f', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1041, 21, '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\xff0006379da079e48901977420e3d070098dae794a7c9001b8', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1043, 22, '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x800006379da079e48a01977420e3d0700aba3b3b7b7ff19aca', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1049, 23, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b82667ab4f9171d77', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1052, 24, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x800006379da079e48b01977420e3d0700b82667ab4f9171d77', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1053, 25, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x800006379da079e48c01977420e3d0700cbce8b7aac1032cdf', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1070, 26, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4201977420ef887002b97d9845280b4847', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1075, 27, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008966f301e8c1e702e', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1077, 28, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', NULL, 1750000125000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1078, 29, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aa12445bac3781ff3', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1081, 30, '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x800006379da0a7ab4d01977420ef88700d999f0e9f03a28a39', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1083, 31, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x800006379da0a7ab4e01977420ef88700eb89e31089fbf9070', NULL);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1085, 32, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', NULL, 1750000015000000);
+INSERT INTO stored_queue.arrival OVERRIDING SYSTEM VALUE VALUES (1086, 33, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x800006379da0a7ab4f01977420ef88700f9e56d347e2cc3153', NULL);
+INSERT INTO stored_queue.backlog_lock VALUES (48176);
+INSERT INTO stored_queue.blob VALUES ('\x01977420dc007001aacca6dae4d55dfb', true, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07000b2459630e7cfa827', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.blob VALUES ('\x01977420e3d07002a7dac450f83c9595', false, '\x000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f202122232425262728292a2b2c2d2e2f303132333435363738393a3b3c3d3e3f404142434445464748494a4b4c4d4e4f505152535455565758595a5b5c5d5e5f606162636465666768696a6b6c6d6e6f707172737475767778797a7b7c7d7e7f808182838485868788898a8b8c8d8e8f909192939495969798999a9b9c9d9e9fa0a1a2a3a4a5a6a7a8a9aaabacadaeafb0b1b2b3b4b5b6b7b8b9babbbcbdbebfc0c1c2c3c4c5c6c7c8c9cacbcccdcecfd0d1d2d3d4d5d6d7d8d9dadbdcdddedfe0e1e2e3e4e5e6e7e8e9eaebecedeeeff0f1f2f3f4f5f6f7f8f9fafbfcfdfeff');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (1, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700eb89e31089fbf9070', '\x696e206261636b6f6666', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (2, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700eb89e31089fbf9070', '\x696e206261636b6f6666', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (3, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700eb89e31089fbf9070', '\x696e206261636b6f6666', 0, 1750000005000000, 'failed');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (4, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700f9e56d347e2cc3153', '\x6a757374206c6561736564', 0, 1750000005000000, 'enqueued');
+INSERT INTO stored_queue.change OVERRIDING SYSTEM VALUE VALUES (5, NULL, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x01977420ef88700f9e56d347e2cc3153', '\x6a757374206c6561736564', 1, 1750000005000000, 'leased');
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', 2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', 2, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', 4, 1, 0);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', 4, 1, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -1, 2, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', 0, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', 1, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', 1, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -2, 3, 1750000000000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 4, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -2, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', 4, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 0, 1, 1750000002000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 2, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x707572676564', 2, -1, 0);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', 0, 1, 1750000002000002);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', 0, 1, 1750000002000003);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', 0, 1, 1750000002000004);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', 0, 1, 1750000002000005);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', 0, 1, 1750000002000006);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', 0, 1, 1750000002000007);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', 0, 1, 1750000002000008);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', 0, 0, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', 0, 1, 1750000002000009);
+INSERT INTO stored_queue.count_delta VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', 0, 1, 1750000002000010);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, 1, 1750000002000011);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 0, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', 1, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 0, 1, 1750000002000012);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 0, -1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 1, 1750000002000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', 1, 0, 1750000005000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', 0, 1, 1750000005000001);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, 6, 1750000005000007);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, -5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 1, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 2, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 1, -5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x', -1, 5, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 2, 1750000005000009);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x', -2, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 0, 3, 1750000005000012);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', 0, 1, 1750000005000013);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000014);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 0, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', 1, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x', -2, 1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, 1, 1750000005000015);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 0, -1, 1750000005000000);
+INSERT INTO stored_queue.count_delta VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', 1, 1, 1750000005000000);
+INSERT INTO stored_queue.data VALUES ('\x086163636f756e747337', '\x62616c616e6365');
+INSERT INTO stored_queue.feed VALUES (true, 1750003158410926, 1750003158410926);
+INSERT INTO stored_queue.job VALUES (1122343123330245720, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -4048493675233327562, 2, false, false, false, false, '\x01977420dc007000a6c1aa6176b8c48f', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x736d616c6c20726573756c74', '\x', '\x800006379da05b600001977420dc007000a6c1aa6176b8c48f', NULL, '\x01dc001cc41001977420dc007000a6c1aa6176b8c48fac736d616c6c20726573756c74c400cc80cf0006379da05b6000020001c0c0c0c0c0c0dc010193cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a57374617473a13593cf0006379da05b6000a57374617473a13693cf0006379da05b6000a57374617473a13793cf0006379da05b6000a57374617473a13893cf0006379da05b6000a57374617473a13993cf0006379da05b6000a57374617473a2313093cf0006379da05b6000a57374617473a2313193cf0006379da05b6000a57374617473a2313293cf0006379da05b6000a57374617473a2313393cf0006379da05b6000a57374617473a2313493cf0006379da05b6000a57374617473a2313593cf0006379da05b6000a57374617473a2313693cf0006379da05b6000a57374617473a2313793cf0006379da05b6000a57374617473a2313893cf0006379da05b6000a57374617473a2313993cf0006379da05b6000a57374617473a2323093cf0006379da05b6000a57374617473a2323193cf0006379da05b6000a57374617473a2323293cf0006379da05b6000a57374617473a2323393cf0006379da05b6000a57374617473a2323493cf0006379da05b6000a57374617473a2323593cf0006379da05b6000a57374617473a2323693cf0006379da05b6000a57374617473a2323793cf0006379da05b6000a57374617473a2323893cf0006379da05b6000a57374617473a2323993cf0006379da05b6000a57374617473a2333093cf0006379da05b6000a57374617473a2333193cf0006379da05b6000a57374617473a2333293cf0006379da05b6000a57374617473a2333393cf0006379da05b6000a57374617473a2333493cf0006379da05b6000a57374617473a2333593cf0006379da05b6000a57374617473a2333693cf0006379da05b6000a57374617473a2333793cf0006379da05b6000a57374617473a2333893cf0006379da05b6000a57374617473a2333993cf0006379da05b6000a57374617473a2343093cf0006379da05b6000a57374617473a2343193cf0006379da05b6000a57374617473a2343293cf0006379da05b6000a57374617473a2343393cf0006379da05b6000a57374617473a2343493cf0006379da05b6000a57374617473a2343593cf0006379da05b6000a57374617473a2343693cf0006379da05b6000a57374617473a2343793cf0006379da05b6000a57374617473a2343893cf0006379da05b6000a57374617473a2343993cf0006379da05b6000a57374617473a2353093cf0006379da05b6000a57374617473a2353193cf0006379da05b6000a57374617473a2353293cf0006379da05b6000a57374617473a2353393cf0006379da05b6000a57374617473a2353493cf0006379da05b6000a57374617473a2353593cf0006379da05b6000a57374617473a2353693cf0006379da05b6000a57374617473a2353793cf0006379da05b6000a57374617473a2353893cf0006379da05b6000a57374617473a2353993cf0006379da05b6000a57374617473a2363093cf0006379da05b6000a57374617473a2363193cf0006379da05b6000a57374617473a2363293cf0006379da05b6000a57374617473a2363393cf0006379da05b6000a57374617473a2363493cf0006379da05b6000a57374617473a2363593cf0006379da05b6000a57374617473a2363693cf0006379da05b6000a57374617473a2363793cf0006379da05b6000a57374617473a2363893cf0006379da05b6000a57374617473a2363993cf0006379da05b6000a57374617473a2373093cf0006379da05b6000a57374617473a2373193cf0006379da05b6000a57374617473a2373293cf0006379da05b6000a57374617473a2373393cf0006379da05b6000a57374617473a2373493cf0006379da05b6000a57374617473a2373593cf0006379da05b6000a57374617473a2373693cf0006379da05b6000a57374617473a2373793cf0006379da05b6000a57374617473a2373893cf0006379da05b6000a57374617473a2373993cf0006379da05b6000a57374617473a2383093cf0006379da05b6000a57374617473a2383193cf0006379da05b6000a57374617473a2383293cf0006379da05b6000a57374617473a2383393cf0006379da05b6000a57374617473a2383493cf0006379da05b6000a57374617473a2383593cf0006379da05b6000a57374617473a2383693cf0006379da05b6000a57374617473a2383793cf0006379da05b6000a57374617473a2383893cf0006379da05b6000a57374617473a2383993cf0006379da05b6000a57374617473a2393093cf0006379da05b6000a57374617473a2393193cf0006379da05b6000a57374617473a2393293cf0006379da05b6000a57374617473a2393393cf0006379da05b6000a57374617473a2393493cf0006379da05b6000a57374617473a2393593cf0006379da05b6000a57374617473a2393693cf0006379da05b6000a57374617473a2393793cf0006379da05b6000a57374617473a2393893cf0006379da05b6000a57374617473a2393993cf0006379da05b6000a57374617473a331303093cf0006379da05b6000a57374617473a331303193cf0006379da05b6000a57374617473a331303293cf0006379da05b6000a57374617473a331303393cf0006379da05b6000a57374617473a331303493cf0006379da05b6000a57374617473a331303593cf0006379da05b6000a57374617473a331303693cf0006379da05b6000a57374617473a331303793cf0006379da05b6000a57374617473a331303893cf0006379da05b6000a57374617473a331303993cf0006379da05b6000a57374617473a331313093cf0006379da05b6000a57374617473a331313193cf0006379da05b6000a57374617473a331313293cf0006379da05b6000a57374617473a331313393cf0006379da05b6000a57374617473a331313493cf0006379da05b6000a57374617473a331313593cf0006379da05b6000a57374617473a331313693cf0006379da05b6000a57374617473a331313793cf0006379da05b6000a57374617473a331313893cf0006379da05b6000a57374617473a331313993cf0006379da05b6000a57374617473a331323093cf0006379da05b6000a57374617473a331323193cf0006379da05b6000a57374617473a331323293cf0006379da05b6000a57374617473a331323393cf0006379da05b6000a57374617473a331323493cf0006379da05b6000a57374617473a331323593cf0006379da05b6000a57374617473a331323693cf0006379da05b6000a57374617473a331323793cf0006379da05b6000a57374617473a331323893cf0006379da05b6000a57374617473a331323993cf0006379da05b6000a57374617473a331333093cf0006379da05b6000a57374617473a331333193cf0006379da05b6000a57374617473a331333293cf0006379da05b6000a57374617473a331333393cf0006379da05b6000a57374617473a331333493cf0006379da05b6000a57374617473a331333593cf0006379da05b6000a57374617473a331333693cf0006379da05b6000a57374617473a331333793cf0006379da05b6000a57374617473a331333893cf0006379da05b6000a57374617473a331333993cf0006379da05b6000a57374617473a331343093cf0006379da05b6000a57374617473a331343193cf0006379da05b6000a57374617473a331343293cf0006379da05b6000a57374617473a331343393cf0006379da05b6000a57374617473a331343493cf0006379da05b6000a57374617473a331343593cf0006379da05b6000a57374617473a331343693cf0006379da05b6000a57374617473a331343793cf0006379da05b6000a57374617473a331343893cf0006379da05b6000a57374617473a331343993cf0006379da05b6000a57374617473a331353093cf0006379da05b6000a57374617473a331353193cf0006379da05b6000a57374617473a331353293cf0006379da05b6000a57374617473a331353393cf0006379da05b6000a57374617473a331353493cf0006379da05b6000a57374617473a331353593cf0006379da05b6000a57374617473a331353693cf0006379da05b6000a57374617473a331353793cf0006379da05b6000a57374617473a331353893cf0006379da05b6000a57374617473a331353993cf0006379da05b6000a57374617473a331363093cf0006379da05b6000a57374617473a331363193cf0006379da05b6000a57374617473a331363293cf0006379da05b6000a57374617473a331363393cf0006379da05b6000a57374617473a331363493cf0006379da05b6000a57374617473a331363593cf0006379da05b6000a57374617473a331363693cf0006379da05b6000a57374617473a331363793cf0006379da05b6000a57374617473a331363893cf0006379da05b6000a57374617473a331363993cf0006379da05b6000a57374617473a331373093cf0006379da05b6000a57374617473a331373193cf0006379da05b6000a57374617473a331373293cf0006379da05b6000a57374617473a331373393cf0006379da05b6000a57374617473a331373493cf0006379da05b6000a57374617473a331373593cf0006379da05b6000a57374617473a331373693cf0006379da05b6000a57374617473a331373793cf0006379da05b6000a57374617473a331373893cf0006379da05b6000a57374617473a331373993cf0006379da05b6000a57374617473a331383093cf0006379da05b6000a57374617473a331383193cf0006379da05b6000a57374617473a331383293cf0006379da05b6000a57374617473a331383393cf0006379da05b6000a57374617473a331383493cf0006379da05b6000a57374617473a331383593cf0006379da05b6000a57374617473a331383693cf0006379da05b6000a57374617473a331383793cf0006379da05b6000a57374617473a331383893cf0006379da05b6000a57374617473a331383993cf0006379da05b6000a57374617473a331393093cf0006379da05b6000a57374617473a331393193cf0006379da05b6000a57374617473a331393293cf0006379da05b6000a57374617473a331393393cf0006379da05b6000a57374617473a331393493cf0006379da05b6000a57374617473a331393593cf0006379da05b6000a57374617473a331393693cf0006379da05b6000a57374617473a331393793cf0006379da05b6000a57374617473a331393893cf0006379da05b6000a57374617473a331393993cf0006379da05b6000a57374617473a332303093cf0006379da05b6000a57374617473a332303193cf0006379da05b6000a57374617473a332303293cf0006379da05b6000a57374617473a332303393cf0006379da05b6000a57374617473a332303493cf0006379da05b6000a57374617473a332303593cf0006379da05b6000a57374617473a332303693cf0006379da05b6000a57374617473a332303793cf0006379da05b6000a57374617473a332303893cf0006379da05b6000a57374617473a332303993cf0006379da05b6000a57374617473a332313093cf0006379da05b6000a57374617473a332313193cf0006379da05b6000a57374617473a332313293cf0006379da05b6000a57374617473a332313393cf0006379da05b6000a57374617473a332313493cf0006379da05b6000a57374617473a332313593cf0006379da05b6000a57374617473a332313693cf0006379da05b6000a57374617473a332313793cf0006379da05b6000a57374617473a332313893cf0006379da05b6000a57374617473a332313993cf0006379da05b6000a57374617473a332323093cf0006379da05b6000a57374617473a332323193cf0006379da05b6000a57374617473a332323293cf0006379da05b6000a57374617473a332323393cf0006379da05b6000a57374617473a332323493cf0006379da05b6000a57374617473a332323593cf0006379da05b6000a57374617473a332323693cf0006379da05b6000a57374617473a332323793cf0006379da05b6000a57374617473a332323893cf0006379da05b6000a57374617473a332323993cf0006379da05b6000a57374617473a332333093cf0006379da05b6000a57374617473a332333193cf0006379da05b6000a57374617473a332333293cf0006379da05b6000a57374617473a332333393cf0006379da05b6000a57374617473a332333493cf0006379da05b6000a57374617473a332333593cf0006379da05b6000a57374617473a332333693cf0006379da05b6000a57374617473a332333793cf0006379da05b6000a57374617473a332333893cf0006379da05b6000a57374617473a332333993cf0006379da05b6000a57374617473a332343093cf0006379da05b6000a57374617473a332343193cf0006379da05b6000a57374617473a332343293cf0006379da05b6000a57374617473a332343393cf0006379da05b6000a57374617473a332343493cf0006379da05b6000a57374617473a332343593cf0006379da05b6000a57374617473a332343693cf0006379da05b6000a57374617473a332343793cf0006379da05b6000a57374617473a332343893cf0006379da05b6000a57374617473a332343993cf0006379da05b6000a57374617473a332353093cf0006379da05b6000a57374617473a332353193cf0006379da05b6000a57374617473a332353293cf0006379da05b6000a57374617473a332353393cf0006379da05b6000a57374617473a332353493cf0006379da05b6000a57374617473a332353593cf0006379da05b6000a57374617473a332353693cf0006379da05b6000a57374617473a332353793cf0006379da05b6000a57374617473a332353893cf0006379da05b6000a57374617473a332353993cf0006379da05b6000a9636f6d706c65746564c000c0c00600c0c0c0c0c0c0c404646f6e6504');
+INSERT INTO stored_queue.job VALUES (-6619954299971169364, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 3110994952286538852, 2, false, false, false, false, '\x01977420dc007001aacca6dae4d55dfb', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6c6172676520726573756c74', '\x', '\x800006379da05b600101977420dc007001aacca6dae4d55dfb', NULL, '\x01dc001cc41001977420dc007001aacca6dae4d55dfbac6c6172676520726573756c74c400cc80cf0006379da05b6001020001c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0cd1400');
+INSERT INTO stored_queue.job VALUES (-2746322663290394020, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, 2897706059044879002, 4, false, false, false, false, '\x01977420dc007002b4b344e406b69220', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x657868617573746564', '\x', '\x800006379da05b600201977420dc007002b4b344e406b69220', NULL, '\x01dc0016c41001977420dc007002b4b344e406b69220a9657868617573746564c400cc80cf0006379da05b6002040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164b0636f6e6e656374696f6e20726573657400a8617474656d707473c00000c0c0');
+INSERT INTO stored_queue.job VALUES (5220253727212703203, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -1945182142269843746, 4, false, false, false, false, '\x01977420dc007003bc0d1e78a5e45c87', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x74696d6564206f7574', '\x', '\x800006379da05b600301977420dc007003bc0d1e78a5e45c87', NULL, '\x01dc0016c41001977420dc007003bc0d1e78a5e45c87a974696d6564206f7574c400cc80cf0006379da05b6003040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a8746f6f20736c6f7700a774696d656f7574c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2123282698665909440, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, -2235320527566875358, 4, false, false, false, false, '\x01977420dc007004891ead95d5049f4a', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72656a6563746564', '\x', '\x800006379da05b600401977420dc007004891ead95d5049f4a', NULL, '\x01dc0023c41001977420dc007004891ead95d5049f4aa872656a6563746564c400cc80cf0006379da05b6004040101c0c0c0c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da05b6000a464656164a962616420696e70757400ad6e6f745f726574727961626c65c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (-8657530320183160270, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700599e752ae87cd9a9b', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c656420646570656e64656e74', '\x', '\x800006379da05b600501977420dc00700599e752ae87cd9a9b', NULL, '\x01dc0021c41001977420dc00700599e752ae87cd9a9bb363616e63656c6c656420646570656e64656e74c400cc80cf0006379da05b6005040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a464656164d934646570656e64656e63792030313937373432302d646330302d373030342d383931652d616439356435303439663461206465616400aa646570656e64656e6379c00000c0c0c0c0c0c0c0c0c0c0c41001977420dc007004891ead95d5049f4a01c41001977420dc007004891ead95d5049f4a');
+INSERT INTO stored_queue.job VALUES (-865242138113060365, 1750000000000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc00700688551e81c2627c6c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x63616e63656c6c6564', '\x', '\x800006379da05b600601977420dc00700688551e81c2627c6c', NULL, '\x01dc0016c41001977420dc00700688551e81c2627c6ca963616e63656c6c6564c400cc80cf0006379da05b6006040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a963616e63656c6c6564b76279206f70657261746f723a206e6f74206e656564656400a963616e63656c6c6564c00000c0c0');
+INSERT INTO stored_queue.job VALUES (3607589533802715423, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -3184033903072717563, 4, false, false, false, false, '\x01977420dc007008bce53f9886d867bc', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x706f69736f6e', '\x', '\x800006379da05b600801977420dc007008bce53f9886d867bc', NULL, '\x01dc0016c41001977420dc007008bce53f9886d867bca6706f69736f6ec400cc80cf0006379da05b6008040101c0c0c0c001c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a464656164b76c65617365206f6620776f726b6572206578706972656400a6706f69736f6ea6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (3607589533802715423, 1750000002000000, 0, 1750000012000000, NULL, NULL, NULL, NULL, -3500230770656994083, 0, false, false, true, false, '\x01977420dc00700985dcbda497a34b7c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726561706564', '\x', '\x800006379da05b600901977420dc00700985dcbda497a34b7c', NULL, '\x01dc0016c41001977420dc00700985dcbda497a34b7ca6726561706564c400cc80cf0006379da05b6009000101c0c0cf0006379da1127b00c0c0c09393cf0006379da05b6000a8656e717565756564c093cf0006379da05b6000a66c6561736564a6776f726b657293cf0006379da079e480a6726561706564a6776f726b657200c0a6776f726b65720001c0c0');
+INSERT INTO stored_queue.job VALUES (-8616654236341037780, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 4, false, false, false, false, '\x01977420dc007007b9eafcb76b41d53e', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x65787069726564', '\x', '\x800006379da05b600701977420dc007007b9eafcb76b41d53e', NULL, '\x01dc0017c41001977420dc007007b9eafcb76b41d53ea765787069726564c400cc80cf0006379da05b6007040000c0c0c0c0c0c09293cf0006379da05b6000a8656e717565756564c093cf0006379da079e480a765787069726564c000a765787069726564c00000c0c0cf0006379da06aa240');
+INSERT INTO stored_queue.job VALUES (2933137191818480582, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, -2246886230683824342, 4, true, false, false, false, '\x01977420e3d07000b2459630e7cfa827', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6172636869766564', '\x', '\x800006379da079e48001977420e3d07000b2459630e7cfa827', NULL, '\x01dc0016c41001977420e3d07000b2459630e7cfa827a86172636869766564c0cc80cf0006379da079e480040101c0c0c0c0c0c09493cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a464656164a962616420696e70757493cf0006379da079e480a86172636869766564ab6279206f70657261746f72cd1400ad6e6f745f726574727961626c65c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-3280438851533971081, 1750000002000000, 5120, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07002a7dac450f83c9595', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6964656d706f74656e74', '\x', '\x800006379da079e48201977420e3d07002a7dac450f83c9595', NULL, '\x01dc0016c41001977420e3d07002a7dac450f83c9595aa6964656d706f74656e74c0cc80cf0006379da079e482000000c0c0c0a76f726465722037c0c09193cf0006379da079e480a8656e717565756564c0cd1400c0c00000c092a463697479aa53c3a36f205061756c6f');
+INSERT INTO stored_queue.job VALUES (6309908619460359364, 1750000002000000, 0, 1750003602000000, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420e3d07003b9610d10bd30ef00', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x64656c61796564', '\x', '\x000006379da079e48301977420e3d07003b9610d10bd30ef00', NULL, '\x01dc0016c41001977420e3d07003b9610d10bd30ef00a764656c61796564c40000cf0006379da079e483000000c0c0cf0006379e770d8880c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (9146049804293481657, 1750000002000000, 0, NULL, 1750003602000000, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070048876b28e54ff3880', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706972696e67', '\x', '\x800006379da079e48401977420e3d070048876b28e54ff3880', NULL, '\x01dc0017c41001977420e3d070048876b28e54ff3880a86578706972696e67c400cc80cf0006379da079e484000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (7935372740064399375, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d07005b72e5f4e28652cd3', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e6971756520646f6e65', '\x', '\x800006379da079e48501977420e3d07005b72e5f4e28652cd3', NULL, '\x01dc001ec41001977420e3d07005b72e5f4e28652cd3ab756e6971756520646f6e65c400cc80cf0006379da079e485000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a4646f6e6502');
+INSERT INTO stored_queue.job VALUES (-7776153935056981683, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700682e3fe78c553f6f7', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e69717565206c6561736564', '\x', '\x800006379da079e48601977420e3d0700682e3fe78c553f6f7', NULL, '\x01dc001ec41001977420e3d0700682e3fe78c553f6f7ad756e69717565206c6561736564c400cc80cf0006379da079e486000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a66c656173656401');
+INSERT INTO stored_queue.job VALUES (-6090689700477980136, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070078042defb17ff389c', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x756e697175652033363030', '\x', '\x800006379da079e48701977420e3d070078042defb17ff389c', NULL, '\x01dc001ec41001977420e3d070078042defb17ff389cab756e697175652033363030c400cc80cf0006379da079e487000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0a433363030cf0006379e770d8880');
+INSERT INTO stored_queue.job VALUES (6749434269102925635, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070089ad3fd5e337dc49f', '\x0000000000000000000000000000000700000000000000000000000000000009', '\x72656c6174c3b372696f', '\x', '\x030006379da079e48801977420e3d070089ad3fd5e337dc49f', NULL, '\x01dc0016c41001977420e3d070089ad3fd5e337dc49faa72656c6174c3b372696fc40003cf0006379da079e488000000c0c0c0c0c0c09293cf0006379da079e480a8656e717565756564c093cf0006379da079e480ab72657363686564756c6564aa7072696f72697479203300c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-7809180845189658319, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d070098dae794a7c9001b8', '\x0000000000000000000000000000000000000000000000000000000000000000', '\x73797374656d', '\x', '\xff0006379da079e48901977420e3d070098dae794a7c9001b8', NULL, '\x01dc0016c41001977420e3d070098dae794a7c9001b8a673797374656dc400ccffcf0006379da079e489000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (2037480433720378477, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420e3d0700aba3b3b7b7ff19aca', '\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564', '\x', '\x800006379da079e48a01977420e3d0700aba3b3b7b7ff19aca', NULL, '\x01dc0016c41001977420e3d0700aba3b3b7b7ff19acaa6706175736564c400cc80cf0006379da079e48a000000c0c0c0c0c0c09193cf0006379da079e480a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8441947359657742035, 1750000002000000, 0, NULL, NULL, NULL, NULL, NULL, -1540402856557244159, 0, false, true, true, false, '\x01977420e3d0700b82667ab4f9171d77', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x726573746f726564', '\x', '\x800006379da079e48b01977420e3d0700b82667ab4f9171d77', NULL, '\x01dc0016c41001977420e3d0700b82667ab4f9171d77a8726573746f726564c400cc80cf0006379da079e48b000001c0c0c0c0c0c09393cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657293cf0006379da079e480a8726573746f726564a6776f726b657200c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (3935288392230223459, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 489282396652498570, 2, false, false, false, true, '\x01977420ef887002b97d9845280b4847', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4201977420ef887002b97d9845280b4847', NULL, '\x01dc0024c41001977420ef887002b97d9845280b4847a473656e64c400cc80cf0006379da0a7ab420200cf0006379e5c9ce6aec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (3935288392230223459, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 489282396652498570, 2, false, false, false, true, '\x01977420ef887003820c2def2cbe6af9', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4301977420ef887003820c2def2cbe6af9', NULL, '\x01dc0024c41001977420ef887003820c2def2cbe6af9a473656e64c400cc80cf0006379da0a7ab430200cf0006379e5c9ce6aec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (3935288392230223459, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 489282396652498570, 2, false, false, false, true, '\x01977420ef8870048031e2345d72dcec', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4401977420ef8870048031e2345d72dcec', NULL, '\x01dc0024c41001977420ef8870048031e2345d72dceca473656e64c400cc80cf0006379da0a7ab440200cf0006379e5c9ce6aec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (8475812441384456615, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef8870009cf257d693075a04', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x646570656e64656e74', '\x', '\x800006379da0a7ab4001977420ef8870009cf257d693075a04', NULL, '\x01dc0022c41001977420ef8870009cf257d693075a04a9646570656e64656e74c400cc80cf0006379da0a7ab40000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cbce8b7aac1032cdf00c41001977420e3d0700cbce8b7aac1032cdfcf0006379da0f3f680');
+INSERT INTO stored_queue.job VALUES (7022265100636818819, 1750000005000000, 0, NULL, NULL, 1750000605000000, NULL, NULL, 4779178141534747074, 1, false, false, false, false, '\x01977420e3d0700cbce8b7aac1032cdf', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x72756e6e696e67', '\x', '\x800006379da079e48c01977420e3d0700cbce8b7aac1032cdf', NULL, '\x01dc0023c41001977420e3d0700cbce8b7aac1032cdfa772756e6e696e67c400cc80cf0006379da079e48c0100cf0006379e5c9ce6aea6776f726b6572cf0006379dc46af140c0c0c0c4067061676520389693cf0006379da079e480a8656e717565756564c093cf0006379da079e480a66c6561736564a6776f726b657295cf0006379da08926c0a8657874656e646564c003cf0006379da0a7ab4093cf0006379da0a7ab40aa636865636b706f696e74b064757261626c652c203620627974657393cf0006379da0a7ab40aa636865636b706f696e74a73620627974657393cf0006379da0a7ab40a8657874656e646564c000c0c00000ce23c34600c0c0ce0007a120a468616c66c406706167652037c0c0c0c0c0c0c0c001');
+INSERT INTO stored_queue.job VALUES (7022265100636818819, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, false, false, false, '\x01977420ef887001abfc1d7c9c87704d', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x70726f63656564696e6720646570656e64656e74', '\x', '\x800006379da0a7ab4101977420ef887001abfc1d7c9c87704d', NULL, '\x01dc0021c41001977420ef887001abfc1d7c9c87704db470726f63656564696e6720646570656e64656e74c400cc80cf0006379da0a7ab41000000c0c0cf7fffffffffffffffc0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c41001977420e3d0700cbce8b7aac1032cdf02c41001977420e3d0700cbce8b7aac1032cdf');
+INSERT INTO stored_queue.job VALUES (-82058608827932741, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef887007a14d41936e828c65', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007a14d41936e828c65', NULL, '\x01dc0024c41001977420ef887007a14d41936e828c65a473656e64c400cc80cf0006379da0a7ab47000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (3935288392230223459, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 489282396652498570, 2, false, false, false, true, '\x01977420ef887005b5c38b63e131a399', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\xc3a9', '\x800006379da0a7ab4501977420ef887005b5c38b63e131a399', NULL, '\x01dc0024c41001977420ef887005b5c38b63e131a399a473656e64c400cc80cf0006379da0a7ab450200cf0006379e5c9ce6aec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a2c3a9');
+INSERT INTO stored_queue.job VALUES (3935288392230223459, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, 489282396652498570, 2, false, false, false, true, '\x01977420ef887006972abbbc905c312e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4601977420ef887006972abbbc905c312e', NULL, '\x01dc0024c41001977420ef887006972abbbc905c312ea473656e64c400cc80cf0006379da0a7ab460200cf0006379e5c9ce6aec0c0c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a9636f6d706c65746564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a161');
+INSERT INTO stored_queue.job VALUES (-6934085642755295447, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700987dd29dcc8953df6', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef88700987dd29dcc8953df6', NULL, '\x01dc0024c41001977420ef88700987dd29dcc8953df6a56f72646572c400cc80cf0006379da0a7ab49000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a67365636f6e64');
+INSERT INTO stored_queue.job VALUES (-327962050333547577, 1750000005000000, 0, 1750000125000000, NULL, NULL, NULL, NULL, -2305589188653817903, 0, false, false, true, true, '\x01977420ef887008966f301e8c1e702e', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008966f301e8c1e702e', NULL, '\x01dc0024c41001977420ef887008966f301e8c1e702ea56f72646572c400cc80cf0006379da0a7ab480001cf0006379e5c9ce6aec0c0cf0006379da7ceb940c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a56669727374');
+INSERT INTO stored_queue.job VALUES (8576217265157518141, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700bb5980c62bb83305b', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4b01977420ef88700bb5980c62bb83305b', NULL, '\x01dc0016c41001977420ef88700bb5980c62bb83305ba873796e633a63726dc400cc80cf0006379da0a7ab4b000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (8576217265157518141, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, false, '\x01977420ef88700c9f6b2eaf728fecf5', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4c01977420ef88700c9f6b2eaf728fecf5', NULL, '\x01dc0016c41001977420ef88700c9f6b2eaf728fecf5a873796e633a63726dc400cc80cf0006379da0a7ab4c000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (4703622809911056502, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750003158410926, 4703622809911056502, 1, false, false, false, false, '\x01977420ef88700aa12445bac3781ff3', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aa12445bac3781ff3', '\x776f726b6572', '\x01dc0016c41001977420ef88700aa12445bac3781ff3a873796e633a63726dc400cc80cf0006379da0a7ab4a000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8326745317519753868, 1750000005000000, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, false, true, false, true, '\x01977420ef88700d999f0e9f03a28a39', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d999f0e9f03a28a39', NULL, '\x01dc0024c41001977420ef88700d999f0e9f03a28a39a473656e64c400cc80cf0006379da0a7ab4d000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0c0c0c0c0c0c0c0c0c0c0c0c0c0a162');
+INSERT INTO stored_queue.job VALUES (-1637227699126032866, 1750000005000000, 0, 1750000015000000, NULL, NULL, NULL, NULL, 3364670867473295366, 0, false, false, true, false, '\x01977420ef88700eb89e31089fbf9070', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x696e206261636b6f6666', '\x', '\x800006379da0a7ab4e01977420ef88700eb89e31089fbf9070', NULL, '\x01dc0016c41001977420ef88700eb89e31089fbf9070aa696e206261636b6f6666c400cc80cf0006379da0a7ab4e0001cf0006379e5c9ce6aec0c0cf0006379da14041c0c0c0c09393cf0006379da0a7ab40a8656e717565756564c093cf0006379da0a7ab40a66c6561736564a6776f726b657293cf0006379da0a7ab40a66661696c6564b0636f6e6e656374696f6e20726573657400c0c00000c0c0');
+INSERT INTO stored_queue.job VALUES (-8421792466352341458, 1750000005000000, 0, NULL, NULL, 1750000605000000, 600000000, 1750003158410926, -8421792466352341458, 1, false, false, false, false, '\x01977420ef88700f9e56d347e2cc3153', '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6a757374206c6561736564', '\x', '\x800006379da0a7ab4f01977420ef88700f9e56d347e2cc3153', '\x776f726b6572', '\x01dc0016c41001977420ef88700f9e56d347e2cc3153ab6a757374206c6561736564c400cc80cf0006379da0a7ab4f000000c0c0c0c0c0c09193cf0006379da0a7ab40a8656e717565756564c000c0c00000c0c0');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', false, '\x6f726465722037', '\x01977420e3d07002a7dac450f83c9595');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x646f6e65', '\x01977420e3d07005b72e5f4e28652cd3');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x6c6561736564', '\x01977420e3d0700682e3fe78c553f6f7');
+INSERT INTO stored_queue.job_key VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', true, '\x33363030', '\x01977420e3d070078042defb17ff389c');
+INSERT INTO stored_queue.job_limit VALUES ('\x6261636b6c6f67', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', NULL, 'scope', NULL, NULL, NULL, false, 6, '{"\\x00","\\xff"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x656e76c3ad6f', NULL, '{"\\x3d73656e64"}', 'group', NULL, 2, 60000000, false, NULL, '{"\\x73656e64","\\x73656e6400"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x6c696d69743a73796e63', NULL, '{"\\x3d63c3b3706961","\\x5e73796e633a"}', 'kind', 1, NULL, NULL, false, NULL, '{"\\x63c3b3706961","\\x63c3b370696100","\\x73796e633a","\\x73796e633aff"}');
+INSERT INTO stored_queue.job_limit VALUES ('\x6f7264657273', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '{"\\x5e6f72646572"}', 'all', 1, NULL, NULL, true, NULL, '{"\\x6f72646572","\\x6f72646572ff"}');
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x6669727374', '\x800006379da0a7ab4801977420ef887008966f301e8c1e702e', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x7365636f6e64', '\x800006379da0a7ab4901977420ef88700987dd29dcc8953df6', NULL);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x61', '\x800006379da0a7ab4701977420ef887007a14d41936e828c65', 1750000065000000);
+INSERT INTO stored_queue.lane VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x', '\x800006379da0a7ab4a01977420ef88700aa12445bac3781ff3', NULL);
+INSERT INTO stored_queue.lane_update VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73656e64', '\x62', '\x800006379da0a7ab4d01977420ef88700d999f0e9f03a28a39');
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000062', 1750000005000000, 0);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000c3a9', 1750000005000000, 1);
+INSERT INTO stored_queue.limit_start VALUES ('\x656e76c3ad6f', '\x331fc7246fb95e9d95f4c9337df4b1da0000000000000000000000000000000061', 1750000005000000, 1);
+INSERT INTO stored_queue.link VALUES ('\x01977420dc007004891ead95d5049f4a', '\x01977420dc00700599e752ae87cd9a9b');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cbce8b7aac1032cdf', '\x01977420ef8870009cf257d693075a04');
+INSERT INTO stored_queue.link VALUES ('\x01977420e3d0700cbce8b7aac1032cdf', '\x01977420ef887001abfc1d7c9c87704d');
+INSERT INTO stored_queue.meta VALUES (true, 1750003158410926, 1000000, '{"\\x63c3b3706961","\\x63c3b370696100","\\x6f72646572","\\x6f72646572ff","\\x73656e64","\\x73656e6400","\\x73796e633a","\\x73796e633aff"}', true);
+INSERT INTO stored_queue.migration VALUES (1, '2026-12-26 09:32:30.109391+00');
+INSERT INTO stored_queue.migration VALUES (2, '2026-12-26 09:32:30.109391+00');
+INSERT INTO stored_queue.pause VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x', 1750000002000000, '\x6f70657261746f72');
+INSERT INTO stored_queue.pause VALUES ('\x', '\x6d61696c', 1750000002000000, '\x');
+INSERT INTO stored_queue.pause VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x6578706f7274', 1750000002000000, '\x');
+INSERT INTO stored_queue.receipt VALUES ('\x000663864423992b0a2cbd6e89668a4f6482c18c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864423a603e56586a973e7505110f75731', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442409b25a51f408a9532f8fbdf1b8c8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644242b26f41a30245991b75f2755194f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644242d73adca553c812b1cb8b70a7305', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644242f290f85d729d30aba89536ad5c2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442430934ba4459463a25634b16d633a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442431eb39bac5ca3a3d45e0cbd205a8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442433796c3254cd1c947e2f707a4b7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442434b0274befe76f60550e416dcf5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442435cc0cfd56e26d5a2cc9f9ffe55e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442436e05559e1dab5bfd66ba0d5c5cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442437ee3d08583c28182c0cf058248d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442438fb0e4723ad48e684bb9669b170', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243a05dc8ed9a06eb1dd7032e2689f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243b0e3738bf399f753f95563c07bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243c1884778efac71e97197fed9c61', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243d243c6108c2b482e4751b62b1f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243e2b9d85214697733e3bcd76274b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644243f35ea5b03a1dd31f0f289f3c491', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244042dd2472a684eab67522c643f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424414ee1d7d998fe8395d3488b3e9e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424429caa0aa977d760d58849ed052b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442443ac4dfa8b0ea07b7d53991a6570', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442444b7734ff6118b542d3d0df368a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442445be1317d827ab47664a174f0c57', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442447283b1a76bc2dc802b6f42c5e4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424483e9e2e70994afae605b7eaba4f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442449456260a618b94c4bf53135e6aa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244a4c6ca4023147a6a3792c000615', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244b5503db108ed8a93e05ee42e32d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244c5e79c1a318dc67715675ac30c6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244d682f5cdadefc57e9d2264f3b4b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244e6f3ebd2769329e575651f69f19', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644244fe2c927b1dfd8c4a2cebce9de09', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644245e7ea0b8cb20ec4e3eae8d1d99db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424605db99feaab78fd49e8fe39713a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442461e0b6da287029915809973a6d5d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442462f87c64886420f9af4d8632cc54', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424640cd53386ac00d86f88af2b735c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246522515f01cbcbd430dbe632ea17', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424662ddbd5917a1400ce3ba7dfb18d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246735094577c067fb75f6e5ddea7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424684f2c84e085f64eba2ddc175561', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424695c02c30943edbe7b38bd34166d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246a6738994b34b5d2d407f4fbbd7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246bcc346fc6a4306af424bd5c65d2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246ce2c5c034228e523a16b42c3578', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246e99f6974a4b6e368671be5a3e65', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644246fab90c5a11c75b3ed042ad49c8b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442470ef3e2635af83e6273f93177bab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644247207a370b88ef01ee34057aa53d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424730f2c1ff004f8298fea4c0383c1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424742125d90028b7deeadc56abcc5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442475288441dcc77ab403ab367e5d85', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424762fd427bf146a6d0e74e0593d0f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442477388846cdf48f2745e3829083c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644247848022749ef9adb89af9d01daa2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442480ffb9f31674e26f4f65297cb0e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424825f15a88996cbd0b8be7549e926', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424837815b97d199132dca0b878636c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442484a3e7ef96e4d245b53415b24300', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442485af25ddd94102776675fbfc72e6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442486c95e140fe90b622ea1de493af7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442487d490fba413cf9f5850658e0a1e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442488dc285aa935c27798ca7dedda24', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442489eab3bce0d548d2923e3d9aed91', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644248b03a6dc3393f30c20e5f986d961', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644248c277e5ed749a5bd210c45f11e13', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644248d39fb41b90324b55867283feb6d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644248e4443619e326eb6afc9d6b577d5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644248f695f379d36a8aa5a35fbd626c7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442490b94fdd342bcafb23779b4dc08d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a1da800a8b8dbe47785bee1d8596', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a328fd5972e76ead515587337153', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a4515c3f7ff8e6769d82cb1cb4a5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a56761b35d308f910f617669302c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a68a819dec6922a05a9fd73ffef8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a7ab45dbf37ebcd7086ecd0037b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a8c7752072048c313f330be7e067', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424a9d4331507f7c4851ef951129792', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424aae080458b718a7ab611db7a924e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424abfbbfd025a13f6fa3ac323d0d7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424ad0a0501a56348657ae812d1105a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424ae1dd7fcea63c0a05c50990747f2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424af681a491efde6466ea29a24f67d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b094bbd902310e0b28060a8755fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b1a337528692fe2d6a7fb7993885', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b35f1f34e18e7cb9be8a69f2a687', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b47a1938a33af6c638258610e1c3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b59126eec8293a01f804d7b9e571', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b6a2c3d2ca47be40d01e9ee24a46', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b7aa355c653aa6047c3b9079f6e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b8c3370ca055f580db038743d691', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424b9f03b3c1f20338ec704268dc8fe', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424bb5bab6a9e39cb3e05c5084d7ffb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424bcd276241ceb8f29264d61c2c180', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424bdf458732295f36af6d234727182', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424bf5afe547c8ebccc7299815bb6a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424c08e561a8060454e3867b1043e3b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424c1ad4ead920d3637244cad251c7d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424c2c4b7e3b745880ef9b701eb03ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d017c2c958b6b9b4208ea10f4017', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d15477bf9a9ccf3a8abfe1e97049', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d27a5ba257dbfed7a478a58376a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d39ff00bc7d26b7c81cfdbc47ed9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d4d84bc2ddb5a82dd0b9bfbce9e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d6033c4d1510de230f16d63f505b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d72171f1e44e008752b447bb0a2e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d848cc19fc3cb7f0e6fa409a505d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424d96fc26e13dc19151e5bfea81d3b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424da884a3ef4178ecf5a8f2d8ca317', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424dba18382305741ebd87fe3f8aebb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424dcd3798f432a63c34e387f927381', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424de9f83d46a19d8bf71e472f2698e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424dfd603fc60c2289ead0a60232794', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e11bea503a2cf07cc52598fd6f18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e25c6bab93a8be1ea99b6d2499bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e3dd55130f60cadad7e8d9312a1e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e50dd981d0514f96364adc3a5669', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e634680481b7fb5676380846d4e5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e751f7700552348210bb4a15ca25', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e86f61db08b1ff96c48ac797337a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424e98f93f344ccdab5351261de5f4e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864424fe7aefa78a2c1cff6afd5d1307dd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442500e13e667aac2ca173d6a8bc6c6b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442502369fbf6cb9146f083294e18d3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442503aaee087385170f108bd0d1aae4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442505459de36c06babe08d1fb7abce1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442506b56d092fc732c1d87dc4035ee3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425081696a29d9961a0f47af6003f28', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425094c342532320186736aef2677cd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644250b3ba1d473445f65b7d6a8ff7a8e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644250c7609f2e0e004579f5c4f4f9d29', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644250dd94f40c83f0e3a1ebb37395d5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644250efc9a1f3e52923f2d1220d119ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425104f11a9cd67c566b713d6181df4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425118d8f41751f92268f3b655fd029', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442512b25420d31250d8c6dae3f26b18', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442513fc15f38f0ff98a19b1f5372c20', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425154b8336a59ec515bea4be65baf3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425166e476b53987017c816d62aa950', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425179251872a01cfd924c177d3681d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442518df55faaf6d40c8b6c0f2adad9d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644251a136c046d10e0a66d607ffef6fb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644251b36add17ac2d916cbbd8a57c30f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644251c623439bce0a49639a7f79e70f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644251dce7ec8c16816a7b659aaed31ab', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644251ef2b4588b3178cd7b9b6c1cfef9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644252021d1491d5d5786ca00f901f77f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442521c88bfec772ce621efa4018d9d4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442522f56924f9150291ad9b0f68c953', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644252417f07a8a9d565c7b60bc30360b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442525359af39f97dddd1afe90f4748f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644252683c97eac6f37387fbc095e34bf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442527ae95eaa6d4f0d172ffbf538b51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442528d12a18e7b4b2291bb72aacc719', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644252ab80fc69ce87462105f7dabfd0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442530046bf407cb9d7b13a64a1547eb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442531fdf498186512b1753f47b9ba87', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442533558cc173d96d6ce59053dc201d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425348294379c0b93c23409ac2f8d41', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442535b7094c119e07b3a83f401bfe43', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425370895b3d4b59d1647f553dd4171', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644253d388de397f5f7990deb68adeb1f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644253e87e87e3120f50ca04a068494b6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644253fba1e0a52adbe3dfc4fd64572e3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442541101c4b445489f62f2fdc74c0b0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644254254629c87d0b4b1c7c1b8e67dcd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425438613c90be106794255bf4b4927', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442544bd8f2660a9d50e41768880af77', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442545f23e26aa2b427f197ad661cc7b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425475ab19f0db66cf86dc3b310a092', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442548b056a6fd03470713a1460962b7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644255da80ea533603816f411ae64c566', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644255f673d649ad21d6d6ef354089bc9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442560fbbe5af11f6e5b95860df472c0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425626596b1244945e77737d536b61b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442563b507e760de70eed7a44ad3c26a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256558594e3ba27d7f13c202af13cc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442566f2e232225361106f49ed52dbe6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442568929ed47467a2bab9950069ffbb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256a0020e2f29c2b1691a0e3a1f314', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256bb6e77feb60a011a9f15fd79c5b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256cfb33a8ee4173a39b2c28243f1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256e2bb48edd5c086c127f25ddf10e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644256f66d3b0440bd4ff0b58a7b3d784', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425709dc56962e3450c792fcf3ee316', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442571ca2c50870c576040f42b2e99a1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442572f7bc76bd3935392b178b103325', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425742704301c4a9c3624f2e109c17c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425757dc90c34bb6ae5c1153b0970ca', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442576da84e43ffc7d0435678fd4f887', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644257815f8537f5387ead222d93eece8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425796abc04ee693852b67a86bc9f9a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644257b44e0c683cad7e59d142ef58bc6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644257c84fbdd41363905aa381725b5ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644257dfb51237c3c870d0fbc29d4a7ef', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644257fee6f1a04ee7c6e16dcd23a589e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425815cafa08156919fef9a752e8b1c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442582ada2b085cbbd35d66b50421b6a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442583e90f0280757fe3518a68636b98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425851ed41870d051bcaa6b91bc9e99', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644258651217a444da9a8f8e9a8eac172', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644258783e7235d1a5864db931a870677', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644259cc9d9f78d0a75aa1ef0c4350a2b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644259e60ebd28c0d04ed720fa44958b7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644259faa35f696e93e9945bc3cf8dd5a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a0ed9d0609f1d48c7a2207e0a5f6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a23ab73c7c0fea29c331f0539c42', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a383fdb1f3292d5459693a05e0cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a4c0f41c2319ed26cb255e676b43', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a67574e6c10c91ed33b2a9610d3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a7c480c13aa259ba8e4c2c5cd8d6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425a919c0e04c3607bcea74de72a7a6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425aaa36a7ca2fb8f6cbfb5c932b3f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425abff68465d49b71d35b44ef13e72', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425ad7166fc8f8535c4d09ff48ff254', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425af01c160992670048dbf0d336bf8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b05550cea6592c9e2175d5db40d7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b18dd6f36404ee6f91d426a7c317', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b2c7139e9cd59f88b9a44962b812', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b3fbd1cadb2d529466126f110bb1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b538d46bbb0ec2d60c4e90f41fd8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b66fd0a1aa09a7a0b47ca9129928', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b7a0113b612c1db35f0455bc7ae3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425b91437babf6849c88ab5921feffa', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425bae7e9ac2705460c5f1274f5f7f8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425bc2d6d90de89e76afbde8e7df94c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425bd6fb297d4cdf672d908a06d6d58', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425bea4b7b0e8e96e57a8c8cb91ac69', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425bfe7576a068ab0652a971551a52a', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425c123c9880b0c29bcf2c6f46709e0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425c25ac1a1bc3f743a00e88a07a602', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425c392b00f807cc05cc011b220091e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425c4c492b8c4983e5851388845bea5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425dab794a586eb8cebdf08dcc696ac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425dc4425bb15aff0eee0bddadb4bfb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425dd910f94946e047271ec9e32afd8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425def4ad97dd6e002815769d06bbf6', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e099af1a6fe43441596aac42afac', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e248599f822b4946eaf8b1ac19db', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e3ad25211a22b7f64ee0dad6a921', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e5d00cffb3d7324c6d68c6e1af37', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e77731ba62b0c2d9a7d9480b4c94', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425e98ae4361709a36ffdfebba090ea', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425eb29a97c3616add9ee58fffc9f7f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425ecb1c7a0f84ad2a0e35a8ced33a3', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425edfcf8910eb10ba448d02e0699a4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425ef4e01fcf99544e3a0709bc8e660', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f08cdcdda99b5294aebb206c0423', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f1cf6ba83834da6c4259843fdb2c', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f35eee9dff73cb734c7acbd738bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f507c489ecbf9a13d2a6e137fc13', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f65341c1c4d195b57915a8799200', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f7ce8427be60efeff599553ecb98', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425f91c348293261f8693089597375b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425fa717119281ed94e2a61f26fb426', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425fbb199c2a870338fb47f13469567', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425fcf5ee4242e0d13f0218cac3cdf4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425fe777c175d549003c965a24ee161', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864425ffd67b353bf075c38c19ff0a8dc9', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426012becf0b008dfebc6ad030b1d43', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442603587d238a6e5b84d316b73ce429', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644260512b9e51d032ac111a5db5ed2a6', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644261cd73d1a39a2ccec4a9f85a92294', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644262b07bfa34ec7232bd4865c624df8', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644262d20dd8129d37a628d7dde063380', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644262f89f5af7419f3e57a430d9250f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442630dc1c913936e607acb0fa51771f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644263207f6d29416dcbd01d7d6de5acf', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442633cae68f67c086b0637cf8d0ef3f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644263a7ea9de24504c05880535f95ba5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644263bad6186b89b580fe90429d8abe5', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442647f80f9fa61c04d85ab7165c95bd', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644265df3a176506a42b73c95caec7c42', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644266b06f833fad75c74c27928726878', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442675a5350a78178ca69e0dc1ae568b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644267a86187a7c1745e74ad03102aa0b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644267c307def21734a80c7234de59e11', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644267dc64e1a4e140ef7f07937d8cf73', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442684fe6b63e7834658887927a825ad', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426877471a8859fa86a676d9c18b360', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442688bd8c4c1b81c9a76e59371f60aa', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442696dcd385c175f5dd254b9be45749', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426a78d87ff6fe311b00a4f4d39d714', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426c7f1303c21c353b7a4dda60d36dc', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426cac51d2a071ad56e034ab03dbe31', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426cd0c932c4189c9cdde6066ecaf22', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426cff9be5e2058245e0ba14aeb8739', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426d14e9d49770436e50e32795ac2ee', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426d2b4a936cb129376943f2de5c52b', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426d448b43317f8996cc8ce35b3e0cf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426e2a260d10f9732008cb18c959217', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426e738466560baacfa9a5a47bb0a4b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426eb7dc4b8520f73b134f4f6b9356f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426eccbc43f2a903294037606aab787', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426ef6a82b128b4429c9e54091e33a0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426f24a8e8e1637cca08bdad6d9fccf', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426f4c9de8d910274c25a677a6af71d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864426f63bd9f3975ac40fbe5109217865', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442703ab8a4487e472b43130c96d6f05', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442705be1e3680852a44d710e729e7f5', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644270b5737047e65cc5845eac5487cd2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0000000000000000b7b2cefd4bea467f96058b7fe526dc13', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00000000000000000c981eab9406431583d2fc67f616a3a2', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00000000000000005937f35916b24c33916189227f90e024', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644271ee353f8794b0842cf28e93982e4', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442721eb357549d996b23f9ff4145b60', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427236987d77c29edfa031af32b5fa0', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427390b3c2d963e2327076017784b66', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442741e6846e1f5e84981ac92d96911e', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442743dc2ea648a82c358ef6e5bbcac7', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427466f687a11214499dc7a7f4f6345', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442747cb062bd414bd025afcfaec2422', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427490dc1a685c93925619ef375ab51', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644274a30351296f01f4ff89e019b24a7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442750961201eda76c154ffb0c61c2ad', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x00066386442751d8e4c9020707006772d1bc4f9f', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427555c2acfd3f8a40ed0340c15f22d', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644275fee1e17e70d4a16c4b61a4d8ce0', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427a325d135f98276c0c7ca10098ba7', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864427bce21eeef353df5332c568fce16a', 5);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428057a5eae6a3c83e872fdf83df8bb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644280840439e1ba4083b70ba53dd2635', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644280acfce50e8b764a3d7d2dfe6214f', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428159c98a674c8582fb3d77d7ea8cb', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428242e4127e335838c854469f4f7af', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428270b5cec321e8a879db721176e5a', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644282eb1f532bf668a6041f9fbf848f1', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644283f38153900f715ebcb8f2329f882', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428431ce655040da534b55d8aa956c2', 1);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428466d0446863e36990bd5b2320b75', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x000663864428481d2c6d7452e4b03d5231a1a50b', NULL);
+INSERT INTO stored_queue.receipt VALUES ('\x0006638644284a2f00ce5bde2715f4587b121260', 1);
+INSERT INTO stored_queue.scope VALUES ('\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', '\x61636d65');
+INSERT INTO stored_queue.scope VALUES ('\x883e192712cf52c8ac2393e88b10c83000000000000000000000000000000000', '\x706175736564');
+INSERT INTO stored_queue.scope VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6c696d69746564');
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x73796e633a63726d', '\x800006379da0a7ab4a01977420ef88700aa12445bac3781ff3', NULL);
+INSERT INTO stored_queue.scope_head VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', '\x6f72646572', '\x800006379da0a7ab4801977420ef887008966f301e8c1e702e', 9223372036854775807);
+INSERT INTO stored_queue.setting_request VALUES ('\x617263686976655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f73656373', '\x4a44dc15364204a80fe80e9039455cc1608281820fe2b24f1e5233ade6af1dd5', '\x3130', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f626173655f736563735f62795f6b696e64', '\x44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a', '\x7b7d', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f6361705f73656373', '\x8b34042b7a96b3ba94b27ad723ca8f57787eefbab2083b3098173c444aefbfdf', '\x33363030', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6261636b6f66665f666163746f72', '\x4b227777d4dd1fc61c6f884f48641d02b4d121d3fd328cb08b5531fcacdabf8a', '\x34', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x666169726e657373', '\x360c05205088fe390b52b275662ac6ba2fe1be3f77a7a17abf7299c23309fb3a', '\x227072696f7269747922', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6964656d706f74656e63795f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6c656173655f67726163655f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f617474656d707473', '\xef2d127de37b942baad06145e54b0c619a1f22327b2ebbcfbec78f5564afe39d', '\x35', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x6d61785f63726173686573', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798277610251480);
+INSERT INTO stored_queue.setting_request VALUES ('\x70757267655f61667465725f73656373', '\x5feceb66ffc86f38d952786c6d696c79c2dbc239dd4e91b46729d73a27fb57e9', '\x30', 1798277610251480);
+INSERT INTO stored_queue.weight VALUES ('\x331fc7246fb95e9d95f4c9337df4b1da00000000000000000000000000000000', 300);
+INSERT INTO stored_queue.worker VALUES ('\x776f726b6572', 1750000000000000, '\x08a047c25db15116a530180f0d86999e00000000000000000000000000000000', 1750000005000000, '\x7b2273636f7065223a205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c20226b696e6473223a205b5b2272656c61745c753030663372696f222c20747275655d2c205b2273796e633a222c2066616c73655d5d2c2022636f6e63757272656e6379223a20342c202272756e6e696e67223a20312c20227363686564756c6573223a205b5b2272656c61745c753030663372696f222c205b2230386130343763323564623135313136613533303138306630643836393939653030303030303030303030303030303030303030303030303030303030303030222c202261636d65225d2c2022302033202a202a202a20555443222c205b313735303030303030303030303030305d5d5d7d');
+SELECT pg_catalog.setval('stored_queue.arrival_number_seq', 33, true);
+SELECT pg_catalog.setval('stored_queue.change_arrival_seq', 5, true);
+ALTER TABLE ONLY stored_queue.access_tokens
+    ADD CONSTRAINT access_tokens_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.arrival
+    ADD CONSTRAINT arrival_pkey PRIMARY KEY (xid, number);
+ALTER TABLE ONLY stored_queue.backlog_lock
+    ADD CONSTRAINT backlog_lock_pkey PRIMARY KEY (bucket);
+ALTER TABLE ONLY stored_queue.blob
+    ADD CONSTRAINT blob_pkey PRIMARY KEY (id, is_result);
+ALTER TABLE ONLY stored_queue.data
+    ADD CONSTRAINT data_pkey PRIMARY KEY (key);
+ALTER TABLE ONLY stored_queue.feed
+    ADD CONSTRAINT feed_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.job_key
+    ADD CONSTRAINT job_key_pkey PRIMARY KEY (scope, is_unique, key);
+ALTER TABLE ONLY stored_queue.job_limit
+    ADD CONSTRAINT job_limit_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.job
+    ADD CONSTRAINT job_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.lane
+    ADD CONSTRAINT lane_pkey PRIMARY KEY (scope, job_group, kind);
+ALTER TABLE ONLY stored_queue.link
+    ADD CONSTRAINT link_pkey PRIMARY KEY (dependency, dependent);
+ALTER TABLE ONLY stored_queue.meta
+    ADD CONSTRAINT meta_pkey PRIMARY KEY (is_only_row);
+ALTER TABLE ONLY stored_queue.migration
+    ADD CONSTRAINT migration_pkey PRIMARY KEY (telha_version);
+ALTER TABLE ONLY stored_queue.pause
+    ADD CONSTRAINT pause_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.pending_release
+    ADD CONSTRAINT pending_release_pkey PRIMARY KEY (id);
+ALTER TABLE ONLY stored_queue.receipt
+    ADD CONSTRAINT receipt_pkey PRIMARY KEY (call);
+ALTER TABLE ONLY stored_queue.scope_head
+    ADD CONSTRAINT scope_head_pkey PRIMARY KEY (scope, kind);
+ALTER TABLE ONLY stored_queue.scope
+    ADD CONSTRAINT scope_pkey PRIMARY KEY (scope);
+ALTER TABLE ONLY stored_queue.setting
+    ADD CONSTRAINT setting_pkey PRIMARY KEY (name);
+ALTER TABLE ONLY stored_queue.setting_request
+    ADD CONSTRAINT setting_request_pkey PRIMARY KEY (name, digest);
+ALTER TABLE ONLY stored_queue.turn
+    ADD CONSTRAINT turn_pkey PRIMARY KEY (filter);
+ALTER TABLE ONLY stored_queue.weight
+    ADD CONSTRAINT weight_pkey PRIMARY KEY (scope);
+ALTER TABLE ONLY stored_queue.worker
+    ADD CONSTRAINT worker_pkey PRIMARY KEY (id, started_at);
+CREATE UNIQUE INDEX change_numbered ON stored_queue.change USING btree (seq) WHERE (seq IS NOT NULL);
+CREATE UNIQUE INDEX change_unnumbered ON stored_queue.change USING btree (arrival) WHERE (seq IS NULL);
+CREATE INDEX job_delayed ON stored_queue.job USING btree (not_before) WHERE ((NOT ready) AND (not_before IS NOT NULL));
+CREATE INDEX job_due ON stored_queue.job USING btree (kind, not_before) WHERE (not_before IS NOT NULL);
+CREATE INDEX job_ended ON stored_queue.job USING btree (archived, state, moved_at, id) WHERE (state >= 2);
+CREATE INDEX job_ended_in_scope ON stored_queue.job USING btree (scope, archived, state, moved_at, id) WHERE (state <> ALL (ARRAY[0, 1]));
+CREATE INDEX job_expiring ON stored_queue.job USING btree (expires_at) WHERE (expires_at IS NOT NULL);
+CREATE INDEX job_in_group ON stored_queue.job USING btree (((scope || job_group)), kind, ((ready)::integer), place) WHERE (grouped AND (state = 0));
+CREATE INDEX job_leased ON stored_queue.job USING btree (((scope || job_group)), claim) WHERE (state = 1);
+CREATE INDEX job_listed ON stored_queue.job USING btree (archived, scope, state, place);
+CREATE INDEX job_ready ON stored_queue.job USING btree (kind, place) WHERE (ready AND (state = 0));
+CREATE INDEX job_ready_in_scope ON stored_queue.job USING btree (scope, kind, grouped, place) WHERE ready;
+CREATE INDEX job_requeued ON stored_queue.job USING btree (((scope || job_group)), place) WHERE requeued;
+CREATE INDEX lane_closed ON stored_queue.lane USING btree (closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX lane_open ON stored_queue.lane USING btree (scope, kind, place) WHERE (closed_until IS NULL);
+CREATE INDEX lane_update_live ON stored_queue.lane_update USING btree (scope);
+CREATE INDEX limit_start_by_age ON stored_queue.limit_start USING btree (name, at);
+CREATE INDEX limit_start_of_key ON stored_queue.limit_start USING btree (name, key, at, seq);
+CREATE INDEX scope_head_closed ON stored_queue.scope_head USING btree (closed_until) WHERE (closed_until IS NOT NULL);
+CREATE INDEX scope_head_in_turn ON stored_queue.scope_head USING btree (kind, scope, place) WHERE (closed_until IS NULL);
+CREATE INDEX scope_head_open ON stored_queue.scope_head USING btree (kind, place) WHERE (closed_until IS NULL);
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.access_tokens FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.access_tokens ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.feed FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.feed ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.meta FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.meta ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER refill AFTER DELETE OR TRUNCATE ON stored_queue.migration FOR EACH STATEMENT EXECUTE FUNCTION stored_queue.refill_v1();
+ALTER TABLE stored_queue.migration ENABLE ALWAYS TRIGGER refill;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.access_tokens FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.access_tokens ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.feed FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.feed ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.meta FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.meta ENABLE ALWAYS TRIGGER replace_row;
+CREATE TRIGGER replace_row BEFORE INSERT ON stored_queue.migration FOR EACH ROW EXECUTE FUNCTION stored_queue.replace_row_v1();
+ALTER TABLE stored_queue.migration ENABLE ALWAYS TRIGGER replace_row;
