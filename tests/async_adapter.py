@@ -55,7 +55,7 @@ def in_loop(coroutine: Coroutine[Any, Any, Any]) -> Any:
         future.cancel()
 
 
-async def call_and_await(function: Callable[..., Any], *arguments: Any, **options: Any) -> Any:
+async def call_and_await(function: Callable[..., Any], /, *arguments: Any, **options: Any) -> Any:
     """Call a function and await its result if that is awaitable."""
     result = function(*arguments, **options)
     return await result if inspect.isawaitable(result) else result
@@ -129,7 +129,7 @@ def _delegate_to_async(name: str) -> Any:
     method = getattr(Queue, name)
 
     @wraps(method)
-    def call(self: LoopedQueue, *arguments: Any, **options: Any) -> Any:
+    def call(self: LoopedQueue, /, *arguments: Any, **options: Any) -> Any:
         if on_loop_thread():  # Called back by the AsyncQueue.
             return getattr(super(LoopedQueue, self), name)(*arguments, **options)
         if name in PREFETCHING_METHODS:
