@@ -13,8 +13,8 @@ import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 
-from telha_queue.config import QueueConfig
 from telha_queue.model.transitions import backoff_us, policy_for
+from telha_queue.queue import Queue
 from telha_queue.worker import tracing
 from telha_queue.worker.batch_collector import RunningBatch
 from telha_queue.worker.event_loop import EventLoop
@@ -45,7 +45,7 @@ class Executor:
     def __init__(
         self,
         tasks: Sequence[AnyTask],
-        config: QueueConfig,
+        queue: Queue,
         slots: Slots,
         monitor: LeaseMonitor,
         writer: OutcomeWriter,
@@ -60,7 +60,7 @@ class Executor:
         worker_id: str,
         on_capacity: Callable[[], None],
     ) -> None:
-        self._config = config
+        self._queue = queue
         self._concurrency = concurrency
         self._slots = slots
         self._monitor = monitor
@@ -307,7 +307,7 @@ class Executor:
             return
         job._flush_progress()
         if outcome is not DONE:
-            outcome = self._add_jitter(job, limit_result_size(outcome, self._config.max_payload_bytes))
+            outcome = self._add_jitter(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
         job.set_outcome(outcome)
         self._slots.outcomes.append(job)
 
@@ -348,7 +348,7 @@ class Executor:
         has_backoff = isinstance(outcome, Failed) and outcome.retryable and outcome.delay_secs is None
         if not self._jitter or not isinstance(outcome, Failed) or not has_backoff:
             return outcome
-        policy = policy_for(self._config, job.record.kind)
+        policy = policy_for(self._queue.config, job.record.kind)
         backoff_secs = backoff_us(policy, job.record.attempts + 1) / 1_000_000
         return outcome._replace(delay_secs=backoff_secs * (1 + self._random.uniform(0, self._jitter)))
 

@@ -61,7 +61,7 @@ class Poller:
         *,
         scope: Scope | None,
         worker_id: str,
-        lease_ttl_secs: float | None,
+        lease_ttl_secs: Callable[[], float | None],
         recovery: LeaseRecovery | None,
         reaps: bool,
         start: Callable[[Sequence[RunningJob]], None],
@@ -74,7 +74,8 @@ class Poller:
         self._slots = slots
         self._tasks = tasks
         self._scope = scope
-        self._lease_options: dict[str, Any] = {"worker_id": worker_id, "lease_ttl_secs": lease_ttl_secs}
+        self._worker_id = worker_id
+        self._lease_ttl_secs = lease_ttl_secs
         self._recovery = recovery
         self._reaps = reaps
         self._scheduler = scheduler
@@ -306,7 +307,7 @@ class Poller:
                 limit, kinds = self._slots.lease_capacity(share)
                 if limit:
                     n = min(limit, share.free)  # only the poller borrows, after offering each lane its permits
-                    arguments = {**self._lease_options, "scope": self._scope, "n": n, "kinds": kinds}
+                    arguments = {**self._lease_options(), "scope": self._scope, "n": n, "kinds": kinds}
                     self._open_refills.append(refill := Refill(share, arguments, needs_poll))
                     return refill
             self._leasing.release()
@@ -365,11 +366,15 @@ class Poller:
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
-        records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options)
+        records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options())
         if self._is_abandoned:
             self._give_back(records)
             return []
         return self._track(share, records)
+
+    def _lease_options(self) -> dict[str, Any]:
+        """Computed for each lease, because a stored setting can change the TTL."""
+        return {"worker_id": self._worker_id, "lease_ttl_secs": self._lease_ttl_secs()}
 
     def _track(self, share: Share, records: Sequence[JobRecord]) -> list[RunningJob]:
         """Start renewing and monitoring new leases."""

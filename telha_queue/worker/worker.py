@@ -201,7 +201,7 @@ class Worker:
         )
         self._executor: Executor = Executor(
             tasks,
-            queue.config,
+            queue,
             self._slots,
             self._monitor,
             self._writer,
@@ -224,7 +224,7 @@ class Worker:
             {task.kind: task for task in tasks},
             scope=scope,
             worker_id=self.worker_id,
-            lease_ttl_secs=ttl_secs,
+            lease_ttl_secs=lambda: policy.lease_ttl_secs(lease_ttl_secs, queue.config),
             recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
             reaps=self._reaper and queue.config.lease_grace_secs > 0,
             start=self._executor.start,
