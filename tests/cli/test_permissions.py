@@ -159,7 +159,7 @@ def test_tenant_reads_own_jobs_without_scope_flag(
         queue.set_limit(name, scope=Scope.named(name), running=1)
         queue.set_weight(Scope.named(name), 2)
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
-    id_args = [job.job_id] if args.partition(" ")[2] in ("show", "graph", "result", "wait", "watch") else []
+    id_args = [job.job_id] if args.removeprefix("jobs ") in ("show", "graph", "result", "wait", "watch") else []
     result = telha(*args.split(), *id_args)
     notices = {
         "paused": "nothing is paused\n",

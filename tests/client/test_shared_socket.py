@@ -30,7 +30,8 @@ def rpcs(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     names, call = [], Transport.call
 
     def record(transport: Transport, name: str, request: Any) -> Any:
-        names.append(name)
+        if name != "Settings":  # sent every few seconds
+            names.append(name)
         return call(transport, name, request)
 
     monkeypatch.setattr(Transport, "call", record)
