@@ -117,7 +117,7 @@ cdef class JobWrites:
     cdef readonly list checked
     cdef readonly list leased
     cdef readonly list unleased_ids
-    cdef readonly bytes first_pending_place
+    cdef readonly bint has_pending
     cdef readonly bint has_finished
     cdef list _replaced
     cdef dict _counts
@@ -256,8 +256,8 @@ cdef class JobWrites:
             self.leased.append(_row(job, self.version, derived.moved_at))
         elif view.state != keys.PENDING:
             self.has_finished = True
-        elif self.first_pending_place is None or memcmp(place, <const char*>self.first_pending_place, PLACE_BYTES) < 0:
-            self.first_pending_place = PyBytes_FromStringAndSize(place, PLACE_BYTES)
+        else:
+            self.has_pending = True
         self._element.start()
         self._element.bytea(job._row.job_id(), keys.JOB_ID_BYTES)
         self._element.bigint(expected_version)

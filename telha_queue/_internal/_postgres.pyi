@@ -37,7 +37,7 @@ class JobWrites:
     """The stored jobs that are leased, with their new version."""
     unleased_ids: list[bytes]
     """The ids of the other updated jobs."""
-    first_pending_place: bytes | None
+    has_pending: bool
     has_finished: bool
 
     def __init__(self, version: int) -> None: ...

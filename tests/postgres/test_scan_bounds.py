@@ -100,8 +100,8 @@ def test_jobs_that_arrive_ahead_of_the_bound_are_leased_first(engine, other, sco
     assert len(lease(engine, 5, scope=scope)) == has_backlog
 
 
-@pytest.mark.parametrize("is_trimmed", [False, True])
-def test_a_write_that_was_running_when_the_bound_was_found_is_not_missed(engine, other, is_trimmed):
+@pytest.mark.parametrize(("is_trimmed", "later_jobs"), [(True, 0), (True, 1), (False, 1)])
+def test_a_write_that_was_running_when_the_bound_was_found_is_not_missed(engine, other, is_trimmed, later_jobs):
     def enqueue_slowly():
         jobs = enqueue(other, priority=1)
         enqueue(engine)
@@ -111,9 +111,19 @@ def test_a_write_that_was_running_when_the_bound_was_found_is_not_missed(engine,
         return jobs
 
     slow = other.database.transaction(enqueue_slowly)
-    enqueue(other)
+    enqueue(other, later_jobs)
     other._tidy()
     assert ids_of(lease(engine)) == ids_of(slow)
+
+
+def test_no_bound_is_found_while_a_write_from_before_the_upgrade_runs(postgres, engine):
+    with postgres.connect() as writer:
+        writer.execute("BEGIN; SELECT pg_current_xact_id()")
+        engine.database.write("ALTER FUNCTION {schema}.advance_bound_v1 COST 101")  # as if it were created now
+        with pytest.raises(AssertionError):
+            find_bound(engine)
+        writer.execute("COMMIT")
+    find_bound(engine)
 
 
 def keep_no_arrivals(engine):
@@ -159,7 +169,7 @@ def test_resumed_jobs_are_found(engine, other, target):
     assert ids_of(lease(engine, scope=None)) == ids_of(paused)
 
 
-@pytest.mark.parametrize("cause", ["expiry", "another server"])
+@pytest.mark.parametrize("cause", ["expiry", "another server", "crash"])
 def test_jobs_without_an_arrival_are_found(engine, other, cause):
     find_bound(engine)
     restored = enqueue(other)
@@ -169,4 +179,8 @@ def test_jobs_without_an_arrival_are_found(engine, other, cause):
         scan = engine._claim_bounds._scans[SCOPE, None]
         [(started,)] = engine.database.read("SELECT date_part('epoch', pg_postmaster_start_time())::text")
         scan.bound = scan.bound.replace(started.encode(), b"1")
+    if cause == "crash":
+        [(pid,)] = engine.database.read("SELECT pg_backend_pid()")
+        other.database.read("SELECT pg_terminate_backend($1, 20000)", [pid])
+        engine.database.read("SELECT 1")
     assert ids_of(lease(engine, now=NOW + LIFETIME_US * (cause == "expiry"))) == ids_of(restored)

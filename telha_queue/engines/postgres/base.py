@@ -115,7 +115,7 @@ class EngineBase(ABC):
         """Update the caches and wake waiters."""
         self._last_seen_us = max(self._last_seen_us, write.now_us)
         may_free_slot = result == APPLIED_UNDER_LIMITS and write.has_finished
-        self.database.notify(ready=write.first_pending_place is not None or may_free_slot, finished=write.has_finished)
+        self.database.notify(ready=write.has_pending or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
             return
         holds_leases = bool(self._leases.rows)

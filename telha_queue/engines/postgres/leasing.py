@@ -162,7 +162,7 @@ class Leasing(Operations):
             worker_id.encode(),
             ttl_us,
             self._claim_bounds.for_claim((scope, kinds), now_us),
-            0,
+            0,  # p_due_after, which the scan bound has replaced
             _filter_id(kinds) if self._is_fair(claim) else None,
             continues,
         ]

@@ -80,7 +80,9 @@ def require_current(session: Session, address: Address, create: bool) -> None:
         raise InvalidPath(f"{address.name} has no queue in schema {address.schema}; create it with telha migrate")
     try:
         if version < latest_version():
-            upgrade(session, address, session.timeout_secs)
+            applied = upgrade(session, address, session.timeout_secs)
+            if applied and version:
+                log.info("%s: upgraded the schema from version %d to %d", address.name, version, latest_version())
     except (PermissionDenied, TooBusy) as error:
         if version == 0:
             raise

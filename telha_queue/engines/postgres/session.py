@@ -150,7 +150,7 @@ class OwnedSession(Session):
     A statement raises ServerUnreachable if it commits without the synchronous standby, or waits once `is_aborted`.
     """
 
-    def __init__(self, address: Address, is_aborted: Callable[[], bool] = bool, /, **overrides: str) -> None:
+    def __init__(self, address: Address, is_aborted: Callable[[], bool] = lambda: False, /, **overrides: str) -> None:
         reserve_standard_descriptors()
         parameters: dict[str, Any] = address.parameters | overrides
         try:

@@ -50,8 +50,8 @@ BEGIN
             RETURN NULL;
         END IF;
     END IF;
-    SELECT max(xid) - {schema}.kept_arrivals_v1(), min(not_before), min(ARRAY[place]) FILTER (WHERE is_wanted),
-        array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
+    SELECT greatest(max(xid), b.next_xid - 1) - {schema}.kept_arrivals_v1(), min(not_before),
+        min(ARRAY[place]) FILTER (WHERE is_wanted), array_agg(kind) FILTER (WHERE is_wanted AND kind <> ALL (b.kinds))
     INTO v_kept_from, v_not_before, v_first, v_kinds
     FROM (
         SELECT * FROM {schema}.arrival WHERE xid >= b.next_xid
@@ -97,6 +97,13 @@ DECLARE
     v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
 BEGIN
     IF b.kinds IS NULL THEN
+        -- A transaction from before the upgrade that created this function may have written jobs without arrivals.
+        IF (
+            SELECT age(xmin) BETWEEN 0 AND age(pg_snapshot_xmin(v_snapshot)::xid) - 1 FROM pg_proc
+            WHERE oid = '{schema}.advance_bound_v1'::regproc
+        ) THEN
+            RETURN NULL;
+        END IF;
         b.kinds := {schema}.ready_kinds_v1(p_scope, '');
         b.after := '';
         b.not_before := 0;
