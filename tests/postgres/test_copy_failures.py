@@ -96,6 +96,7 @@ def test_a_killed_copy_is_unusable_until_it_is_resumed(ends):
 def test_a_copy_resumes_from_every_section(stored, postgres_url, tmp_path):
     with open_queue(stored) as queue:
         add_limits(queue)
+        queue.configure(max_attempts=9)
     for source, target in itertools.pairwise([stored, postgres_url, tmp_path / "back"]):
         for section in Section:
             if section is not Section.ARCHIVE:  # reported as jobs
