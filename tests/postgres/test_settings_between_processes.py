@@ -128,3 +128,16 @@ def test_copies_and_asyncio_clients_see_the_settings(postgres_url, tmp_path):
     copy_queue(postgres_url, tmp_path / "back")
     with Queue.open(tmp_path / "back") as queue:
         assert queue.config == QueueConfig(max_attempts=9, backoff_base_secs_by_kind={"é": 3})
+
+
+@pytest.mark.parametrize(("ttl_secs", "extended_secs"), [(None, None), (5000, None), (10, 5000)])
+def test_a_dead_workers_defaults_outlast_its_lease(process, clock, sql, ttl_secs, extended_secs):
+    with process() as worker:
+        worker.enqueue(ACME, "mail")
+        job = worker.lease_next(ACME, worker_id="w", lease_ttl_secs=ttl_secs)
+        if extended_secs:
+            worker.extend(job, lease_ttl_secs=extended_secs)
+    secs = (extended_secs or ttl_secs or 300) + 30
+    clock.advance(secs=secs)
+    age_requests(sql, secs)
+    assert process(max_attempts=1).reap_expired()[:2] == (1, 0)

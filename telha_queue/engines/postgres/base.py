@@ -6,7 +6,7 @@ import logging
 import os
 import threading
 from abc import ABC, abstractmethod
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from functools import cache
 from secrets import randbits
@@ -18,6 +18,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
+from telha_queue.engines.postgres.rows import Row
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
 from telha_queue.errors import JobError
@@ -120,9 +121,7 @@ class EngineBase(ABC):
             return
         holds_leases = bool(self._leases.rows)
         self._leases.update(write.leased, write.unleased_ids)
-        if not self.database.in_transaction:
-            with suppress(JobError):  # the caller's write has succeeded
-                self._settings.renew_if_due(holds_leases)
+        self._renew_requests(write.leased, write.now_us, holds_leases)
         # Under limits, each job adds a lane update. A lease must not be left to apply those of a bulk action.
         self._writes_since_tidy += len(write.inserted) + len(write.updated) if result == APPLIED_UNDER_LIMITS else 1
         if self._writes_since_tidy >= TIDY_WRITES and not self.database.in_transaction:
@@ -130,6 +129,15 @@ class EngineBase(ABC):
                 self._tidy(write.now_us)
             except JobError as error:  # the caller's write has succeeded
                 _log.warning("could not fold the job counts; will try again later: %s", error)
+
+    def _renew_requests(self, leased: Iterable[Row], now_us: int, holds_leases: bool) -> None:
+        """Keep this process's settings in force until the `leased` jobs have been reaped, in case it dies."""
+        if now_us and leased:
+            deadline_us = max((row.job.lease_deadline or 0 for row in leased), default=0)
+            self._settings.cover_lease((deadline_us - now_us) // 1_000_000)
+        if not self.database.in_transaction:
+            with suppress(JobError):  # the caller's write has succeeded
+                self._settings.renew_if_due(holds_leases)
 
     def _tidy(self, now_us: int = 0) -> None:
         """Fold the count differences and lane updates, and delete expired receipts, old starts and old changes."""

@@ -181,6 +181,7 @@ class Leasing(Operations):
                 with suppress(JobError):  # the other jobs are leased, and the reaper will find this one
                     self._set_aside(*values[:2])
         self._leases.update(leased)
+        self._renew_requests(leased, claim.now_us, bool(leased))
         self._claim_bounds.count_leased((claim.scope, claim.kinds), len(rows))
         self._last_seen_us = max(self._last_seen_us, claim.now_us)
         return [row.job for row in leased]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import logging
+import math
 import time
 from collections.abc import Mapping
 from typing import Any
@@ -20,7 +21,9 @@ SHORT_REQUEST_SECS = 60
 """Likewise for other values, including the defaults of a process that leases jobs."""
 _RENEWED_AFTER = 0.1
 """The part of a request's lifetime after which it is written again."""
-_PROTECTIVE = ("purge_after_secs", "idempotency_secs", "max_attempts", "max_crashes", "lease_grace_secs")
+_REAPING = ("max_attempts", "max_crashes", "lease_grace_secs")
+"""The settings that decide what becomes of the jobs of a worker that has died."""
+_PROTECTIVE = ("purge_after_secs", "idempotency_secs", *_REAPING)
 
 _NOW = "(extract(epoch FROM statement_timestamp()) * 1000000)::bigint"
 _STORED = "SELECT name, value FROM {schema}.setting"
@@ -46,6 +49,11 @@ _STORE = """
 _log = logging.getLogger("telha_queue.postgres")
 
 
+def renewal_interval_secs() -> float:
+    """Return how often a process that writes or waits for jobs checks its requests."""
+    return 5 * rules.REFRESH_SECS
+
+
 class SettingsCache:
     """The settings that one engine applies. Thread-safe: of two concurrent reloads, either may win until the next."""
 
@@ -54,6 +62,7 @@ class SettingsCache:
         self._own = own
         self._explicit = rules.explicit_values(own)
         self._is_worker = False
+        self._longest_lease_secs = 0
         self._has_logged_failure = self._has_found_tables = False
         self._resolved: tuple[object, dict[str, Setting]] = None, {}
         """The latest inputs of `rules.resolve`, and its result."""
@@ -72,12 +81,17 @@ class SettingsCache:
         if time.monotonic() >= self._reload_time and (database.is_borrowed or not database.in_transaction):
             self.reload()
 
+    def cover_lease(self, secs: int) -> None:
+        """Make the requests outlast a lease of this duration, from the next `renew_if_due`."""
+        if secs > max(self._longest_lease_secs, self.config.lease_ttl_secs):
+            self._longest_lease_secs, self._renew_time = secs, 0
+
     def renew_if_due(self, holds_leases: bool) -> None:
-        """Record the requests of a new worker, and keep alive those of a process that only enqueues."""
+        """Record the requests of a new worker, and keep alive those of a process that only enqueues or heartbeats."""
         if holds_leases and not self._is_worker:
             self.reload(is_worker=True)
-        elif self._explicit and (now := time.monotonic()) >= self._renew_time:
-            self._renew_time = now + SHORT_REQUEST_SECS  # even if this attempt fails
+        elif (self._explicit or self._is_worker) and (now := time.monotonic()) >= self._renew_time:
+            self._renew_time = now + renewal_interval_secs()  # even if this attempt fails
             self.reload()
 
     def reload(self, is_worker: bool = False) -> dict[str, Setting]:
@@ -86,16 +100,16 @@ class SettingsCache:
         rows = self._database.read(_READ, prepare=True) if self._has_tables() else []
         stored = {name: value for name, value, left_us in rows if left_us is None}
         requests = {(name, value): left_us for name, value, left_us in rows if left_us is not None}
-        lifetimes = self._lifetimes_secs()
-        if self._has_found_tables and not self._database.in_transaction:  # which would keep the rows locked
-            self._renew_time = time.monotonic() + SHORT_REQUEST_SECS
-            self._renew(lifetimes, requests)
-        inputs = stored, {request for request, left_us in requests.items() if left_us > 0}, lifetimes
+        inputs = stored, {request for request, left_us in requests.items() if left_us > 0}, self._asked()
         previous, settings = self._resolved
         if inputs != previous:
-            settings = rules.resolve(self._own, stored, inputs[1], lifetimes)
+            settings = rules.resolve(self._own, stored, inputs[1], inputs[2])
             self._resolved = inputs, settings
         self._use(rules.to_config(self._own, settings))
+        if not self._database.in_transaction:  # which would keep the rows locked
+            self._renew_time = time.monotonic() + renewal_interval_secs()
+            if self._has_found_tables:
+                self._renew(requests)
         self._reload_time = time.monotonic() + rules.REFRESH_SECS
         return settings
 
@@ -134,16 +148,25 @@ class SettingsCache:
         policies = {kind: policy_for(config, kind) for kind in config.backoff_base_secs_by_kind}
         self.config, self._policies, self._default_policy = config, policies, policy_for(config, "")
 
-    def _lifetimes_secs(self) -> dict[str, int]:
-        """Return the names of the values that this process requests, with the lifetime of each request."""
-        return {
-            name: LONG_REQUEST_SECS if name in _PROTECTIVE and name in self._explicit else SHORT_REQUEST_SECS
-            for name in (rules.STORABLE if self._is_worker else self._explicit)
-            if name != "lease_ttl_secs"  # workers may well differ
-        }
+    def _asked(self) -> list[str]:
+        """Return the names of the values that this process requests. Workers may well differ in their TTL."""
+        return [name for name in (rules.STORABLE if self._is_worker else self._explicit) if name != "lease_ttl_secs"]
 
-    def _renew(self, lifetimes_secs: dict[str, int], left_us: dict[tuple[bytes, bytes], int]) -> None:
-        own = [(name.encode(), rules.encode(getattr(self._own, name)), secs) for name, secs in lifetimes_secs.items()]
+    def _lifetime_secs(self, name: str) -> int:
+        is_long = name in _PROTECTIVE and name in self._explicit
+        return max(LONG_REQUEST_SECS if is_long else 0, self._shortest_lifetime_secs(name))
+
+    def _shortest_lifetime_secs(self, name: str) -> int:
+        if name not in _REAPING:
+            return SHORT_REQUEST_SECS
+        config = self.config
+        lease_secs = max(self._longest_lease_secs, config.lease_ttl_secs) + config.lease_grace_secs
+        return math.ceil((lease_secs + config.reaper_interval_secs + SHORT_REQUEST_SECS) / (1 - _RENEWED_AFTER))
+
+    def _renew(self, left_us: dict[tuple[bytes, bytes], int]) -> None:
+        own = [
+            (name.encode(), rules.encode(getattr(self._own, name)), self._lifetime_secs(name)) for name in self._asked()
+        ]
         due = [row for row in own if left_us.get(row[:2], 0) < row[2] * (1 - _RENEWED_AFTER) * 1_000_000]
         if not due:
             return
