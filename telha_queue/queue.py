@@ -426,7 +426,7 @@ class Queue(QueueBase):
             return record
         request = LeaseRequest(lease_token.scope, 1, MAX_LEASE_BYTES, pairs, lease_token.worker_id, ttl_us)
         try:
-            leased = lease_within(wait_us, request, self._engine, self._now_us)
+            leased = self._lease_within(wait_us, request)
         except StorageError:  # the completion succeeded, so leave this error for the next call to report
             return None
         return leased[0] if leased else None
@@ -1111,9 +1111,12 @@ class Queue(QueueBase):
         request = LeaseRequest(scope, n, max_bytes, kind_filter(kinds), worker(worker_id), self._ttl_us(ttl_secs))
         wait_us = check.duration_us("wait_secs", wait_secs)
         # A ticket costs a shared queue a round trip, and is needed only if no job is ready.
-        if wait_us and self._is_shared and (leased := lease_within(0, request, self._engine, self._now_us)):
+        if wait_us and self._is_shared and (leased := self._lease_within(0, request)):
             return leased
-        return lease_within(wait_us, request, self._engine, self._now_us)
+        return self._lease_within(wait_us, request)
+
+    def _lease_within(self, wait_us: int, request: LeaseRequest) -> JobRecords:
+        return lease_within(wait_us, request, self._engine, self._now_us, self._refresh_settings_if_due)
 
     def _chain(
         self,

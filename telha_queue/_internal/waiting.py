@@ -8,6 +8,7 @@ do not wake them when a delayed job becomes due, so this module shortens the sle
 from __future__ import annotations
 
 import time
+from collections.abc import Callable
 from typing import NamedTuple
 
 from telha_queue._internal.clock import Clock
@@ -33,7 +34,9 @@ class LeaseRequest(NamedTuple):
     ttl_us: int
 
 
-def lease_within(wait_us: int, request: LeaseRequest, engine: Engine, now_us: Clock) -> JobRecords:
+def lease_within(
+    wait_us: int, request: LeaseRequest, engine: Engine, now_us: Clock, after_sleep: Callable[[], object]
+) -> JobRecords:
     """Lease jobs, waiting up to `wait_us` for the first one. Returns an empty list on timeout."""
     if wait_us == 0:
         return _lease_now(request, engine, now_us())
@@ -45,6 +48,7 @@ def lease_within(wait_us: int, request: LeaseRequest, engine: Engine, now_us: Cl
         if leased or remaining_us <= 0:
             return leased
         wait_ready(request.scope, request.kinds, ticket, remaining_us, engine, now_us)
+        after_sleep()
 
 
 def ready_ticket(scope: bytes | None, engine: Engine, now_us: Clock) -> int:

@@ -1,6 +1,7 @@
 """Stored settings on PostgreSQL, and processes whose own settings disagree."""
 
 import asyncio
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 import pytest
@@ -10,6 +11,7 @@ from telha_queue._internal import settings as rules
 from telha_queue.copying import copy_queue
 from telha_queue.errors import ConfigError
 from telha_queue.reports import Setting
+from tests.polling import wait_until
 
 ACME = Scope.named("acme")
 
@@ -141,3 +143,25 @@ def test_a_dead_workers_defaults_outlast_its_lease(process, clock, sql, ttl_secs
     clock.advance(secs=secs)
     age_requests(sql, secs)
     assert process(max_attempts=1).reap_expired()[:2] == (1, 0)
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_a_waiting_lease_renews_its_requests(process, postgres_url, clock, sql, monkeypatch, is_async):
+    async def wait_async():
+        async with connect_async(postgres_url, clock=clock) as queue:
+            return await queue.lease_next(ACME, worker_id="w", wait_secs=60)
+
+    def wait():
+        return asyncio.run(wait_async()) if is_async else process().lease_next(ACME, worker_id="w", wait_secs=60)
+
+    monkeypatch.setattr(rules, "REFRESH_SECS", 0.01)
+    other = process(purge_after_secs=2)
+    with ThreadPoolExecutor(1) as pool:
+        waiting = pool.submit(wait)
+        try:
+            for _ in range(2):
+                wait_until(lambda: other.settings()["purge_after_secs"][:2] == (0, "peer"))
+                age_requests(sql, 60)
+        finally:
+            other.enqueue(ACME, "mail")
+        assert waiting.result() is not None

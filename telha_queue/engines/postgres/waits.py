@@ -11,6 +11,7 @@ from telha_queue.engines.interface import Kinds
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.notifications import FINISHED, READY
 from telha_queue.engines.postgres.session import SIGNAL_CHECK_SECS
+from telha_queue.engines.postgres.settings import renewal_interval_secs
 
 Sleeper = tuple[Callable[[float], object], Callable[[], object]]
 """A function that sleeps for at most some seconds, and one that ends the sleep from any thread."""
@@ -25,7 +26,8 @@ class Waits:
         return self._ticket(READY)
 
     def wait_ready(self, scope: bytes | None, kinds: Kinds, ticket: int, timeout_us: int) -> None:
-        self._wait_for_event(READY, ticket, timeout_us)
+        # The caller then leases again, which renews its requests for settings.
+        self._wait_for_event(READY, ticket, min(timeout_us, round(renewal_interval_secs() * 1_000_000)))
 
     def finished_ticket(self, job_id: bytes) -> int:
         return self._ticket(FINISHED)
