@@ -242,7 +242,8 @@ class Setting(NamedTuple):
     - "environment" or "process": a TELHA_JOBS_* variable or the `QueueConfig` of the process that opened the storage.
       For a server or a shared queue, that is the server or the owner.
     - "default".
-    - "peer": another process on PostgreSQL asked to keep or retry jobs for longer.
+    - "peer": another process on PostgreSQL asked to keep or retry jobs for longer. `telha config` reports every
+      requested value this way.
     - "adjusted": the configured value is damaged, or conflicts with another setting.
     """
     warning: str = ""

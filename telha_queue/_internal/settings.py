@@ -116,17 +116,21 @@ def resolve(
     rows: Mapping[bytes, bytes],
     requests: Collection[tuple[bytes, bytes]] = (),
     asked: Collection[str] = (),
+    is_observer: bool = False,
 ) -> dict[str, Setting]:
     """Combine a process's settings with the stored `rows`. The values are always valid together.
 
     `requests` are the names and values, in the same form, that the processes of a PostgreSQL queue asked for. A
-    disagreement is reported for the names in `asked`, whose values this process requested itself.
+    disagreement is reported for the names in `asked`, whose values this process requested itself. An observer
+    neither leases nor reaps, so its own values count only where nothing is requested.
     """
     requested = {
         name: [value for key, data in requests if key == name.encode() and (value := decode(name, data)) is not None]
         for name in STORABLE
     }
     settings = {name: _reconcile(name, _own(own, name), requested[name], name in asked) for name in STORABLE}
+    if is_observer:
+        settings |= {name: _observe(name, values) for name, values in requested.items() if values}
     damaged = _damage(rows)
     for name in STORABLE:
         if name in damaged:  # the lost value may have kept jobs for longer than the process's own
@@ -162,6 +166,16 @@ def _reconcile(name: str, own: Setting, requested: list[Any], is_asked: bool) ->
             f"{', '.join(sorted(map(repr, others)))}; using {value!r}; store one value with telha config set"
         )
     return Setting(value, own.source if value == own.value else "peer", warning)
+
+
+def _observe(name: str, requested: list[Any]) -> Setting:
+    values, warning = sorted(requested, key=repr), ""
+    if len(values) > 1:
+        warning = (
+            f"processes disagree on {name}: they ask for {', '.join(map(repr, values))}; "
+            "store one value with telha config set"
+        )
+    return Setting(max(values, key=_LENIENCY[name]) if name in _LENIENCY else values[0], "peer", warning)
 
 
 def _adjust_retention(settings: dict[str, Setting], idempotency_secs: float) -> None:

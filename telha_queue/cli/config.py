@@ -11,7 +11,7 @@ import click
 
 from telha_queue._internal import settings as rules
 from telha_queue.cli import tables
-from telha_queue.cli.connection import open_queue
+from telha_queue.cli.connection import settings_queue
 from telha_queue.cli.options import create_option, queue_options
 from telha_queue.config import _parse as parse_setting
 from telha_queue.errors import ConfigError
@@ -79,7 +79,7 @@ def _run(path: str | None, as_json: bool, names: Iterable[str], values: dict[str
     rules.require_compatible({}, rules.validate(values))  # before a queue is created
     logging.getLogger("telha_queue.settings").disabled = True  # the output has the warnings, once the change is made
     try:
-        with open_queue(path, create=create) as queue:
+        with settings_queue(path, create=create) as queue:
             queue.configure(**values)
             settings = {name: each for name, each in queue.settings().items() if name in names or each.warning}
     finally:

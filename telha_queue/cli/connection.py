@@ -41,6 +41,16 @@ def open_queue(path: str | None, *, create: bool = False, is_brief: bool = True)
     return _open(path, create, "brief" if is_brief else "lasting")
 
 
+def settings_queue(path: str | None, *, create: bool) -> AbstractContextManager[Queue]:
+    """Open the queue briefly. On PostgreSQL, report the settings of other processes, without requesting any."""
+    if (url := database_url()) is None:
+        return open_queue(path, create=create)
+    from telha_queue.engines.postgres.engine import ObservingEngine
+    from telha_queue.postgres.queue import PostgresQueue
+
+    return PostgresQueue.connect(url, SERVER_TIMEOUT_SECS, None, None, create, ObservingEngine)
+
+
 def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextManager[Queue]:
     """Open the queue for a worker, waiting without a time limit for a configured server."""
     return _open(path, create, "worker")

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from telha_queue import Queue, Scope
+from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue.cli import worker as worker_command
 from telha_queue.worker import Worker
 
@@ -49,6 +49,21 @@ def test_a_postgres_url_names_the_queue(telha, postgres_url):
     telha("config", "set", "--server", postgres_url, "--create", "max_attempts", 9)
     shown = telha("config", "show", "--server", postgres_url, "--json", "max_attempts")
     assert sources(shown) == {"max_attempts": (9, "stored")}
+
+
+def test_on_postgres_it_shows_the_requests_of_others_and_makes_none(telha, postgres_url, monkeypatch):
+    def run(*arguments):
+        return telha("config", *arguments, "--server", postgres_url, "--json")
+
+    with connect(postgres_url, config=QueueConfig(purge_after_secs=2, fairness="fair")) as worker:
+        monkeypatch.setenv("TELHA_JOBS_MAX_ATTEMPTS", "1000")
+        shown = sources(run("show"))
+        assert (shown["purge_after_secs"], shown["fairness"]) == ((2, "peer"), ("fair", "peer"))
+        assert sources(run("unset", "purge_after_secs")) == {"purge_after_secs": (2, "peer")}
+        assert worker.settings()["max_attempts"].value == 5
+    connect(postgres_url, config=QueueConfig(purge_after_secs=10)).close()
+    shown = run("show", "purge_after_secs")
+    assert (sources(shown)["purge_after_secs"], "ask for 10, 2" in shown.stdout) == ((10, "peer"), True)
 
 
 @pytest.mark.parametrize(("flags", "ttl_secs"), [([], 7), (["--lease-ttl-secs"], 60)])

@@ -165,3 +165,18 @@ def test_a_waiting_lease_renews_its_requests(process, postgres_url, clock, sql, 
         finally:
             other.enqueue(ACME, "mail")
         assert waiting.result() is not None
+
+
+@pytest.mark.parametrize("changes", [[None], [3, None]])
+def test_configure_withdraws_the_requests_that_are_not_renewed(process, sql, changes):
+    def values():
+        return operator.settings()["max_attempts"].value, operator.settings()["max_crashes"].value
+
+    process(max_attempts=1000, max_crashes=77).close()
+    running, operator = process(max_attempts=20), process(max_crashes=1)
+    for value in changes:
+        operator.configure(max_attempts=value)
+    assert values() == (1000, 77)
+    running.settings()
+    age_requests(sql, 500)
+    assert values() == (20, 77)

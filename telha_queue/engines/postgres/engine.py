@@ -7,8 +7,10 @@ from collections.abc import Mapping
 from typing import Any, Never
 
 from telha_queue._internal import settings as setting_rules
+from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import Capabilities
 from telha_queue.engines.postgres.change_feed import ChangeFeed
+from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.fsck import Fsck
 from telha_queue.engines.postgres.hot_paths import HotPaths
 from telha_queue.engines.postgres.pauses import Pauses
@@ -57,3 +59,11 @@ class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, Chang
 
     def close(self) -> None:
         self.database.close()
+
+
+class ObservingEngine(PostgresEngine):
+    """For `telha config`: reports the settings that other processes request, and requests none."""
+
+    def __init__(self, database: Database, config: QueueConfig) -> None:
+        super().__init__(database, config)
+        self._settings.is_observer = True

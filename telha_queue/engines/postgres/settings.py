@@ -42,6 +42,10 @@ _DELETE_EXPIRED = f"""
     DELETE FROM {{schema}}.setting_request USING set_config('synchronous_commit', 'off', true) WHERE (name, digest) IN (
         SELECT name, digest FROM {{schema}}.setting_request WHERE expires_at <= {_NOW} FOR UPDATE SKIP LOCKED
     )"""
+# Not deleted at once: a process that still wants its value needs time to renew it.
+_WITHDRAW = f"""
+    UPDATE {{schema}}.setting_request SET expires_at = least(expires_at, {_NOW} + $2::bigint * 1000000)
+    WHERE name = $1"""
 _STORE = """
     INSERT INTO {schema}.setting (name, value) VALUES ($1, $2)
     ON CONFLICT (name) DO UPDATE SET value = excluded.value"""
@@ -61,6 +65,8 @@ class SettingsCache:
         self._database = database
         self._own = own
         self._explicit = rules.explicit_values(own)
+        self.is_observer = False
+        """Whether the process only reports and stores settings. It then requests nothing."""
         self._is_worker = False
         self._longest_lease_secs = 0
         self._has_logged_failure = self._has_found_tables = False
@@ -103,7 +109,7 @@ class SettingsCache:
         inputs = stored, {request for request, left_us in requests.items() if left_us > 0}, self._asked()
         previous, settings = self._resolved
         if inputs != previous:
-            settings = rules.resolve(self._own, stored, inputs[1], inputs[2])
+            settings = rules.resolve(self._own, stored, inputs[1], inputs[2], self.is_observer)
             self._resolved = inputs, settings
         self._use(rules.to_config(self._own, settings))
         if not self._database.in_transaction:  # which would keep the rows locked
@@ -124,7 +130,8 @@ class SettingsCache:
         def work() -> None:
             database.write("LOCK TABLE {schema}.setting IN SHARE ROW EXCLUSIVE MODE")  # readers are not blocked
             rules.require_compatible(self.stored_rows(), values)
-            for name, value in values.items():
+            for name, value in sorted(values.items()):  # the order in which _REQUEST locks rows
+                database.write(_WITHDRAW, (name.encode(), self._shortest_lifetime_secs(name)))
                 if value is None:
                     database.write("DELETE FROM {schema}.setting WHERE name = $1", (name.encode(),))
                 else:
@@ -150,6 +157,8 @@ class SettingsCache:
 
     def _asked(self) -> list[str]:
         """Return the names of the values that this process requests. Workers may well differ in their TTL."""
+        if self.is_observer:
+            return []
         return [name for name in (rules.STORABLE if self._is_worker else self._explicit) if name != "lease_ttl_secs"]
 
     def _lifetime_secs(self, name: str) -> int:
