@@ -41,7 +41,11 @@ def set_values(path: str | None, as_json: bool, assignments: tuple[str, ...], cr
     """
     if len(assignments) == 2 and "=" not in assignments[0]:
         assignments = ("=".join(assignments),)
-    values = dict(map(_assignment, assignments))
+    values: dict[str, Any] = {}
+    for name, value in map(_assignment, assignments):
+        if name in values:
+            raise ConfigError(f"{name} is given more than once; give it one value")
+        values[name] = value
     _run(path, as_json, values, values, create)
 
 

@@ -35,6 +35,7 @@ def test_set_show_and_unset(telha, monkeypatch):
     [
         ("max_attempts", "has no value"),
         ("purge_after_secs=soon", "is not a number"),
+        ("purge_after_secs=30d purge-after-secs=1", "purge_after_secs is given more than once"),
         ("durability=os", "cannot be stored"),
         ("backoff_base_secs_by_kind=7", "must be a JSON object"),
         ("purge_after_secs=1d archive_after_secs=2d", "greater than archive_after_secs"),
