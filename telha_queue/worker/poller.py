@@ -218,7 +218,7 @@ class Poller:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._recovery is not None:
             self._recovery.recover()
-        if self._reaps:
+        if self._reaps and self._queue.config.lease_grace_secs > 0:
             self._queue.reap_expired()
         if self._scheduler and time.monotonic() - self._scheduled_at >= self._interval_secs():
             self._scheduler.schedule_next()

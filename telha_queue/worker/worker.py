@@ -226,7 +226,7 @@ class Worker:
             worker_id=self.worker_id,
             lease_ttl_secs=lambda: policy.lease_ttl_secs(lease_ttl_secs, queue.config),
             recovery=LeaseRecovery(queue, scope, tasks) if reaper and policy.recovers_leases else None,
-            reaps=self._reaper and queue.config.lease_grace_secs > 0,
+            reaps=self._reaper,
             start=self._executor.start,
             release=self._executor.requeue,
             on_error=self._set_store_error,

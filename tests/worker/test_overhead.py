@@ -24,6 +24,18 @@ def test_worker_reaps_unless_the_engine_is_remote(monkeypatch, remote):
     assert calls == (set() if remote else {"start", "reap"})
 
 
+def test_worker_reaps_when_it_polls_once_a_grace_is_stored(monkeypatch, wait_until):
+    passes = []
+    with memory_queue() as queue:
+        monkeypatch.setattr(queue, "start_reaper", lambda: None)
+        monkeypatch.setattr(queue, "reap_expired", lambda: passes.append(1))
+        with Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
+            assert (worker.wait_idle(), passes) == (True, [])
+            queue.configure(lease_grace_secs=1)
+            queue.enqueue(ACME, "x")
+            wait_until(lambda: passes)
+
+
 @pytest.mark.parametrize("is_async", [False, True])
 def test_finished_jobs_are_freed_without_garbage_collection(wait_until, is_async):
     callbacks = []
