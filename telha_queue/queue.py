@@ -137,7 +137,7 @@ class Queue(QueueBase):
         self._engine = engine
         self._past_ttls_us: dict[int, int] = {}
         self._own_config = config if config is not None else QueueConfig()
-        self._configure(self._own_config)
+        self._use_config(self._own_config)
         self._now_us = GuardedClock(clock, start_us=engine.last_seen_us())
         self._named_scopes = set()
         self._reaper: Reaper | None = None
@@ -1225,7 +1225,7 @@ class Queue(QueueBase):
         stored = {name: each.value for name, each in settings.items() if each.source == "stored"}
         if self._worker_ttl_secs is not None and "lease_ttl_secs" not in stored:
             used["lease_ttl_secs"] = Setting(self._worker_ttl_secs, "environment")
-        self._configure(setting_rules.to_config(self._own_config, used))
+        self._use_config(setting_rules.to_config(self._own_config, used))
         warnings = {each.warning for each in settings.values() if each.warning} | {
             f"using the stored {name}={value!r} instead of this process's {self._explicit[name]!r}"
             for name, value in stored.items()
@@ -1235,7 +1235,7 @@ class Queue(QueueBase):
         for warning in sorted(warnings - previous):
             _settings_log.warning("%s", warning)
 
-    def _configure(self, config: QueueConfig) -> None:
+    def _use_config(self, config: QueueConfig) -> None:
         self._config = config
         self._max_payload_bytes = config.max_payload_bytes
         ttl_us = round(config.lease_ttl_secs * 1_000_000)

@@ -32,7 +32,7 @@ class TransactionalQueue(Queue):
     def __init__(self, queue: Queue, run: Runner) -> None:
         self._engine: Any = _TransactionalEngine(queue._engine, run)
         self._past_ttls_us = queue._past_ttls_us
-        self._configure(queue.config)
+        self._use_config(queue.config)
         self._now_us = queue._now_us
         self._named_scopes = queue._named_scopes
 
