@@ -27,6 +27,7 @@ from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scop
 from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
+from telha_queue._internal.process_settings import ProcessSettings
 from telha_queue._internal.waiting import (
     MAX_TICKET,
     LeaseRequest,
@@ -102,7 +103,6 @@ MAX_CHANGE_NUMBER = 2**63 - 1
 MIN_KEPT_CHANGES = 1000
 MAX_KEPT_CHANGES = 2**32
 MAX_SUCCESSORS = MAX_BATCH_JOBS - 1  # completing the predecessor takes one slot in the batch
-_OVERRIDING_SOURCES = ("stored", "peer", "adjusted")
 
 Leases = Iterable[JobRecord | Lease]
 
@@ -136,8 +136,8 @@ class Queue(QueueBase):
         check.queue_components(engine, config, clock)
         self._engine = engine
         self._past_ttls_us: dict[int, int] = {}
-        self._own_config = config if config is not None else QueueConfig()
-        self._use_config(self._own_config)
+        self._settings = ProcessSettings(config if config is not None else QueueConfig())
+        self._use_config(self._settings.own)
         self._now_us = GuardedClock(clock, start_us=engine.last_seen_us())
         self._named_scopes = set()
         self._reaper: Reaper | None = None
@@ -216,7 +216,7 @@ class Queue(QueueBase):
             raise
         queue._is_shared = queue._survives_fork = True
         queue._now_us = engine.clock
-        queue._explicit = explicit
+        queue._settings.explicit = explicit
         engine.follow_config(queue._follow_owner)
         return queue
 
@@ -1171,16 +1171,12 @@ class Queue(QueueBase):
         return result
 
     def _start_settings(self, engine: Engine) -> None:
-        self._settings: dict[str, Setting] = {}
-        self._warnings: set[str] = set()
-        self._explicit: dict[str, Any] = {}
-        self._worker_ttl_secs: float | None = None
         if not hasattr(engine, "settings"):  # an application's own engine
             return
         if engine.capabilities.remote:  # its greeting had the settings
             self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
             return
-        self._explicit = setting_rules.explicit_values(self._own_config)
+        self._settings.explicit = setting_rules.explicit_values(self._settings.own)
         self._read_settings()
         if engine.capabilities.networked:
             self._refresh_time = time.monotonic() + setting_rules.REFRESH_SECS
@@ -1201,39 +1197,25 @@ class Queue(QueueBase):
 
     def _read_settings(self, is_worker: bool = False) -> dict[str, Setting]:
         # If two threads apply their results out of order, only a queue that refreshes would correct it.
-        with nullcontext() if self._refresh_time else self._reaper_lock:
+        with nullcontext() if self._refresh_time else self._settings.lock:
             settings = self._engine.settings(is_worker)
             self._apply_settings(settings)
         return settings
 
     def _follow_owner(self, config: QueueConfig, settings: dict[str, Setting]) -> None:
         """Adopt the settings of a shared queue's owner, which can change when a server takes over."""
-        self._own_config = config
+        self._settings.own = config
         self._apply_settings(settings)
 
     def _set_worker_ttl(self, secs: float) -> None:
         """Replace the default lease TTL in this process, unless one is stored."""
-        self._worker_ttl_secs = self._explicit["lease_ttl_secs"] = secs
-        self._apply_settings(self._settings)
+        self._settings.set_worker_ttl(secs)
+        self._apply_settings(self._settings.resolved)
         if self._refresh_time:
             self._refresh_time = time.monotonic()
 
     def _apply_settings(self, settings: dict[str, Setting]) -> None:
-        self._settings = settings
-        is_remote = self._engine.capabilities.remote
-        used = {name: each for name, each in settings.items() if is_remote or each.source in _OVERRIDING_SOURCES}
-        stored = {name: each.value for name, each in settings.items() if each.source == "stored"}
-        if self._worker_ttl_secs is not None and "lease_ttl_secs" not in stored:
-            used["lease_ttl_secs"] = Setting(self._worker_ttl_secs, "environment")
-        self._use_config(setting_rules.to_config(self._own_config, used))
-        warnings = {each.warning for each in settings.values() if each.warning} | {
-            f"using the stored {name}={value!r} instead of this process's {self._explicit[name]!r}"
-            for name, value in stored.items()
-            if self._explicit.get(name, value) != value
-        }
-        previous, self._warnings = self._warnings, warnings
-        for warning in sorted(warnings - previous):
-            _settings_log.warning("%s", warning)
+        self._use_config(self._settings.apply(settings, self._engine.capabilities.remote))
 
     def _use_config(self, config: QueueConfig) -> None:
         self._config = config
@@ -1249,6 +1231,7 @@ class Queue(QueueBase):
         if not self._survives_fork:
             self._now_us = ForkedClock()
         self._reaper_lock = type(self._reaper_lock)()
+        self._settings.reset_lock()
         self._reaper = None
         self._before_close.clear()
         for keeper in tuple(self._keepers):

@@ -40,7 +40,7 @@ def info(path: str | None, as_json: bool) -> None:
 def _show_database(as_json: bool) -> None:
     with open_queue(None) as queue:
         facts, settings = cast("PostgresEngine", queue._engine).describe(), _settings(queue.config)
-        resolved = queue._settings
+        resolved = queue._settings.resolved
     if as_json:
         click.echo(json.dumps(facts | {"config": settings}))
         return
@@ -67,7 +67,8 @@ def _show_directory(path: str, as_json: bool) -> None:
         return
     store = [("path", str(directory)), ("size", size(size_bytes)), *_owner_rows(owner)]
     store += [(name.replace("_", " "), str(value)) for name, value in build.items()]
-    _show(store, [(name, f"{value}{_origin(name, queue._settings, not owner)}") for name, value in settings.items()])
+    resolved = queue._settings.resolved
+    _show(store, [(name, f"{value}{_origin(name, resolved, not owner)}") for name, value in settings.items()])
 
 
 def _settings(config: QueueConfig) -> dict[str, Any]:

@@ -205,7 +205,7 @@ class Service:
         limit = os.sysconf("SC_OPEN_MAX")
         if sock.fileno() >= limit * 3 // 4:
             raise TooBusy(f"the queue's owner is near its limit of {limit} open files; raise `ulimit -n`")
-        settings = to_settings(self._queue._own_config)
+        settings = to_settings(self._queue._settings.own)
         now_us = self._queue.now_us()
         is_full = self._max_connections is not None and len(self._pids) >= self._max_connections
         greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
@@ -294,7 +294,7 @@ def _read_property(queue: Queue, name: str) -> object:
 
 def _resolved(queue: Queue) -> dict[str, tuple[Any, ...]]:
     """Return the settings as plain tuples, which an older client can decode."""
-    return {name: tuple(setting) for name, setting in queue._settings.items()}
+    return {name: tuple(setting) for name, setting in queue._settings.resolved.items()}
 
 
 def _call_if_valid(queue: Queue, name: str, check: Callable[..., object], *args: object) -> object:
