@@ -114,7 +114,7 @@ bench-peers: rocksdb build .venv/.peers ## Compare with other queues, then run b
 
 .PHONY: bench-tasks
 bench-tasks: export TELHA_ROCKSDB = bundled
-bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with other task queues (6 minutes): make bench-tasks [ARGS=--smoke]
+bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with other task queues (9 minutes): make bench-tasks [ARGS=--smoke]
 	@bench/peers/servers.sh
 	@$(PY) -m bench.tasks $(ARGS)
 

@@ -45,10 +45,9 @@ def settings_queue(path: str | None, *, create: bool) -> AbstractContextManager[
     """Open the queue briefly. On PostgreSQL, report the settings of other processes, without requesting any."""
     if (url := database_url()) is None:
         return open_queue(path, create=create)
-    from telha_queue.engines.postgres.engine import ObservingEngine
     from telha_queue.postgres.queue import PostgresQueue
 
-    return PostgresQueue.connect(url, SERVER_TIMEOUT_SECS, None, None, create, ObservingEngine)
+    return PostgresQueue.connect(url, SERVER_TIMEOUT_SECS, None, None, create, is_observer=True)
 
 
 def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextManager[Queue]:

@@ -10,7 +10,7 @@ from telha_queue._internal import arguments as check
 from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database
-from telha_queue.engines.postgres.engine import PostgresEngine
+from telha_queue.engines.postgres.engine import ObservingEngine, PostgresEngine
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Outcomes, ReapReport
 from telha_queue.postgres.application import TransactionalQueue, run_blocking
@@ -40,12 +40,14 @@ class PostgresQueue(Queue):
         config: QueueConfig | None,
         clock: Clock | None,
         create: bool,
-        engine_type: type[PostgresEngine] = PostgresEngine,
+        *,
+        is_observer: bool = False,
     ) -> Self:
-        """Open the queue at a URL. See `telha_queue.connect`."""
+        """Open the queue at a URL. See `telha_queue.connect`. An observer requests no settings of its own."""
         check.queue_components(None, config, clock)
         check.flag("create", create)
         settings = QueueConfig.from_env() if config is None else config
+        engine_type = ObservingEngine if is_observer else PostgresEngine
         database = Database(url, patience_secs=patience_secs, checks_clock=clock is None, create=create)
         try:
             return cls(engine_type(database, settings), settings, clock)
