@@ -47,7 +47,7 @@ def settings_queue(path: str | None, *, create: bool) -> AbstractContextManager[
         return open_queue(path, create=create)
     from telha_queue.postgres.queue import PostgresQueue
 
-    return PostgresQueue.connect(url, SERVER_TIMEOUT_SECS, None, None, create, is_observer=True)
+    return PostgresQueue.observe(url, SERVER_TIMEOUT_SECS, create)
 
 
 def worker_queue(path: str | None, *, create: bool = False) -> AbstractContextManager[Queue]:

@@ -40,20 +40,23 @@ class PostgresQueue(Queue):
         config: QueueConfig | None,
         clock: Clock | None,
         create: bool,
-        *,
-        is_observer: bool = False,
+        engine_type: type[PostgresEngine] = PostgresEngine,
     ) -> Self:
-        """Open the queue at a URL. See `telha_queue.connect`. An observer requests no settings of its own."""
+        """Open the queue at a URL. See `telha_queue.connect`."""
         check.queue_components(None, config, clock)
         check.flag("create", create)
         settings = QueueConfig.from_env() if config is None else config
-        engine_type = ObservingEngine if is_observer else PostgresEngine
         database = Database(url, patience_secs=patience_secs, checks_clock=clock is None, create=create)
         try:
             return cls(engine_type(database, settings), settings, clock)
         except BaseException:
             database.close()
             raise
+
+    @classmethod
+    def observe(cls, url: str, patience_secs: float, create: bool) -> Self:
+        """Like `connect`, but report the settings that other processes request, and request none."""
+        return cls.connect(url, patience_secs, None, None, create, ObservingEngine)
 
     def close(self) -> None:
         self.database.notice_fork()
