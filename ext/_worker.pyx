@@ -8,11 +8,9 @@ cimport cython
 from libc.stdint cimport int64_t
 from libcpp.vector cimport vector
 
+from python.sockets cimport monotonic_ns
 from record.record cimport RecordView, is_nil
 from telha_queue._internal._codec cimport JobRecord
-
-cdef extern from "<chrono>" nogil:
-    int64_t monotonic_ns "[] { return std::chrono::steady_clock::now().time_since_epoch().count(); }"() noexcept
 
 
 cdef class JobBase:
