@@ -123,6 +123,12 @@ class LeaseKeeper:
         self._live_backend.close()
         self._on_close(self)
 
+    def _close_within(self, wait_secs: float) -> None:
+        """Like `close`, but wait at most `wait_secs` for a renewal that is blocked on a server."""
+        if isinstance(self._backend, ThreadKeeper):
+            self._backend.close_secs = min(wait_secs, _CLOSE_SECS)
+        self.close()
+
     def abandon(self) -> None:
         """Internal. Disable the keeper in a forked child, without acquiring a lock that the parent may have held."""
         self._backend = ForkedBackend()
@@ -215,6 +221,7 @@ class ThreadKeeper:
         timer_us: Clock,
         default_ttl_us: int,
     ) -> None:
+        self.close_secs: float = _CLOSE_SECS
         self._extend_many = extend_many
         self._now_us = now_us
         self._timer_us = timer_us
@@ -294,7 +301,7 @@ class ThreadKeeper:
             self._hold_stopped.notify_all()
             thread = self._thread
         if thread is not None and thread is not threading.current_thread():
-            thread.join(_CLOSE_SECS)
+            thread.join(self.close_secs)
 
     def _run(self) -> None:
         try:

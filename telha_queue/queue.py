@@ -227,6 +227,9 @@ class Queue(QueueBase):
             for callback in self._before_close.copy():  # unlike tuple(), atomic without the GIL
                 steps.callback(callback)
 
+    def _limit_close(self, wait_secs: float) -> None:
+        """Make `close` stop waiting for a database `wait_secs` from now. Other engines ignore this."""
+
     def _close(self) -> None:
         self._before_close.clear()
         with self._reaper_lock:

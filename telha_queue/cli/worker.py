@@ -93,6 +93,7 @@ def worker(
         instance = _build_worker(queue, source, settings, _explicit_flags(options))
         current_link.set(None)
         code = instance.run() if link is None else _run_supervised(instance, link)
+        instance._prepare_exit()
     raise click.exceptions.Exit(code)
 
 
@@ -110,9 +111,10 @@ def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     try:
         code = instance.run()
     except ConfigError:
-        link.close(is_rejected=link.is_announced)  # before that, a resource failed to open, which a restart may fix
+        # Before the announcement, a resource failed to open, which a restart may fix.
+        link.close(is_rejected=link.is_announced, deadline=instance._deadline)
         raise
-    link.close(is_rejected=instance.refusal is not None)
+    link.close(is_rejected=instance.refusal is not None, deadline=instance._deadline)
     return code
 
 

@@ -9,7 +9,7 @@ from typing import Self, TypeVar
 from telha_queue._internal import arguments as check
 from telha_queue._internal.clock import Clock
 from telha_queue.config import QueueConfig
-from telha_queue.engines.postgres.database import CLOSE_STEP_SECS, Database
+from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.engine import ObservingEngine, PostgresEngine
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import Outcomes, ReapReport
@@ -66,11 +66,14 @@ class PostgresQueue(Queue):
         self.database.notice_fork()
         return super().start_reaper()
 
+    def _limit_close(self, wait_secs: float) -> None:
+        self.database.limit_close(wait_secs)
+
     def _close(self) -> None:
         with self._reaper_lock:
             reaper, self._reaper = self._reaper, None
         if reaper is not None:
-            reaper.stop(CLOSE_STEP_SECS)  # closing the database ends a pass that takes longer
+            reaper.stop(self.database.close_step_secs())  # closing the database ends a pass that takes longer
         super()._close()
 
     def using(self, connection: object, *, notify: bool = False) -> Queue:

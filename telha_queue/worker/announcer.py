@@ -14,6 +14,7 @@ from telha_queue.reports import WORKER_HEARTBEAT_SECS
 from telha_queue.scope import Scope
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.slots import Slots
+from telha_queue.worker.stop_deadline import StopDeadline
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -59,11 +60,13 @@ class Announcer:
         self._wakeup.set()
 
     def stop(self) -> None:
-        """Withdraw the worker. If the queue does not respond in time, the announcement expires instead."""
+        """Withdraw the worker, without waiting."""
         self._is_stopping = True
         self._wakeup.set()
-        if self._thread.is_alive():
-            self._thread.join(_WITHDRAW_TIMEOUT_SECS)
+
+    def join(self, deadline: StopDeadline) -> None:
+        """Wait for the withdrawal. If the queue does not respond in time, the announcement expires instead."""
+        deadline.join(self._thread, _WITHDRAW_TIMEOUT_SECS)
 
     def _run(self) -> None:
         while not self._is_stopping:

@@ -174,14 +174,15 @@ class Executor:
             holder.has_outcome = True
             self._stop_handler(holder)
 
-    def stop(self) -> None:
+    def stop(self, wait_secs: float) -> None:
         """Shut down the threads, the child processes and the event loop, and close the resources.
 
         It waits for handlers only if there is middleware or a lifespan, and only briefly, for cancelled coroutines.
+        `wait_secs` is passed to `ProcessPool.stop`.
         """
         self._threads.stop()
         try:
-            self._processes.stop()
+            self._processes.stop(wait_secs)
             if self._has_hooks:
                 self._loop.wait_for_handlers()
                 self.close_resources()

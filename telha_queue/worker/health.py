@@ -48,7 +48,7 @@ class HealthServer:
             raise ConfigError(f"health endpoint cannot listen on {address}: {error}") from None
         self._server = _Server(listener, worker)
         self._thread = threading.Thread(
-            target=self._server.serve_forever, args=(0.2,), name="telha-health", daemon=True
+            target=self._server.serve_forever, args=(0.1,), name="telha-health", daemon=True
         )
 
     def start(self) -> None:

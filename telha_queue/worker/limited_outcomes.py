@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import logging
 import threading
+from collections.abc import Callable
 from contextlib import suppress
 
 from telha_queue.errors import JobError, UnsupportedByEngine
@@ -22,7 +23,7 @@ from telha_queue.worker.running_job import RunningJob
 
 log = logging.getLogger("telha_queue.worker")
 
-_STOP_READ_SECS = 0.5
+_STOP_READ_SECS = 0.4
 
 
 class LimitedOutcomes:
@@ -37,11 +38,13 @@ class LimitedOutcomes:
         self._is_stopping = False
         self._last_limits: list[Limit] | None = None
 
-    def prepare_stop(self) -> None:
+    def prepare_stop(self, on_answer: Callable[[], None]) -> None:
         """Read the limits one last time, waiting only briefly, so that `put` no longer blocks on the queue."""
 
         def read() -> None:
             self._last_limits = self._read_limits()
+            if self._last_limits is not None:
+                on_answer()
 
         self._is_stopping = True
         with suppress(RuntimeError):  # out of threads, or Python 3.12 at exit

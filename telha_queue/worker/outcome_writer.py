@@ -28,6 +28,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker.outcome import DONE, REJECTIONS, Done, Failed, Outcome, Requeued, rejection_failure
 from telha_queue.worker.poller import Refill
 from telha_queue.worker.running_job import RunningJob
+from telha_queue.worker.stop_deadline import StopDeadline
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -55,6 +56,7 @@ class OutcomeWriter:
         begin_refill: Callable[[], Refill | None],
         end_refill: Callable[[Refill, Sequence[JobRecord]], None],
         on_batch_done: Callable[[Sequence[RunningJob]], None],
+        on_answer: Callable[[float], None],
     ) -> None:
         self._queue = queue
         self._keeper = keeper
@@ -64,6 +66,7 @@ class OutcomeWriter:
         self._begin_refill = begin_refill
         self._end_refill = end_refill
         self._on_batch_done = on_batch_done
+        self._on_answer = on_answer
         self._writing = threading.Lock()
         self._wakeups: SimpleQueue[None] = SimpleQueue()
         self._busy_since = math.inf
@@ -117,14 +120,14 @@ class OutcomeWriter:
         finally:
             self._writing.release()
 
-    def stop(self, deadline: float, should_abort: Callable[[], bool]) -> None:
-        """Flush pending outcomes and stop. Failed writes are retried until the monotonic `deadline` or an abort."""
+    def stop(self, deadline: StopDeadline) -> None:
+        """Flush pending outcomes and stop. Failed writes are retried for the grace period, and at least a second."""
         self._is_stopping = True
         self._wakeups.put(None)
-        while self._thread.is_alive() and time.monotonic() < deadline and not should_abort():
-            self._thread.join(_MIN_RETRY_SECS)
+        deadline.join(self._thread, until=deadline.is_grace_over)
+        deadline.join(self._thread, _MAX_RETRY_SECS, until=lambda: deadline.is_hurried)
         self._stop_retrying.set()
-        self._thread.join(2 * _MAX_RETRY_SECS)
+        deadline.join(self._thread)
 
     def _run(self) -> None:
         is_last = False
@@ -190,14 +193,19 @@ class OutcomeWriter:
         done, records, results, others = split_completions(jobs, Done)
         failed = [job for job in others if type(job.outcome) is Failed]
         failures = [_to_failure(job) for job in failed]
+        sent_at = time.monotonic()
         written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
+        if written:
+            self._on_answer(sent_at)
         set_write_results(done + failed, written)
         return leased
 
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         assert isinstance(job.outcome, Requeued)
+        sent_at = time.monotonic()
         job.write_result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
+        self._on_answer(sent_at)
 
     def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
         """Call `write`, which sets each job's result, retrying transient errors with exponential backoff."""

@@ -7,6 +7,7 @@ slots. This is a *refill*.
 from __future__ import annotations
 
 import logging
+import math
 import threading
 import time
 from collections.abc import Callable, Sequence
@@ -24,6 +25,7 @@ from telha_queue.worker.lease_recovery import LeaseRecovery
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Slots
+from telha_queue.worker.stop_deadline import StopDeadline
 from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
@@ -32,7 +34,6 @@ POLL_INTERVAL_SECS = 30.0
 """Longest sleep between polls. An occasional poll is cheap and recovers from a missed wakeup."""
 _ERROR_RETRY_SECS = 1.0
 _LIMITS_REFRESH_SECS = 1.0
-_JOIN_SECS = 0.1
 _REFILL_WAIT_SECS = 0.05
 """The longest that outcomes wait for the poller's own lease, before they are written without a refill."""
 
@@ -67,8 +68,10 @@ class Poller:
         start: Callable[[Sequence[RunningJob]], None],
         release: Callable[[RunningJob], None],
         on_error: Callable[[StorageError | None], None],
+        deadline: StopDeadline,
     ) -> None:
         self._queue = queue
+        self._deadline = deadline
         self._keeper = keeper
         self._monitor = monitor
         self._slots = slots
@@ -92,7 +95,7 @@ class Poller:
         self._on_error = on_error
         self._stopping = threading.Event()
         self._is_abandoned = False
-        """True if `stop` has returned while a call was blocked, so that nothing would run its jobs."""
+        """True if the worker has stopped while a call was blocked, so that nothing would run its jobs."""
         self._is_asleep = False
         self._wakes_on_capacity = False
         self._poll_finished = threading.Condition()
@@ -106,31 +109,31 @@ class Poller:
         self.rejection: JobError | None = None
         """The server's permanent rejection that ended the thread, if any."""
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
+        self._waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
 
     def start(self) -> None:
         self._thread.start()
 
-    def stop(self, is_overdue: Callable[[], bool], overdue_secs: float) -> None:
-        """Stop leasing and wait for the thread to exit, but only for `overdue_secs` once `is_overdue` returns True.
+    def stop(self) -> None:
+        """Stop leasing, without waiting for the thread to exit.
 
         A call blocks for as long as the process that owns the queue is suspended, and so does waking the thread.
         """
         self._stopping.set()
         self._slots.notify()  # bumps the version, so the thread checks the flag before it sleeps again
-        threads = [self._thread]
         try:
-            threads.append(threading.Thread(target=self.wake, name="telha-wake", daemon=True))
-            threads[-1].start()
+            self._waker.start()
         except RuntimeError:  # out of threads, or Python 3.12 at exit
             self.wake()
-        joins_left = round(overdue_secs / _JOIN_SECS)  # counted, since a handler may hold the GIL meanwhile
-        for thread in threads:
-            while thread.is_alive() and joins_left:
-                thread.join(_JOIN_SECS)
-                joins_left -= is_overdue()
-        if not joins_left:
-            self._is_abandoned = True
-            log.warning("the queue does not respond; stopping without waiting for it")
+
+    def join(self, limit_secs: float = math.inf, until: Callable[[], bool] = lambda: False) -> bool:
+        """Wait for the end of leasing after `stop`, like `StopDeadline.wait`."""
+        return all(self._deadline.join(thread, limit_secs, until) for thread in (self._thread, self._waker))
+
+    def abandon(self) -> None:
+        """Make the blocked call release any jobs that it still leases."""
+        self._is_abandoned = True
+        log.warning("the queue does not respond; stopping without waiting for it")
 
     @property
     def is_alive(self) -> bool:
@@ -355,7 +358,9 @@ class Poller:
     def _give_back(self, records: Sequence[JobRecord]) -> None:
         for record in records:
             try:
+                sent_at = time.monotonic()
                 self._queue.release(record)
+                self._deadline.note_answer(sent_at)
             except JobError as error:
                 log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, error)
 
@@ -366,7 +371,10 @@ class Poller:
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
+        sent_at = time.monotonic()
         records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options())
+        if records:
+            self._deadline.note_answer(sent_at)
         if self._is_abandoned:
             self._give_back(records)
             return []

@@ -39,7 +39,7 @@ from telha_queue.worker.task import AnyTask
 
 log = logging.getLogger("telha_queue.worker")
 
-_EXIT_TIMEOUT_SECS = 2.0
+_MIN_EXIT_SECS, _EXIT_TIMEOUT_SECS = 0.02, 2.0
 _MAIN_GUARD_HINT = 'a script that starts workers needs `if __name__ == "__main__":`'
 
 
@@ -96,8 +96,12 @@ class ProcessPool:
         with self._lock:
             return [child.pid for child in self._all]
 
-    def stop(self) -> None:
-        """Kill all children, including those that are running a job. Idle ones first close their resources."""
+    def stop(self, wait_secs: float = _EXIT_TIMEOUT_SECS) -> None:
+        """Kill all children, including those that are running a job. Idle ones first close their resources.
+
+        A busy child is closed by the thread that runs its job. `wait_secs` bounds the wait for those threads, which
+        may be blocked in a checkpoint.
+        """
         if os.getpid() != self._pid:
             return  # we are in a fork; the children belong to the original process
         with self._lock:
@@ -117,8 +121,9 @@ class ProcessPool:
             child.kill()
         for child in idle:
             child.close()
+        deadline = time.monotonic() + min(max(wait_secs, _MIN_EXIT_SECS), _EXIT_TIMEOUT_SECS)
         for child in children:
-            child.closed.wait(_EXIT_TIMEOUT_SECS)  # a busy child is closed by the thread that runs its job
+            child.closed.wait(max(deadline - time.monotonic(), 0))
 
     def _acquire(self) -> _Child:
         with self._lock:

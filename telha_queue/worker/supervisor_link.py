@@ -22,6 +22,7 @@ from contextvars import ContextVar
 
 from telha_queue.worker.logs import PROCESS_VARIABLE
 from telha_queue.worker.status import WorkerView
+from telha_queue.worker.stop_deadline import StopDeadline
 
 LINK_VARIABLE = "TELHA_WORKER_LINK"
 """Holds the socket's descriptor, the supervisor's PID and the number of processes."""
@@ -73,14 +74,14 @@ class SupervisorLink:
             self._reporter = thread, finished
         return bool(reply)
 
-    def close(self, *, is_rejected: bool) -> None:
+    def close(self, *, is_rejected: bool, deadline: StopDeadline) -> None:
         """Send the final counters and disconnect."""
         if is_rejected:
             self._send(rejected=True)
         if self._reporter is not None:
             thread, finished = self._reporter
             finished.set()
-            thread.join(_LAST_REPORT_SECS)  # a status includes the pauses, so an unreachable server delays it
+            deadline.join(thread, _LAST_REPORT_SECS)  # a status includes the pauses, so a stuck server delays it
         self._sock.close()
 
     def _report(self, worker: WorkerView, finished: threading.Event) -> None:

@@ -23,12 +23,12 @@ import socket
 import threading
 import time
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from typing import Any, Self
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
-from telha_queue.config import MAX_KINDS
+from telha_queue.config import MAX_BATCH_JOBS, MAX_KINDS
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -63,6 +63,7 @@ from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.signals import ShutdownSignals
 from telha_queue.worker.slots import Load, Slots
 from telha_queue.worker.status import StatusLine, build_status
+from telha_queue.worker.stop_deadline import StopDeadline
 from telha_queue.worker.supervisor_link import current_link
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
@@ -73,11 +74,11 @@ MAX_TASKS = MAX_KINDS
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
-_FINISH_TIMEOUT_SECS = 3.0
-_MIN_FINISH_SECS = 0.5
+_LIMITED_WAIT_SECS = 3.0
+"""How long a stop waits for handlers that occupy a limit, after the grace period."""
+_PROBE_INTERVAL_SECS = 0.1
+_POLLER_EXIT_SECS = 0.1
 _CLOSE_TIMEOUT_SECS = 5.0
-_LOCAL_OVERDUE_SECS, _NETWORK_OVERDUE_SECS = 5.0, 1.0
-"""How long a lease call may outlast the grace period. A local queue may be starting a new owner."""
 
 
 class Worker:
@@ -169,6 +170,7 @@ class Worker:
         self.counters = Counters([task.kind for task in tasks])
         cores = math.ceil((os.cpu_count() or 1) / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
+        self._deadline = StopDeadline(capabilities.networked, lambda: bool(self._unfinished()))
         reserve_standard_descriptors()
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(
@@ -180,6 +182,7 @@ class Worker:
             begin_refill=lambda: self._poller.begin_refill(),
             end_refill=lambda refill, records: self._poller.end_refill(refill, records),
             on_batch_done=self._on_batch_done,
+            on_answer=self._deadline.note_answer,
         )
         self._monitor = LeaseMonitor(
             self._keeper, lambda job, reason: self._executor.on_lease_ended(job, reason), self._check_writer
@@ -230,12 +233,12 @@ class Worker:
             start=self._executor.start,
             release=self._executor.requeue,
             on_error=self._set_store_error,
+            deadline=self._deadline,
         )
         self._process_id = os.getpid()
         self._state_lock = threading.Lock()
         self._is_started = False
         self._is_stopped = False
-        self._is_hurried = False
         self._has_lost_queue = False
         self._is_drained = False
         self._has_stopped = threading.Event()
@@ -296,8 +299,10 @@ class Worker:
         """Stop leasing, wait up to `grace_secs` for running handlers, and release the remaining jobs.
 
         Returns True if every handler finished and every outcome was written. A released job does not use up an
-        attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown. A database or
-        server that does not respond delays it by up to about 10 s beyond `grace_secs`.
+        attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
+
+        A database or server that does not answer is waited for until the grace period ends, or for a second after the
+        last handler has returned or was released, if that is later. One that keeps answering gets up to 10 s more.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
@@ -334,49 +339,91 @@ class Worker:
             thread.join(_CLOSE_TIMEOUT_SECS)
 
     def _stop(self, grace_secs: float) -> bool:
-        deadline = time.monotonic() + grace_secs
+        deadline = self._deadline
+        deadline.begin(grace_secs)
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
-        is_networked = self.queue._engine.capabilities.networked
-        overdue_secs = _NETWORK_OVERDUE_SECS if is_networked else _LOCAL_OVERDUE_SECS
-        self._poller.stop(lambda: self._is_hurried or time.monotonic() >= deadline, overdue_secs)
-        prefetched = self._slots.stop()
-        for job in prefetched:
-            self._writer.put(job, Requeued())
+        self._poller.stop()
+        self._poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
+        released = self._release_prefetched()
+        self._poller.join(until=deadline.is_grace_over)
+        released += self._release_prefetched()
         try:
-            self._slots.wait_drained(deadline, should_abort=self._should_abort)
+            deadline.wait(self._wait_drained, until=deadline.is_grace_over)
         except BaseException:  # Ctrl-C, or sys.exit() in a signal handler, ends only the grace period
             self.hurry()
             raise
         finally:
-            unfinished = [job for job in self._slots.running() if not job.is_finishing]
-            if unfinished and is_networked:
-                self._limited.prepare_stop()
-            for job in unfinished:
-                self._executor.requeue(job)
-            finish_deadline = time.monotonic() + _FINISH_TIMEOUT_SECS
-            if self._limited.jobs:
-                self._slots.wait_drained(
-                    finish_deadline, should_abort=lambda: self._is_hurried or not self._limited.jobs
-                )
-                for job in self._limited.jobs.copy():
-                    self._limited.give_up(job)
+            unfinished = self._release_running()
+            if not self._poller.join():
+                self._poller.abandon()
+            released += self._release_prefetched()
+            self._await_limited()
             # The writer must outlive threads that are still submitting an outcome.
-            all_submitted = self._slots.wait_for_finishing(max(finish_deadline - time.monotonic(), _MIN_FINISH_SECS))
-            self._writer.stop(max(deadline, time.monotonic() + 1), self._should_abort)
+            all_submitted = deadline.wait(self._slots.wait_for_finishing)
+            self._writer.stop(deadline)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()
-        released = len(prefetched) + sum(len(holder.jobs) for holder in unfinished)
+        released += sum(len(holder.jobs) for holder in unfinished)
         log.info("worker %s stopped; released %d jobs", self.worker_id, released)
         return not unfinished and all_written
 
+    def _wait_drained(self, timeout_secs: float) -> bool:
+        return self._slots.wait_drained(time.monotonic() + timeout_secs, should_abort=lambda: False)
+
+    def _unfinished(self) -> list[RunningJob]:
+        return [job for job in self._slots.running() if not job.is_finishing]
+
+    def _release_prefetched(self) -> int:
+        """Release the jobs that have no slot, and count them. A lease call in progress can add more."""
+        prefetched = self._slots.stop()
+        for job in prefetched:
+            self._writer.put(job, Requeued())
+        return len(prefetched)
+
+    def _release_running(self) -> list[RunningJob]:
+        unfinished = self._unfinished()
+        if unfinished and self.queue._engine.capabilities.networked:
+            self._limited.prepare_stop(self._deadline.extend)
+        for holder in unfinished:
+            self._executor.requeue(holder)
+        return unfinished
+
+    def _await_limited(self) -> None:
+        """Wait briefly for the handlers that occupy a limit, if the queue could still store their release."""
+        if not self._limited.jobs:
+            return
+        if self.queue._engine.capabilities.networked:
+            with suppress(RuntimeError):  # out of threads, or Python 3.12 at exit
+                threading.Thread(target=self._probe_limited, name="telha-probe", daemon=True).start()
+        self._deadline.wait(
+            self._wait_drained, _LIMITED_WAIT_SECS, until=lambda: self._should_abort() or not self._limited.jobs
+        )
+        for job in self._limited.jobs.copy():
+            self._limited.give_up(job)
+        self._deadline.extend()
+
+    def _probe_limited(self) -> None:
+        """Renew the leases of withheld outcomes. No other write shows meanwhile whether the queue answers."""
+        while records := [job.record for job in self._limited.jobs.copy()]:
+            with suppress(JobError):
+                sent_at = time.monotonic()
+                self.queue.extend_many(records[:MAX_BATCH_JOBS])
+                self._deadline.note_answer(sent_at)
+            time.sleep(_PROBE_INTERVAL_SECS)
+
     def _close_components(self) -> None:
-        self._keeper.close()
+        self._announcer.stop()  # first, so that closing the resources cannot use up its time
+        self._keeper._close_within(self._deadline.remaining_secs())
         try:
-            self._executor.stop()
+            self._executor.stop(self._deadline.remaining_secs())
         finally:
-            self._announcer.stop()
+            self._announcer.join(self._deadline)
             if self._health is not None:
                 self._health.stop()
+
+    def _prepare_exit(self) -> None:
+        """Apply the deadline of `stop` to closing the queue too. For a command that exits next."""
+        self.queue._limit_close(self._deadline.remaining_secs())
 
     def wait_idle(self, timeout_secs: float = 60) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
@@ -396,10 +443,10 @@ class Worker:
 
     def hurry(self) -> None:
         """Make `stop` skip the rest of its grace period. Takes no lock, so it is safe in a signal handler."""
-        self._is_hurried = True
+        self._deadline.hurry()
 
     def _should_abort(self) -> bool:
-        return self._is_hurried
+        return self._deadline.is_hurried
 
     def __enter__(self) -> Self:
         self.start()

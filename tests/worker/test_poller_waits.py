@@ -24,7 +24,7 @@ def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until
 
 def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until):
     resume = threading.Event()
-    monkeypatch.setattr("telha_queue.worker.worker._LOCAL_OVERDUE_SECS", 0.1)
+    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_SILENCE_SECS", 0.1)
     for method in ("wait_ready", "wake"):
         monkeypatch.setattr(Queue, method, lambda *args: resume.wait())
     with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:

@@ -34,6 +34,8 @@ MIN_STATEMENT_SECS = 10
 MIN_POOL_WAIT_SECS = 0.5
 CLOSE_STEP_SECS = 1.0
 """How long closing waits for each thing that depends on the server."""
+_CANCEL_SECS = 0.15
+"""After the time set by `limit_close`, how long closing may take to cancel statements and release their leases."""
 _FIRST_PAUSE_SECS = 0.005
 _MAX_PAUSE_SECS = 0.5
 _BEGIN = "BEGIN; " + timeouts.set_statement(REQUIRED_SETTINGS | timeouts.IDLE_TRANSACTION, is_local=True)
@@ -87,6 +89,7 @@ class Database:
         self.failure: str | None = None
         """Why the latest attempt to reach the server failed, or None if it succeeded."""
         self._is_closed = False
+        self._closes_by = math.inf
         self._has_logged_outage = False
         self._fork_callbacks: list[Callable[[], object]] = []
         self._start()
@@ -341,10 +344,24 @@ class Database:
         self.notice_fork()
         self._is_closed = True
         self._finalizer.detach()
-        self._notifications.close(CLOSE_STEP_SECS)
-        self._pool.close(CLOSE_STEP_SECS)
+        self._closes_by = max(self._closes_by, time.monotonic())
+        self._notifications.close(self.close_step_secs())
+        wait_secs = self.close_step_secs()
+        self._pool.close(wait_secs, min(self.cleanup_secs() - wait_secs, CLOSE_STEP_SECS))
         while self._close_callbacks:
             self._close_callbacks.pop()()
+
+    def limit_close(self, wait_secs: float) -> None:
+        """Make `close` cancel the statements that still run `wait_secs` from now, and return soon afterwards."""
+        self._closes_by = time.monotonic() + wait_secs
+
+    def close_step_secs(self) -> float:
+        """Return how long the next step of closing may wait for running statements."""
+        return min(max(self._closes_by - time.monotonic(), 0), CLOSE_STEP_SECS)
+
+    def cleanup_secs(self) -> float:
+        """Return the time that `limit_close` leaves for cleaning up after cancelled statements. It may be infinite."""
+        return max(self._closes_by + _CANCEL_SECS - time.monotonic(), 0)
 
     def after_close(self, callback: Callable[[], object]) -> None:
         """Call `callback` at the end of `close`, in this process only. It may wait for `CLOSE_STEP_SECS`."""

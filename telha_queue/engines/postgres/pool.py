@@ -78,17 +78,17 @@ class Pool:
                 if not slot.claim.locked() and slot.used_at <= time.monotonic() - idle_secs:
                     slot.disconnect()
 
-    def close(self, wait_secs: float) -> None:
+    def close(self, wait_secs: float, cancel_secs: float = 0) -> None:
         """Reject new calls, cancel the statements that still run after `wait_secs`, and close all connections.
 
-        Returns within twice that time. A call that is still connecting then closes its own connection.
+        Returns at most `cancel_secs` after that. A call that is still connecting then closes its own connection.
         """
         with self._mutex:
             self.is_closed = True
             aborts_at = self._aborts_at[0] = min(self._aborts_at[0], time.monotonic() + wait_secs)
         for slot in self._slots:
             # A signal handler cannot wait for the call that it interrupted.
-            claim, remaining_secs = slot.claim, aborts_at + wait_secs - time.monotonic()
+            claim, remaining_secs = slot.claim, aborts_at + cancel_secs - time.monotonic()
             if slot.thread != threading.get_ident() and claim.acquire(timeout=max(remaining_secs, 0)):
                 claim.release()
         self.disconnect_idle()

@@ -90,7 +90,7 @@ class UnreceivedLeases:
             self._claims.popleft()
 
     def _close(self) -> None:
-        deadline = time.monotonic() + CLOSE_STEP_SECS
+        deadline = time.monotonic() + min(CLOSE_STEP_SECS, self._database.cleanup_secs())
         while (self._calls or self._claims) and time.monotonic() < deadline:
             time.sleep(_POLL_SECS)
         self._is_closed = True

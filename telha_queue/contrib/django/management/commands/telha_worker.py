@@ -45,6 +45,8 @@ class Command(BaseCommand):
                 self.stdout.write(f"Worker {worker.worker_id} is running the queues: {names}")
                 self.stdout.flush()
             code = worker.run()
+            if self._called_from_command_line:  # the caller of call_command may go on using the queue
+                worker._prepare_exit()
         except (ImproperlyConfigured, JobError) as error:
             raise CommandError(str(error)) from error
         if code:
