@@ -1,6 +1,7 @@
 """What an import remembers about exported jobs: the ids of their copies, and the lines that it has postponed.
 
-It is kept in a temporary SQLite database, so that memory does not grow with the file.
+A dry run also records the owners of keys. All this is kept in a temporary SQLite database, so that memory does not grow
+with the file.
 """
 
 from __future__ import annotations
@@ -11,7 +12,7 @@ import tempfile
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 from uuid import UUID
 
 from telha_queue.cli.line_reader import Line
@@ -19,6 +20,8 @@ from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import LAST_ID
 from telha_queue.scope import Scope
+
+_KeyType = Literal["idempotency", "unique"]
 
 _BATCH_CHARS = 1024 * 1024
 _SCHEMA = """
@@ -28,6 +31,11 @@ CREATE INDEX IF NOT EXISTS copy_by_job ON copy (job_id) WHERE is_new;
 CREATE TEMP TABLE postponed (line INTEGER PRIMARY KEY, scope BLOB, source_id BLOB, position BLOB, text TEXT);
 CREATE INDEX postponed_by_source ON postponed (source_id);
 CREATE INDEX postponed_in_order ON postponed (position);
+CREATE TEMP TABLE owner (
+    scope BLOB, key_type TEXT, key TEXT, job_id BLOB, kind TEXT, state INTEGER, payload_hash BLOB,
+    PRIMARY KEY (scope, key_type, key)
+);
+CREATE INDEX owner_by_job ON owner (job_id);
 """
 
 
@@ -39,6 +47,15 @@ class Copy(NamedTuple):
     source_id: UUID | None
     job_id: UUID | None
     is_new: bool = False
+
+
+class KeyOwner(NamedTuple):
+    """The job that holds an idempotency key or a unique key. `payload_hash` is None if any payload matches."""
+
+    job_id: UUID
+    kind: str
+    state: int
+    payload_hash: bytes | None = None
 
 
 class ImportState:
@@ -133,6 +150,21 @@ class ImportState:
     def remove_postponed(self, number: int) -> None:
         """Forget a postponed line."""
         self._first("DELETE FROM postponed WHERE line = ?", number)
+
+    def key_owner(self, scope: Scope, key_type: _KeyType, key: str) -> KeyOwner | None:
+        """Return the recorded owner of a key."""
+        query = "SELECT job_id, kind, state, payload_hash FROM owner WHERE scope = ? AND key_type = ? AND key = ?"
+        row = self._first(query, scope.key, key_type, key)
+        return None if row is None else KeyOwner(UUID(bytes=row[0]), *row[1:])
+
+    def set_key_owner(self, scope: Scope, key_type: _KeyType, key: str, owner: KeyOwner) -> None:
+        """Record the owner of a key."""
+        row = scope.key, key_type, key, owner.job_id.bytes, owner.kind, int(owner.state), owner.payload_hash
+        self._first("INSERT OR REPLACE INTO owner VALUES (?, ?, ?, ?, ?, ?, ?)", *row)
+
+    def forget_payload(self, job_id: UUID) -> None:
+        """Let any payload match a job that another was coalesced into."""
+        self._first("UPDATE owner SET payload_hash = NULL WHERE job_id = ?", job_id.bytes)
 
     def _first(self, statement: str, *parameters: object) -> Any:
         """Execute a statement and return its first row, or None."""

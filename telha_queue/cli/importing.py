@@ -12,7 +12,7 @@ import json
 import os
 import shlex
 import stat
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, closing, contextmanager, suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
@@ -22,6 +22,7 @@ import click
 from telha_queue._internal.arguments import new_job
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
+from telha_queue.cli.import_prediction import Predicted, Prediction
 from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
@@ -31,6 +32,7 @@ from telha_queue.errors import (
     BacklogFull,
     IdempotencyConflict,
     InvalidArgument,
+    InvalidPath,
     JobError,
     JobNotFound,
     PermissionDenied,
@@ -58,9 +60,7 @@ def import_jobs(
     """Enqueue a job for each line and print a summary, also after a failure. Exits with 1 if a line was rejected."""
     with ExitStack() as stack:
         state = stack.enter_context(closing(ImportState(id_map)))
-        # The queue is shared, because the input may be slow, or may come from an export of the same queue.
-        queue = None if dry_run and create else stack.enter_context(open_queue(path, create=create, is_brief=False))
-        importer = _Importer(queue, state, defaults, from_line, dry_run)
+        importer = _Importer(_open(stack, path, create, dry_run), state, defaults, from_line, dry_run)
         try:
             importer.run(stream)
         except (KeyboardInterrupt, JobError, OSError):
@@ -70,6 +70,19 @@ def import_jobs(
             click.echo(json.dumps(importer.report()) if as_json else importer.summary())
     if importer.rejected:
         raise click.exceptions.Exit(exits.REJECTED)
+
+
+def _open(stack: ExitStack, path: str | None, create: bool, dry_run: bool) -> Queue | None:
+    """Open the queue. A dry run never creates it, and with `create` needs none."""
+    try:
+        # The queue is shared, because the input may be slow, or may come from an export of the same queue.
+        return stack.enter_context(open_queue(path, create=create and not dry_run, is_brief=False))
+    except (exits.CommandError, JobError) as error:
+        if not (dry_run and create):
+            raise
+        if not isinstance(error.__cause__ or error, InvalidPath):
+            click.echo(f"checking the lines against an empty queue: {error}", err=True)
+        return None
 
 
 class _Job(NamedTuple):
@@ -91,14 +104,15 @@ class _Job(NamedTuple):
 
 
 class _Importer:
-    """One run of an import. `queue` is None in a dry run for a queue that may not exist yet."""
+    """One run of an import. `queue` is None in a dry run for a queue that does not exist yet."""
 
     def __init__(
         self, queue: Queue | None, state: ImportState, defaults: Mapping[str, Any], from_line: int, dry_run: bool
     ) -> None:
         self.rejected = 0
-        self._valid = self._created = self._existed = 0
-        self._target = None if dry_run else queue
+        self._created = self._existed = 0
+        self._queue = queue
+        self._prediction = Prediction(queue, state) if dry_run else None
         self._now_us = tables.now_us if queue is None else queue.now_us
         self._max_payload_bytes = (QueueConfig.from_env() if queue is None else queue.config).max_payload_bytes
         self._defaults = defaults
@@ -130,19 +144,21 @@ class _Importer:
 
     def report(self) -> dict[str, int]:
         """Return the counts so far."""
-        counts = (
-            {"valid": self._valid} if self._target is None else {"created": self._created, "existed": self._existed}
-        )
+        counts = {"created": self._created, "existed": self._existed}
+        if self._prediction:
+            counts = {"valid": self._created + self._existed}
         return {**counts, "rejected": self.rejected, "last_line": self._last_line}
 
     def summary(self) -> str:
         """Describe the counts so far."""
-        if self._target is None:
-            return f"{self._valid} valid, {self.rejected} rejected; nothing was enqueued"
+        if self._prediction:
+            return f"{self._created + self._existed} valid, {self.rejected} rejected; nothing was enqueued"
         return f"{self._created} created, {self._existed} already existed, {self.rejected} rejected"
 
     def stop_notice(self) -> str:
         """Say how far the import got, and how to continue it. Saves the ids that the rest of the import needs."""
+        if self._prediction:  # its ids are made up, so no import may continue from them
+            return f"stopped after line {self._last_line}"
         first = self._last_line + 1
         notice = f"stopped after line {self._last_line}; to continue, repeat the command with --from-line {first}"
         try:
@@ -174,14 +190,12 @@ class _Importer:
         for line in batch:
             is_skipped = line.number <= self._last_line or (self._is_resumed and self._state.has_line(line.number))
             if not is_skipped and (line.problem or line.text.strip()) and (job := self._parse(line, now_us)):
-                if self._target is None:
-                    self._valid += 1
-                elif self._is_postponing or not all(self._has_seen(job.scope, old) for old in job.dependencies):
+                if self._is_postponing or not all(self._has_seen(job.scope, old) for old in job.dependencies):
                     self._is_postponing = True
                     is_pending = job.source is not None and job.source.state == "pending"
                     self._state.postpone(line, job.scope, job.source_id, is_pending)
                 else:
-                    self._add(self._target, job)
+                    self._add(job)
             if not self._is_postponing:
                 last_line = max(last_line, line.number)
         self._send()
@@ -201,7 +215,6 @@ class _Importer:
 
     def _enqueue_postponed(self, batch: list[Line]) -> bool:
         """Enqueue the lines that depend on no postponed line. Returns whether there were any."""
-        assert self._target is not None
         now_us = self._now_us()
         is_progressing = False
         for line in batch:
@@ -210,7 +223,7 @@ class _Importer:
                 is_progressing = True
                 self._state.remove_postponed(line.number)
                 if job is not None:
-                    self._add(self._target, job)
+                    self._add(job)
         self._send()
         self._last_sent_line = 0
         return is_progressing
@@ -233,13 +246,13 @@ class _Importer:
     def _has_seen(self, scope: Scope, source_id: UUID) -> bool:
         return source_id in self._unsent_ids or self._state.copy_of(scope, source_id) is not None
 
-    def _add(self, queue: Queue, job: _Job) -> None:
+    def _add(self, job: _Job) -> None:
         """Add a job to the next write, with the ids and times that apply in the target."""
         if not self._unsent_ids.isdisjoint(job.dependencies):
             self._send()
         spec, source = job.spec, job.source
         if source and source.depends_on:
-            restored = [self._dependency(queue, job, old, old in source.waits_for) for old in source.depends_on]
+            restored = [self._dependency(job, old, old in source.waits_for) for old in source.depends_on]
             job_ids = dict.fromkeys([*(spec.depends_on or ()), *filter(None, restored)])
             spec = spec._replace(depends_on=list(job_ids))
         if source and source.unique_until is not None and spec.unique and not isinstance(spec.unique.until, str):
@@ -248,35 +261,36 @@ class _Importer:
         self._unsent.setdefault(job.scope, []).append(job if spec is job.spec else job._replace(spec=spec))
         self._unsent_ids.add(job.source_id)
 
-    def _dependency(self, queue: Queue, job: _Job, source_id: UUID, is_awaited: bool) -> UUID | None:
+    def _dependency(self, job: _Job, source_id: UUID, is_awaited: bool) -> UUID | None:
         """Return the job that takes the place of an exported job's dependency, or None if it needs none."""
         copy = self._state.copy_of(job.scope, source_id)
         if copy is not None and (copy.job_id is not None or job.spec.dependency_policy == "proceed"):
             return copy.job_id
         if is_awaited:
             return source_id  # the enqueue fails unless the target has the original
+        if self._queue is None:
+            return None
         try:
-            return None if queue.get(job.scope, source_id).state == JobState.DEAD else source_id
+            return None if self._queue.get(job.scope, source_id).state == JobState.DEAD else source_id
         except (JobNotFound, PermissionDenied):
             return None
 
     def _send(self) -> None:
         unsent, self._unsent, self._unsent_ids = self._unsent, {}, set()
         for scope, jobs in unsent.items():
-            assert self._target is not None
-            self._store(self._target, scope, jobs)
+            self._store(scope, jobs)
 
-    def _store(self, queue: Queue, scope: Scope, jobs: list[_Job]) -> None:
+    def _store(self, scope: Scope, jobs: list[_Job]) -> None:
         """Enqueue one scope's jobs, and record their outcomes."""
         sent_before = self._last_sent_line
         self._last_sent_line = max(sent_before, *(job.number for job in jobs))
         try:
-            outcomes = _enqueue(queue, scope, [job.spec for job in jobs])
+            outcomes = self._enqueue(scope, jobs)
         except (InvalidArgument, PermissionDenied) as error:
             if isinstance(error, InvalidArgument) and len(jobs) > 1:  # one job makes the batch too large
                 self._last_sent_line = sent_before
                 for job in jobs:
-                    self._store(queue, scope, [job])
+                    self._store(scope, [job])
                 return
             outcomes = [error] * len(jobs)
         except JobError as error:
@@ -284,7 +298,7 @@ class _Importer:
                 self._last_sent_line = sent_before
             raise
         results = list(zip(jobs, outcomes, strict=True))
-        self._record((job, outcome) for job, outcome in results if isinstance(outcome, JobRecord) and outcome.is_new)
+        self._record((job, outcome) for job, outcome in results if not isinstance(outcome, JobError) and outcome.is_new)
         displaced, existing = [], []
         for job, outcome in results:
             if isinstance(outcome, JobError):
@@ -298,9 +312,15 @@ class _Importer:
                 existing.append((job, outcome))
         self._record(existing)
         if displaced:
-            self._store(queue, scope, displaced)
+            self._store(scope, displaced)
 
-    def _record(self, results: Iterable[tuple[_Job, JobRecord]]) -> None:
+    def _enqueue(self, scope: Scope, jobs: list[_Job]) -> Sequence[JobRecord | Predicted | JobError]:
+        if self._prediction:
+            return [self._prediction.enqueue(job.number, scope, job.spec) for job in jobs]
+        assert self._queue is not None
+        return _enqueue(self._queue, scope, [job.spec for job in jobs])
+
+    def _record(self, results: Iterable[tuple[_Job, JobRecord | Predicted]]) -> None:
         """Remember the jobs that a dependent, or the continuation of an interrupted import, may need."""
         self._state.add_copies(
             Copy(job.number, job.scope, job.source_id, record.job_id, record.is_new)
@@ -308,7 +328,7 @@ class _Importer:
             if job.source or self._is_postponing
         )
 
-    def _is_displaced(self, job: _Job, holder: JobRecord) -> bool:
+    def _is_displaced(self, job: _Job, holder: JobRecord | Predicted) -> bool:
         """Whether an unfinished job shared its unique key with another exported job, whose copy now holds it.
 
         Both jobs existed in the source, for example a running job and its waiting successor, so both must be kept.

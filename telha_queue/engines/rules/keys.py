@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from uuid import UUID
 
-from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import NewJob
 from telha_queue.engines.rules.store import JobKey, KeyType, Store, StoredJob
 from telha_queue.errors import IdempotencyConflict, UniqueConflict
-from telha_queue.job import UNTIL_DONE, UNTIL_LEASED, JobState
-from telha_queue.model.record import RecordFields
+from telha_queue.model.key_ownership import owns_idempotency_key, owns_unique_key, payload_may_have_changed
 
 
 def keys_of(scope: bytes, idempotency_key: str | None, unique_key: str | None) -> list[JobKey]:
@@ -22,14 +20,11 @@ def keys_of(scope: bytes, idempotency_key: str | None, unique_key: str | None) -
 def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob, now_us: int) -> StoredJob | None:
     """Return the owner of a new job's idempotency key. Raises IdempotencyConflict if kind or payload differ."""
     owner = _last_owner(store, scope, KeyType.IDEMPOTENCY, job.idempotency_key)
-    if owner is None:
+    if owner is None or not owns_idempotency_key(owner.fields, config, now_us):
         return None
     fields = owner.fields
-    lifetime_us = round(config.idempotency_secs * 1_000_000)
-    if lifetime_us and min(fields.created_at + lifetime_us, MAX_TIME_US) <= now_us:
-        return None
     payload = store.payload(fields.job_id) if fields.payload is None else fields.payload
-    if fields.kind != job.kind or (payload != job.payload and not _payload_may_have_changed(fields)):
+    if fields.kind != job.kind or (payload != job.payload and not payload_may_have_changed(fields)):
         raise IdempotencyConflict(UUID(bytes=fields.job_id))
     return owner
 
@@ -37,7 +32,7 @@ def find_duplicate(store: Store, config: QueueConfig, scope: bytes, job: NewJob,
 def unique_owner(store: Store, scope: bytes, text: str | None, now_us: int) -> StoredJob | None:
     """Return the job that currently holds a unique key."""
     owner = _last_owner(store, scope, KeyType.UNIQUE, text)
-    return owner if owner is not None and _owns_unique_key(owner.fields, now_us) else None
+    return owner if owner is not None and owns_unique_key(owner.fields, now_us) else None
 
 
 def acquire(store: Store, job: StoredJob) -> None:
@@ -67,17 +62,3 @@ def remove(store: Store, job: StoredJob) -> None:
 def _last_owner(store: Store, scope: bytes, key_type: KeyType, text: str | None) -> StoredJob | None:
     job_id = None if text is None else store.key_owner(JobKey(scope, key_type, text))
     return None if job_id is None else store.find(job_id)
-
-
-def _owns_unique_key(job: RecordFields, now_us: int) -> bool:
-    """Must match `owns_unique_key` in ext/ops/unique.pxd."""
-    if job.unique_until == UNTIL_LEASED:
-        return job.state == JobState.PENDING
-    if job.unique_until == UNTIL_DONE:
-        return job.state in (JobState.PENDING, JobState.LEASED)
-    return job.unique_until is not None and job.unique_until > now_us
-
-
-def _payload_may_have_changed(fields: RecordFields) -> bool:
-    """Whether coalescing may have replaced the payload that the job was enqueued with."""
-    return fields.events_dropped > 0 or any(event.transition == "coalesced" for event in fields.events)
