@@ -22,6 +22,7 @@ from grpc_reflection.v1alpha.reflection import enable_server_reflection
 from telha_queue._internal.unix_socket import SocketFile, grpc_target, is_addressable
 from telha_queue.errors import ConfigError
 from telha_queue.server.address import Address
+from telha_queue.server.grpc.active_calls import ActiveCalls
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.local_listener import LocalListener
 from telha_queue.server.grpc.service import JobsService, PublicRequestLimit
@@ -31,6 +32,8 @@ from telha_queue.server.settings import ServerSettings
 from telha_queue.wire.messages import POOL, SERVICE
 
 _SPARE_CALLS = 64
+_LINGER_SECS = 0.5
+"""At shutdown, the time for clients to read their last replies and disconnect, once no call is being served."""
 _LOCAL_SUFFIX = ".local"
 """Appended to the gRPC socket's path to name the local socket."""
 
@@ -57,10 +60,11 @@ class GrpcListener:
         self._local = (
             None if local_address is None else LocalListener(self._dispatcher, local_address, settings.max_connections)
         )
+        self._calls = ActiveCalls()
         self._pool = ThreadPoolExecutor(max_calls, "telha-grpc")
         self._server = grpc.server(
             self._pool,
-            handlers=[JobsService(self._dispatcher, WaitLimiter(settings.max_connections))],
+            handlers=[JobsService(self._dispatcher, WaitLimiter(settings.max_connections), self._calls)],
             interceptors=[PublicRequestLimit()],
             options=[
                 ("grpc.max_receive_message_length", settings.max_message_bytes),
@@ -122,13 +126,17 @@ class GrpcListener:
         self._address = self._address._replace(port=port)
 
     def close(self, grace_secs: float) -> None:
-        """Stop accepting calls and wait up to `grace_secs` for those in flight."""
+        """Stop accepting calls and wait up to `grace_secs` for those that are being served."""
         self._health.enter_graceful_shutdown()
         self._dispatcher.close()  # first, so that cancelled streams see a shutdown and not a client disconnect
         stopped = self._server.stop(grace_secs)
         if self._local is not None:
             self._local.close(grace_secs)
-        stopped.wait()
+        # grpcio also waits for health watches, for requests that never arrive, and at times for a call that raced with
+        # `stop` and that no handler will ever get.
+        while not stopped.wait(_LINGER_SECS):
+            if self._calls.close_if_idle(_LINGER_SECS):
+                self._server.stop(None)
         self._pool.shutdown(wait=False)
         if self._file is not None:
             self._file.remove()

@@ -13,6 +13,7 @@ import grpc
 
 from telha_queue.errors import JobError
 from telha_queue.server.denial_log import DENIAL_LOG
+from telha_queue.server.grpc.active_calls import ActiveCalls
 from telha_queue.server.grpc.caller import ServerStopping
 from telha_queue.server.grpc.dispatcher import Dispatcher
 from telha_queue.server.grpc.wait_limiter import WaitLimiter
@@ -27,9 +28,10 @@ _MAX_PUBLIC_BYTES = 16 * 1024
 class JobsService(grpc.GenericRpcHandler):
     """Routes the RPCs of `jobs.proto`."""
 
-    def __init__(self, dispatcher: Dispatcher, limiter: WaitLimiter) -> None:
+    def __init__(self, dispatcher: Dispatcher, limiter: WaitLimiter, calls: ActiveCalls) -> None:
         self._dispatcher = dispatcher
         self._limiter = limiter
+        self._calls = calls
 
     def service(self, details: Any) -> Any:
         """Return the handler for a call, or None if the call is for another service."""
@@ -47,6 +49,7 @@ class JobsService(grpc.GenericRpcHandler):
 
     def _unary(self, call: Call, session: Session, metadata: dict[str, str], data: bytes, context: Any) -> bytes:
         try:
+            self._calls.add(context)
             wait_slot = partial(self._limiter.slot, session.principal.name)
             return self._dispatcher.execute(call, session, metadata, data, context.is_active, wait_slot)
         except JobError as error:
@@ -57,9 +60,16 @@ class JobsService(grpc.GenericRpcHandler):
     ) -> Iterator[bytes]:
         try:
             with self._limiter.slot(session.principal.name):
-                yield from self._dispatcher.stream(call, session, metadata, data)
+                yield from self._dispatcher.stream(call, session, metadata, self._counted(data, context))
         except JobError as error:
             _abort(error, context)
+
+    def _counted(self, requests: Iterator[bytes], context: Any) -> Iterator[bytes]:
+        """Yield a stream's requests. It is an active call from the first one on."""
+        if (first := next(requests, None)) is not None:
+            self._calls.add(context)
+            yield first
+            yield from requests
 
 
 class PublicRequestLimit(grpc.ServerInterceptor):
