@@ -48,7 +48,7 @@ class LeaseRecovery:
         if not self.is_due():
             return
         try:
-            self._check(self._queue.now_us())
+            self._check()
         except PermissionDenied as error:
             log.warning("leaving expired leases to the server's reaper and its backoff: %s", error)
             self._first_expiry_us = self._next_check_us = _NEVER_US
@@ -57,21 +57,27 @@ class LeaseRecovery:
         """Shorten a wait so that it ends when the first known lease can be reclaimed."""
         return min(wait_secs, max(self._first_expiry_us - self._queue.now_us(), _MIN_INTERVAL_US) / 1_000_000)
 
-    def _check(self, now_us: int) -> None:
+    def _check(self) -> None:
         leased = page = self._list(JobState.LEASED)
         while len(page) == MAX_LIST:
             page = self._list(JobState.LEASED, page[-1])
             leased = leased + page
+        now_us = self._queue.now_us()  # after the listing, which omits the leases that were reclaimed meanwhile
         if now_us >= self._rescan_us:  # jobs reclaimed while this worker was absent or busy are among the oldest
             for job in self._list(JobState.PENDING):
                 self._cancel_backoff(job, now_us)
         if any(self._expiry_us(job) <= now_us for job in leased):
             self._queue.reap_expired()
-        for job in {job.job_id: job for job in self._leased + leased}.values():
-            if self._expiry_us(job) <= now_us:
+        watched = {job.job_id: job for job in leased}
+        for known in {job.job_id: job for job in self._leased + leased}.values():
+            if (known.lease_deadline or 0) <= now_us:  # another reaper may grant a shorter grace period
+                watched.pop(known.job_id, None)
                 with suppress(JobNotFound):
-                    self._cancel_backoff(self._queue.get(job.scope, job.job_id), now_us)
-        self._leased = [job for job in leased if self._expiry_us(job) > now_us]
+                    job = self._queue.get(known.scope, known.job_id)
+                    self._cancel_backoff(job, now_us)
+                    if job.state == JobState.LEASED:  # a pass skips a locked row, such as one that is being reclaimed
+                        watched[job.job_id] = job
+        self._leased = list(watched.values())
         self._first_expiry_us = min(map(self._expiry_us, self._leased), default=_NEVER_US)
         self._next_check_us = now_us + max(_MIN_INTERVAL_US, len(leased) * _INTERVAL_PER_LEASE_US)
         self._rescan_us = now_us + round(min(self._queue.config.lease_ttl_secs, _MAX_GAP_SECS) * 1_000_000)

@@ -437,7 +437,9 @@ class Worker:
             if remaining_secs <= 0:
                 return False
             found_jobs = self._poller.poll_now(remaining_secs)
-            if not found_jobs and self._slots.jobs_leased == jobs_leased:  # an earlier poll may have been in progress
+            # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
+            is_drained = self._slots.wait_drained(0, should_abort=self._should_abort)
+            if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
                 return self._poller.is_alive
         return False
 

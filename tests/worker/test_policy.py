@@ -174,13 +174,14 @@ def test_preset_runs_an_expired_job_at_once(queue, clock, run_jobs, is_reaped):
 
 @pytest.mark.parametrize(("preset", "state"), [("fail-fast", JobState.COMPLETED), (None, JobState.PENDING)])
 @on_memory
-def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, start_worker, preset, state):
+def test_running_worker_cancels_the_backoff_of_another_reaper(queue, clock, start_worker, wait_until, preset, state):
     job = queue.enqueue(ACME, "x")
     queue.lease_next(ACME, worker_id="gone")
     worker = start_worker(task("x")(lambda job: None), preset=preset)
     assert worker.wait_idle()
     clock.advance(secs=300)
     queue.reap_expired()
+    wait_until(lambda: queue.find(job.job_id).state != JobState.LEASED)  # the pass skips a row that another one holds
     assert worker.wait_idle()
     assert queue.find(job.job_id).state == state
 

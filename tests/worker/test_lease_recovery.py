@@ -1,0 +1,85 @@
+"""Races between a fail-fast worker's lease recovery, other reapers and `wait_idle`."""
+
+import threading
+
+import pytest
+
+from telha_queue import JobState, Queue, Scope, connect
+from telha_queue.testing import memory_queue
+from telha_queue.worker import Worker, task
+from telha_queue.worker.lease_recovery import LeaseRecovery
+from tests.polling import TIMEOUT_SECS
+
+ACME = Scope.named("acme")
+
+
+def watch_abandoned_lease(queue):
+    queue.enqueue(ACME, "x")
+    queue.lease_next(ACME, worker_id="gone", lease_ttl_secs=10)
+    recovery = LeaseRecovery(queue, ACME, [task("x")(lambda job: None)])
+    recovery.recover()
+    return recovery
+
+
+@pytest.mark.parametrize("is_reaped", [True, False])
+def test_lease_whose_row_was_locked_during_the_pass_is_recovered(postgres_url, clock, is_reaped):
+    psycopg = pytest.importorskip("psycopg")
+    with connect(postgres_url, clock=clock) as queue:
+        recovery = watch_abandoned_lease(queue)
+        clock.advance(secs=10)
+        address = queue._engine.database.address
+        with psycopg.connect(**{**address.parameters, "autocommit": False}) as other:
+            other.execute(address.sql("SELECT FROM {schema}.job FOR NO KEY UPDATE"))  # as a reaper's scan does
+            recovery.recover()
+        assert queue.counts(ACME)[JobState.LEASED] == 1
+        if is_reaped:
+            queue.reap_expired()
+        recovery.recover()
+        assert queue.lease_next(ACME, worker_id="w")
+
+
+def test_lease_that_expires_and_is_reaped_during_a_check_is_recovered(clock, monkeypatch):
+    queue = memory_queue(clock=clock)
+    recovery = watch_abandoned_lease(queue)
+    clock.advance(secs=9)
+
+    def late_list(*arguments):
+        monkeypatch.undo()
+        clock.advance(secs=1)
+        queue.reap_expired()
+        return recovery._list(*arguments)
+
+    monkeypatch.setattr(recovery, "_list", late_list)
+    recovery.recover()
+    assert queue.lease_next(ACME, worker_id="w")
+
+
+def test_lease_reaped_with_a_shorter_grace_period_is_recovered(clock):
+    reaper = memory_queue(clock=clock)
+    queue = Queue(reaper._engine, reaper.config.replace(lease_grace_secs=60), clock)
+    recovery = watch_abandoned_lease(queue)
+    clock.advance(secs=10)
+    reaper.reap_expired()
+    recovery.recover()
+    assert queue.lease_next(ACME, worker_id="w")
+
+
+def test_wait_idle_waits_for_a_job_leased_just_after_the_slots_were_drained(monkeypatch):
+    started, proceed = threading.Event(), threading.Event()
+    queue = memory_queue()
+    with Worker(queue, tasks=[task("x")(lambda job: (started.set(), proceed.wait(TIMEOUT_SECS)))]) as worker:
+        wait_drained = type(worker._slots).wait_drained
+
+        def racing_wait(slots, deadline, **options):
+            if not started.is_set():
+                queue.enqueue(ACME, "x")
+                assert started.wait(TIMEOUT_SECS)
+                return True
+            proceed.set()
+            return wait_drained(slots, deadline, **options)
+
+        monkeypatch.setattr(type(worker._slots), "wait_drained", racing_wait)
+        assert worker.wait_idle()
+        completed = queue.counts(ACME)[JobState.COMPLETED]
+        proceed.set()
+    assert completed == 1
