@@ -125,3 +125,14 @@ def test_the_lease_after_a_bulk_action_does_not_visit_each_lane(postgres_url):
             assert rows_read(queue._engine, lambda: leased.extend(queue.lease_many(ACME, 1, worker_id="w")), SCANS) < 50
             assert len(leased) == count
         assert not queue.fsck().found
+
+
+@pytest.mark.parametrize("scope", [None, SCOPE], ids=["all scopes", "one scope"])
+def test_listing_a_state_does_not_read_the_dead_entries_of_later_ones(postgres_url, scope):
+    with open_engine(postgres_url) as engine:
+        jobs = enqueue(engine, 300)
+        for operation in Operation.CANCEL, Operation.RETRY:
+            jobs = engine.operate_many(jobs, operation, None, NOW)
+        leased, listed = lease(engine), []
+        assert rows_read(engine, lambda: listed.extend(engine.list(scope, JobState.LEASED, None, 10, None))) < 10
+        assert ids_of(listed) == ids_of(leased)

@@ -49,7 +49,8 @@ _LANE_HEADS = """
             sum(pending) <= 5 * count(place) AS are_short
         FROM (
             SELECT scope, kind, job_group, place, 0 AS pending FROM {schema}.lane
-            UNION ALL SELECT scope, kind, job_group, place, 0 FROM {schema}.lane_update WHERE place IS NOT NULL
+            UNION ALL SELECT scope, kind, job_group, place, 0 FROM {schema}.lane_update
+            WHERE place IS NOT NULL AND scope >= ''
             UNION ALL SELECT scope, kind, '', NULL, delta FROM {schema}.count_delta WHERE state = 0
         ) known
         WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
@@ -61,7 +62,8 @@ _LANE_HEADS = """
     ) limited WHERE most IS NOT NULL AND NOT {schema}.is_paused_v1(scope, kind)"""
 """Selects at least the first `most` jobs of each lane, in order within the lane, each as its place and group.
 
-Seeking to a lane costs as much as reading about five jobs, so a kind whose lanes are shorter is read whole.
+Seeking to a lane costs as much as reading about five jobs, so a kind whose lanes are shorter is read whole. The
+redundant condition on `lane_update` selects its index, which skips the dead rows of a bulk action.
 """
 _OTHER_CANDIDATES = """
     SELECT place, scope, kind, job_group FROM {schema}.unmarked_jobs_v1($1, $2, $3) WHERE is_limited
