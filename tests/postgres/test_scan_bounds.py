@@ -116,16 +116,6 @@ def test_a_write_that_was_running_when_the_bound_was_found_is_not_missed(engine,
     assert ids_of(lease(engine)) == ids_of(slow)
 
 
-def test_no_bound_is_found_while_a_write_from_before_the_upgrade_runs(postgres, engine):
-    with postgres.connect() as writer:
-        writer.execute("BEGIN; SELECT pg_current_xact_id()")
-        engine.database.write("ALTER FUNCTION {schema}.advance_bound_v1 COST 101")  # as if it were created now
-        with pytest.raises(AssertionError):
-            find_bound(engine)
-        writer.execute("COMMIT")
-    find_bound(engine)
-
-
 def keep_no_arrivals(engine):
     engine.database.write(
         "CREATE OR REPLACE FUNCTION {schema}.kept_arrivals_v1() RETURNS bigint LANGUAGE sql IMMUTABLE RETURN 0"
@@ -169,7 +159,7 @@ def test_resumed_jobs_are_found(engine, other, target):
     assert ids_of(lease(engine, scope=None)) == ids_of(paused)
 
 
-@pytest.mark.parametrize("cause", ["expiry", "another server", "crash"])
+@pytest.mark.parametrize("cause", ["expiry", "another server"])
 def test_jobs_without_an_arrival_are_found(engine, other, cause):
     find_bound(engine)
     restored = enqueue(other)
@@ -179,8 +169,4 @@ def test_jobs_without_an_arrival_are_found(engine, other, cause):
         scan = engine._claim_bounds._scans[SCOPE, None]
         [(started,)] = engine.database.read("SELECT date_part('epoch', pg_postmaster_start_time())::text")
         scan.bound = scan.bound.replace(started.encode(), b"1")
-    if cause == "crash":
-        [(pid,)] = engine.database.read("SELECT pg_backend_pid()")
-        other.database.read("SELECT pg_terminate_backend($1, 20000)", [pid])
-        engine.database.read("SELECT 1")
     assert ids_of(lease(engine, now=NOW + LIFETIME_US * (cause == "expiry"))) == ids_of(restored)

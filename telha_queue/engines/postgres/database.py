@@ -319,11 +319,6 @@ class Database:
         self.notice_fork()
         return self._notifications
 
-    @property
-    def connections_lost(self) -> int:
-        """A count that increases when a call finds its connection broken, as after a crash of the server."""
-        return self._pool.connections_lost
-
     def require_open(self) -> None:
         """Raise StoreClosed after `close`, unless this thread has a transaction to finish."""
         self.notice_fork()

@@ -42,7 +42,6 @@ class Pool:
 
     def __init__(self, address: Address, clock: DatabaseClock) -> None:
         self.is_closed = False
-        self.connections_lost = 0
         self._aborts_at = [math.inf]
         """Shared with the sessions, which must not keep the pool alive."""
         self._address = address
@@ -61,7 +60,6 @@ class Pool:
                 try:
                     return work(self._connected(slot))
                 except ServerUnreachable:
-                    self.connections_lost += 1
                     slot.disconnect()
                     self.disconnect_idle()  # they lead to the same server, and each would have to time out
                     raise
@@ -132,7 +130,6 @@ class Pool:
     def _connected(self, slot: _Slot) -> OwnedSession:
         session = slot.session
         if session is None or not session.is_usable():
-            self.connections_lost += session is not None
             slot.disconnect()
             aborts_at = self._aborts_at
             session = slot.session = OwnedSession(self._address, lambda: time.monotonic() >= aborts_at[0])

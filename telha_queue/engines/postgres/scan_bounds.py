@@ -44,12 +44,9 @@ class ClaimBounds:
     def __init__(self, database: Database) -> None:
         self._database = database
         self._scans: dict[Selection, _Scan] = {}
-        self._losses = 0
 
     def for_claim(self, selection: Selection, now_us: int) -> bytes:
         """Return the bound for a claim, or an empty one. May query the database."""
-        if self._losses != (losses := self._database.connections_lost):
-            self._scans, self._losses = {}, losses  # after a crash, transaction ids may be used again
         if (scan := self._scans.get(selection)) is None:
             if len(self._scans) >= MAX_FILTERS:
                 self._scans = {}

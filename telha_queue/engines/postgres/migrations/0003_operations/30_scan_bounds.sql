@@ -16,11 +16,46 @@ CREATE TABLE {schema}.arrival (
 -- Arrivals are deleted once the newest is this many transactions ahead of them.
 CREATE FUNCTION {schema}.kept_arrivals_v1() RETURNS bigint LANGUAGE sql IMMUTABLE RETURN 50000;
 
+-- Has a row from an upgrade until the transactions that were open at its commit have ended. They may still run the
+-- previous functions, which record no arrivals, so no bound is found meanwhile.
+CREATE TABLE {schema}.upgrade_wait (
+    version integer PRIMARY KEY,
+    transactions text[]  -- virtual and permanent ids; NULL until they are listed, after the commit
+);
+INSERT INTO {schema}.upgrade_wait SELECT 3 FROM pg_class
+WHERE oid = '{schema}.job_pkey'::regclass AND xmin <> pg_current_xact_id()::xid;  -- not in a new queue
+
+-- Lists those transactions, or removes the ones that have ended. It waits neither for a lock nor for a standby.
+CREATE FUNCTION {schema}.update_upgrade_wait_v1() RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    w {schema}.upgrade_wait;
+    v_open text[];
+BEGIN
+    FOR w IN SELECT * FROM {schema}.upgrade_wait FOR UPDATE SKIP LOCKED LOOP
+        PERFORM set_config('synchronous_commit', 'off', true);
+        v_open := ARRAY(
+            SELECT id FROM pg_locks, coalesce(virtualxid, transactionid::text) id
+            WHERE granted AND mode = 'ExclusiveLock' AND id = ANY (coalesce(w.transactions, ARRAY[id])) AND (
+                pid IS NULL  -- a prepared transaction
+                OR pid <> pg_backend_pid() AND pid IN (
+                    SELECT pid FROM pg_stat_activity WHERE datname = current_database() AND usesysid IS NOT NULL
+                )
+            )
+        );
+        IF v_open = '{}' THEN
+            DELETE FROM {schema}.upgrade_wait WHERE version = w.version;
+        ELSIF (w.transactions <@ v_open) IS NOT TRUE THEN
+            UPDATE {schema}.upgrade_wait SET transactions = v_open WHERE version = w.version;
+        END IF;
+    END LOOP;
+END $$;
+
 -- The client keeps a bound as text and does not read it.
 CREATE TYPE {schema}.scan_bound_v1 AS (
     scope bytea,  -- with kind_bounds, the lease filter
     kind_bounds bytea[],
     server_start double precision,  -- another server may have lost commits, and reused their transaction ids
+    stats_reset double precision,  -- so may this one, in a crash that kept its start time but reset its statistics
     pauses bytea,  -- a digest of the pauses whose jobs were left out, if any
     next_xid bigint,  -- the snapshot saw every arrival below this, except those of running_xids
     running_xids bigint[],  -- in ascending order
@@ -35,14 +70,16 @@ $$;
 
 -- Returns the bound lowered by later arrivals, or NULL if it can no longer be used. Requires the settings of claim_v1.
 CREATE FUNCTION {schema}.lower_bound_v1(b {schema}.scan_bound_v1) RETURNS {schema}.scan_bound_v1
-LANGUAGE plpgsql STABLE AS $$
+LANGUAGE plpgsql STABLE SET stats_fetch_consistency = none AS $$
 DECLARE
     v_kept_from bigint;
     v_kinds bytea[];
     v_first bytea[];
     v_not_before bigint;
 BEGIN
-    IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time()) THEN
+    IF b.server_start IS DISTINCT FROM date_part('epoch', pg_postmaster_start_time())
+        OR b.stats_reset IS DISTINCT FROM date_part('epoch', pg_stat_get_bgwriter_stat_reset_time())
+    THEN
         RETURN NULL;
     END IF;
     IF b.pauses IS NOT NULL THEN
@@ -89,7 +126,7 @@ $$;
 CREATE FUNCTION {schema}.advance_bound_v1(p_scope bytea, p_kind_bounds bytea[], p_previous bytea, p_min_buffers integer)
 RETURNS bytea LANGUAGE plpgsql STABLE
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
-SET jit = off SET extra_float_digits = 1 AS $$
+SET jit = off SET extra_float_digits = 1 SET stats_fetch_consistency = none AS $$
 DECLARE
     b {schema}.scan_bound_v1 := {schema}.lower_bound_v1(convert_from(p_previous, 'UTF8')::{schema}.scan_bound_v1);
     v_buffers bigint := {schema}.buffers_read_v1();
@@ -97,11 +134,8 @@ DECLARE
     v_skips_scopes boolean := p_scope IS NULL AND EXISTS (SELECT FROM {schema}.pause WHERE scope <> '');
 BEGIN
     IF b.kinds IS NULL THEN
-        -- A transaction from before the upgrade that created this function may have written jobs without arrivals.
-        IF (
-            SELECT age(xmin) BETWEEN 0 AND age(pg_snapshot_xmin(v_snapshot)::xid) - 1 FROM pg_proc
-            WHERE oid = '{schema}.advance_bound_v1'::regproc
-        ) THEN
+        IF EXISTS (SELECT FROM {schema}.upgrade_wait) THEN
+            PERFORM {schema}.update_upgrade_wait_v1();  -- only a later snapshot is sure to see their jobs
             RETURN NULL;
         END IF;
         b.kinds := {schema}.ready_kinds_v1(p_scope, '');
@@ -111,6 +145,7 @@ BEGIN
     b.scope := p_scope;
     b.kind_bounds := p_kind_bounds;
     b.server_start := date_part('epoch', pg_postmaster_start_time());
+    b.stats_reset := date_part('epoch', pg_stat_get_bgwriter_stat_reset_time());
     b.pauses := {schema}.pauses_digest_v1();
     -- Not the snapshot's xmax: after a crash, the ids above the last durable commit are used again.
     b.next_xid := coalesce((
