@@ -42,7 +42,7 @@ class LimitUsage(NamedTuple):
     key: str | None
     """The group or the kind, if the limit is by "group" or "kind"."""
     running: int
-    """The number of leased jobs."""
+    """The number of leased jobs, and of cancelled leases whose slots are still reserved."""
     starts: int
     """The number of leases in the current rate window, or 0 if the limit has no rate."""
 

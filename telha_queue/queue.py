@@ -727,6 +727,9 @@ class Queue(QueueBase):
         Any lease is revoked: its holder's next call raises LeaseConflict, and a worker's handler sees `job.lost`.
         Raises InvalidTransition for a finished job. `actor` and `reason` are recorded in the event trail, truncated to
         4 KiB.
+
+        Under a `running` limit, a revoked lease keeps its slot until its holder completes, fails or releases it, or
+        for one lease TTL.
         """
         detail = check.optional_audit_detail(actor, reason)
         return self._engine.cancel(scope_key(scope), check.uuid_bytes(job_id), detail, self._now_us())

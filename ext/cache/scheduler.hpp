@@ -17,6 +17,7 @@
 #include "cache/fair_turns.hpp"
 #include "cache/limits.hpp"
 #include "cache/pauses.hpp"
+#include "cache/reserved_slots.hpp"
 #include "cache/sorted_list.hpp"
 #include "cache/waiters.hpp"
 #include "record/job_id.hpp"
@@ -111,6 +112,7 @@ class Scheduler {
       index_ = Index();
       has_jobs = false;
       scan_position.clear();
+      for (const auto& [lease, slot] : reserved_.by_lease()) ++lane_of(slot.traits()).running;
     }
     recount();
   }
@@ -189,15 +191,34 @@ class Scheduler {
     return true;
   }
 
+  bool has_reserved_slots() const noexcept { return !reserved_.by_lease().empty(); }
+
+  // Counts a cancelled lease as running until `until_us`, if a `running` limit applies to it.
+  void reserve_slot(const std::string& lease, const JobTraits& job, int64_t until_us) noexcept {
+    const auto applies = [&](const Limit& limit) { return limit.running >= 0 && limit.matches(job); };
+    if (std::ranges::none_of(limits.all, applies) || !reserved_.add(lease, job, until_us)) return;
+    count_running(lane_of(job), 1);
+    waiters_->wake_scope(nullptr);  // they may need to shorten their sleep
+  }
+
+  void free_slot(const std::string& lease) noexcept {
+    ReservedSlots::Slot slot;
+    if (!reserved_.remove(lease, &slot)) return;
+    Lane& lane = lane_of(slot.traits());
+    count_running(lane, -1);
+    settle(lane);
+  }
+
   // Removes a job whose row is missing or corrupt.
   void drop(const Job& job) noexcept {
     remove_pending(*job.lane, job.order);
     settle(*job.lane);
   }
 
-  // Applies the delays, expiries and rate windows that have ended. `now_us` must never decrease.
+  // Applies the delays, expiries, reservations and rate windows that have ended. `now_us` must never decrease.
   void advance(int64_t now_us) noexcept {
     now_us_ = now_us;
+    while (const std::string* const lease = reserved_.expired(now_us)) free_slot(*lease);
     while (!index_.timers.is_empty() && index_.timers.front().at_us <= now_us) {
       const Job job = index_.timers.front().job;
       const int64_t expires_at = index_.timed.find(job.order)->expires_at;
@@ -246,6 +267,7 @@ class Scheduler {
         break;
       }
     }
+    due_us = std::min(due_us, reserved_.first_end_us());
     for (Limit& limit : limits.all) {
       for (size_t i = 0; i < limit.starts.size() && limit.end_of(limit.starts[i]) < due_us; ++i) {
         const auto& [key, usage] = *limit.starts[i].key;
@@ -624,6 +646,7 @@ class Scheduler {
   const Pauses* pauses_;
   Waiters* waiters_;
   Index index_;
+  ReservedSlots reserved_;  // each counts in the `running` of its lane
   int64_t now_us_ = 0;
   std::atomic<bool> may_be_active_{true};
   bool is_active_ = false;

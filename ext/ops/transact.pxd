@@ -13,7 +13,7 @@ from ops.admission cimport Admission, count_updates, may_need_admission
 from ops.enqueue cimport stage_new_jobs
 from ops.new_job cimport NewJobView, collect_dependencies, collect_idempotency_rows, collect_unique_rows
 from ops.unique cimport encode_unique_row
-from ops.update cimport JobUpdate, find_leased, stage_updates, update_jobs
+from ops.update cimport JobUpdate, find_leased, free_reserved_slots, stage_updates, update_jobs
 from record.command cimport RETRY, Command
 from record.keys cimport JOB_ID_BYTES, PENDING, key_state
 from record.record cimport Bytes, RecordView, Row, is_nil
@@ -109,6 +109,8 @@ cdef inline Status transact(
     has_duplicate_jobs = store.locks.acquire_all(lock, ids.items()) < ids.size()
     for i in range(txn.updates_count):
         updated.at(i).row = find_leased(store, &txn.updates[i])
+    if store.scheduler.has_reserved_slots():
+        free_reserved_slots(store, txn.updates, txn.updates_count)
     lock.unlock()
     if status.ok():
         pending.updated, pending.has_duplicates = updated, has_duplicate_keys

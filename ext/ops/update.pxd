@@ -8,7 +8,7 @@ from libc.string cimport memcmp
 
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges
 from ops.dependencies cimport retry_job
-from record.command cimport CANCEL, RESCHEDULE, RETRY, Command, Operation
+from record.command cimport CANCEL, COMPLETE, FAIL, RELEASE, RESCHEDULE, RETRY, Command, Operation
 from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, State
 from record.record cimport Row, is_nil
 from storage.rocksdb cimport WriteBatch
@@ -17,6 +17,7 @@ from store.apply cimport apply_command, put_result
 from store.lookup cimport find_locked, is_unchanged
 from store.notify cimport notify_updated
 from store.receipts cimport UPDATE_RECEIPT, is_replay, put_receipt, replay
+from store.scheduling cimport free_slot
 from store.store cimport CallGuard, Store, reset_thread_batch
 
 
@@ -75,8 +76,20 @@ cdef inline bint lock_updates(
     distinct = store.locks.acquire_all(lock, ids.items())
     for i in range(n):
         out.at(i).row = find_leased(store, &updates[i])
+    if store.scheduler.has_reserved_slots():
+        free_reserved_slots(store, updates, n)
     lock.unlock()
     return distinct < n
+
+
+cdef inline void free_reserved_slots(Store* store, const JobUpdate* updates, size_t n) noexcept nogil:
+    """Free the slots of cancelled leases whose outcomes are among `updates`. Requires the mutex and the jobs' locks."""
+    cdef const Command* command
+    cdef size_t i
+    for i in range(n):
+        command = &updates[i].command
+        if command.operation in (COMPLETE, FAIL, RELEASE) and updates[i].scope != NULL:
+            free_slot(store, updates[i].scope, updates[i].job_id, command.lease_generation, command.worker_id)
 
 
 cdef inline void unlock_updates(Store* store, List[JobId]* ids, bint is_written, List[Outcome]* out) noexcept nogil:

@@ -1,12 +1,12 @@
 """Applies a command to one job, and adds the rows of new and updated jobs to a write batch."""
 
-from libc.stdint cimport int64_t, uint64_t
+from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libc.string cimport memcpy
 from libcpp.string cimport string
 
 from cache.cache cimport Outcome
 from record.backoff cimport Policy
-from record.command cimport APPLIED, LEASE_CONFLICT, Command, TransitionEvent
+from record.command cimport APPLIED, CANCEL, LEASE_CONFLICT, Command, TransitionEvent
 from record.keys cimport COMPLETED, DEAD, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_priority, key_state, put_be64
 from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row, finished_at_us, is_nil, kind_of
 from record.transitions cimport step
@@ -66,6 +66,9 @@ cdef inline Status apply_decoded(
         thread_finished_deltas().remove(row.key(), row.is_archived(), <uint64_t>finished_at_us(job[0]))
     if updated.state == COMPLETED or updated.state == DEAD:
         thread_finished_deltas().add(outcome.row.key(), False, <uint64_t>transition.event.at)
+        if command.operation == CANCEL and job.state == LEASED:  # must match `reserved_slot` in engines/rules/
+            outcome.old_row = row
+            outcome.due_us = max(job.lease_deadline, now_us + min(job.lease_ttl_us, INT64_MAX - now_us))
         if updated.has_dependents >= 0:
             put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
     if job.expires_at >= 0 and job.state == DEAD and updated.state == PENDING:

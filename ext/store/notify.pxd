@@ -13,7 +13,7 @@ from record.record cimport Bytes, RecordView, Row, is_nil, kind_of
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport Status
 from store.lease_order cimport matches_kind
-from store.scheduling cimport schedule_enqueued, schedule_updated
+from store.scheduling cimport reserve_slot, schedule_enqueued, schedule_updated
 from store.store cimport CallGuard, Store, decode_row
 
 
@@ -30,6 +30,8 @@ cdef inline void notify_updated(Store* store, const Outcome* outcome) noexcept n
         store.windows.remove(outcome.old_row.key())
         if outcome.old_row.is_archived():
             store.scopes.add(outcome.row.key())  # the scope may have had only archived jobs at load time
+        elif key_state(outcome.old_row.key()) == LEASED:
+            reserve_slot(store, outcome)
     if key_state(outcome.row.key()) == LEASED:
         store.leased_rows.put(outcome.row)
         if store.are_leases_loaded:

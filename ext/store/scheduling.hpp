@@ -142,6 +142,21 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   }
 }
 
+// Keeps the slot of the cancelled lease in `outcome->old_row`.
+[[gnu::cold]] inline void reserve_slot(Store* store, const Outcome* outcome) noexcept {
+  const Row& row = outcome->old_row;
+  record::RecordView job;
+  if (!load_limits(store).ok() || !store->scheduler.has_limits()) return;
+  if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job)) return;
+  store->scheduler.reserve_slot(ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
+                                JobTraits::of(row.key(), job), outcome->due_us);
+}
+
+[[gnu::cold]] inline void free_slot(Store* store, const char* scope, const char* job_id, uint64_t generation,
+                                    Bytes worker_id) noexcept {
+  store->scheduler.free_slot(ReservedSlots::lease_id(scope, job_id, generation, worker_id));
+}
+
 // Reports a new job to an active scheduler. New jobs are not locked, so another thread may have changed it already.
 [[gnu::noinline]] inline void schedule_enqueued(Store* store, Row row, uint64_t start_version) noexcept {
   if (start_version < store->scheduler.stale_before) {

@@ -136,7 +136,8 @@ class Executor:
         holder = self._batch_of.get(job, job)
         if reason == "lost":
             job.mark_lost()
-        self._limited.give_up(job)
+        else:
+            self._limited.give_up(job)
         expired = self._claim_outcomes(_expired_jobs(holder, job, reason))
         self._limited.put(holder, {each: self._timeout_failure(each, reason, len(expired) > 1) for each in expired})
         for each in expired:

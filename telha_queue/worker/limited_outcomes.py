@@ -1,7 +1,8 @@
 """Keeps a job's place under the queue's `running` and `ordered` limits for as long as its handler runs.
 
 The place belongs to the lease. When a timeout or shutdown decides the outcome of such a job, the outcome is therefore
-withheld, and the lease renewed, until the handler has returned.
+withheld, and the lease renewed, until the handler has returned. The same applies to a lost lease, because the queue
+reserves the place of a cancelled job until its outcome is reported.
 """
 
 from __future__ import annotations
@@ -54,7 +55,7 @@ class LimitedOutcomes:
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
-        running = [job for job in outcomes if job.started_ns and not job.is_starting and not job.lost]
+        running = [job for job in outcomes if job.started_ns and not job.is_starting]
         limited = self._limited(running) if running else []
         for job, outcome in outcomes.items():
             if job not in limited:

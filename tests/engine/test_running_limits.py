@@ -5,8 +5,7 @@ from __future__ import annotations
 import pytest
 from named_jobs import ACME, GLOBEX, add, lease_all, lease_singly, names
 
-from telha_queue import Exact, Unique
-from telha_queue.bulk import JobFilter
+from telha_queue import Exact
 from telha_queue.errors import LeaseConflict
 
 pytestmark = pytest.mark.matrix(keep=["memory*", "rocks*"])
@@ -25,9 +24,6 @@ FREE_SLOT = {
     "fail": lambda queue, lease: queue.fail(lease, "boom"),
     "die": lambda queue, lease: queue.fail(lease, "boom", retryable=False),
     "release": lambda queue, lease: queue.release(lease, delay_secs=500),
-    "cancel": lambda queue, lease: queue.cancel(ACME, lease.job_id),
-    "bulk": lambda queue, _: queue.bulk("cancel", JobFilter(group="first"), actor="alice"),
-    "replace": lambda queue, _: add(queue, "new", unique=Unique("u", on_conflict="replace")),
     "reap": lambda queue, _: queue.reap_expired(),
     "raise": lambda queue, _: queue.set_limit("crm", running=2),
     "remove": lambda queue, _: queue.remove_limit("crm"),
@@ -85,7 +81,7 @@ def test_earlier_and_expired_leases_count(queue, clock):
 @pytest.mark.parametrize("how", FREE_SLOT)
 def test_freed_slot_wakes_waiter_of_another_scope_and_kind(queue, clock, assert_wakes, how):
     queue.set_limit("crm", running=1)
-    add(queue, "a", group="first", unique=Unique("u"))
+    add(queue, "a")
     add(queue, "b", GLOBEX, "mail")
     (lease,) = lease_all(queue)
     clock.advance(secs=301)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from telha_queue import JobRecord
+from telha_queue.engines.rules.store import ReservedSlot
 from telha_queue.limits import Limit
 from tests.model.invariants import LEASED, PENDING, matches_kind
 
@@ -12,6 +13,8 @@ class LimitOracle:
 
     def __init__(self) -> None:
         self.by_name: dict[str, Limit] = {}
+        self.reserved: list[tuple[ReservedSlot, JobRecord]] = []
+        """The slots of cancelled leases, each with its job."""
         self._starts: list[tuple[int, JobRecord]] = []
         self._step_starts: list[tuple[int, JobRecord]] = []
         self._first_start: dict[str, int] = {}
@@ -43,7 +46,8 @@ class LimitOracle:
             return True
         peers = [other for other in jobs if _key(limit, other) == key]
         new = sum(_key(limit, other) == key for other in taken)
-        if limit.running and new + sum(other.state == LEASED for other in peers) >= limit.running:
+        reserved = sum(slot.ends_at > now_us and _key(limit, other) == key for slot, other in self.reserved)
+        if limit.running and new + reserved + sum(other.state == LEASED for other in peers) >= limit.running:
             return False
         if limit.rate:
             count, secs = limit.rate

@@ -128,6 +128,8 @@ class Machine:
     def restart(self, how: str) -> None:
         """Restart by "reopen" or, if `engines` supports it, by "crash". A volatile engine only gets a new `Queue`."""
         self.calls.append((how, (), {}))
+        for slot, job in self.limits.reserved:  # only some engines store them
+            self.call("release", Lease(job.scope, job.job_id, *slot.lease[2:]))
         seen_us = max(self.now_us(), self._engine.last_seen_us(), self._memory.last_seen_us())
         newest_us = max((job.created_at for job in self.jobs.values()), default=0)
         if self._engine.capabilities.durable:
@@ -155,6 +157,10 @@ class Machine:
         self._check_counts(jobs)
         self._check_changes(jobs, 0 if self._lease_conflict else max_transitions)
         previous, self.jobs = self.jobs, {job.job_id: job for job in expected}
+        known = {
+            job.job_id.bytes: job for job in (*(job for _, job in self.limits.reserved), *previous.values(), *jobs)
+        }
+        self.limits.reserved = [(slot, known[slot.lease[1]]) for slot in self._memory._limits.reserved.values()]
         if not (may_purge and self.all_features):
             _assert_equal("missing jobs", previous.keys() - self.jobs.keys(), set())
         self._lease_conflict = False

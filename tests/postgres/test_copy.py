@@ -132,7 +132,7 @@ def test_every_table_is_copied_or_deliberately_left_out(postgres, postgres_url, 
         name for (name,) in postgres.execute("SELECT tablename FROM pg_tables WHERE schemaname = %s", [postgres_schema])
     }
     derived = {"arrival", "backlog_lock", "count_delta", "lane", "lane_update", "scope_head", "turn"}
-    of_processes = {"receipt", "setting_request", "upgrade_wait", "worker"}
+    of_processes = {"receipt", "reserved_slot", "setting_request", "upgrade_wait", "worker"}
     assert names - {"job", *tables.ROW_TABLES, *tables.SETTING_TABLES} == {"migration", *of_processes, *derived}
 
 

@@ -191,7 +191,7 @@ class MemoryEngine:
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
     ) -> TransactionResult:
-        with self._store.writing() as store:
+        with self._store.writing(changes) as store:
             return enqueue.transact(store, self._store.config, changes, groups, puts, now_us, self._limits.backlog())
 
     def data_get(self, key: bytes) -> bytes | None:
@@ -320,7 +320,8 @@ class MemoryEngine:
         # Includes due times that have already passed. Omitting them could let the caller sleep while a job is ready.
         with self._monitor.locked():
             times = map(self._limits.usage(now_us).due_us, self._leasable(scope, kinds, now_us))
-            return min(filter(None, times), default=None)
+            ends = (slot.ends_at for slot in self._limits.reserved_at(now_us))
+            return min(filter(None, (*times, *ends)), default=None)
 
     def finished_ticket(self, job_id: bytes) -> int:
         with self._monitor.locked():
@@ -493,7 +494,7 @@ class MemoryEngine:
     # Helpers that acquire the lock
 
     def _update(self, update: JobUpdate, now_us: int) -> JobRecord:
-        with self._store.writing() as store:
+        with self._store.writing([update]) as store:
             return updates.update(store, update, now_us)
 
     def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
@@ -507,8 +508,9 @@ class MemoryEngine:
         now_us: int,
         results: Results = None,
     ) -> Outcomes:
-        with self._store.writing() as store:
-            return updates.update_many(store, updates.fenced_many(tokens, commands, results), atomic, now_us)
+        changes = updates.fenced_many(tokens, commands, results)
+        with self._store.writing(changes) as store:
+            return updates.update_many(store, changes, atomic, now_us)
 
     # Helpers that require the lock
 

@@ -1,4 +1,4 @@
-"""The limits of the memory engine. Only starts are stored; all other usage is recomputed from the jobs."""
+"""The limits of the memory engine. Only starts and reserved slots are stored; other usage is recomputed."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Iterable, Iterator
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitSpec
 from telha_queue.engines.memory.job_table import JobTable
-from telha_queue.engines.rules.limits import Backlog, LimitKey, job_limit_key, keeps_starts
-from telha_queue.engines.rules.store import StoredJob
+from telha_queue.engines.rules.limits import Backlog, LimitKey, job_limit_key, keeps_starts, limit_key
+from telha_queue.engines.rules.store import LeaseId, ReservedSlot, StoredJob
 from telha_queue.job import JobState
 from telha_queue.limits import MAX_LIMITS
 
@@ -24,6 +24,7 @@ class Limits:
         self._rows = rows
         self._specs: dict[str, LimitSpec] = {}
         self._starts: dict[str, Starts] = {}
+        self.reserved: dict[LeaseId, ReservedSlot] = {}
         self.trimmed_at_us = 0
         """When starts were last trimmed. A lease at an earlier time could miss some and exceed a rate."""
 
@@ -47,9 +48,14 @@ class Limits:
         return Backlog(self.specs(), self._pending_count)
 
     def usage(self, now_us: int) -> Usage:
-        return Usage(
-            {spec.name: _LimitState(spec, self._rows, self._recent(spec, now_us)) for spec in self.specs()}, now_us
-        )
+        reserved = self.reserved_at(now_us)
+        states = {
+            spec.name: _LimitState(spec, self._rows, self._recent(spec, now_us), reserved) for spec in self.specs()
+        }
+        return Usage(states, now_us)
+
+    def reserved_at(self, now_us: int) -> list[ReservedSlot]:
+        return [slot for slot in self.reserved.values() if slot.ends_at > now_us]
 
     def record_starts(self, jobs: list[StoredJob], now_us: int) -> None:
         """Store the starts of newly leased jobs, and trim those that have left their window."""
@@ -59,9 +65,9 @@ class Limits:
                 self._starts[spec.name] = self._recent(spec, now_us) + [(now_us, key) for key in keys]
                 self.trimmed_at_us = now_us
 
-    def limits_running(self, job: StoredJob) -> bool:
-        """Whether the job can occupy a slot that another job waits for."""
-        return any(spec.running and job_limit_key(spec, job) for spec in self._specs.values())
+    def limits_running(self, scope: bytes, kind: str, group: str | None) -> bool:
+        """Whether such a job can occupy a slot that another job waits for."""
+        return any(spec.running and limit_key(spec, scope, kind, group) for spec in self._specs.values())
 
     def _recent(self, spec: LimitSpec, now_us: int) -> Starts:
         return [start for start in self._starts[spec.name] if start[0] > now_us - (spec.rate_us or 0)]
@@ -117,10 +123,11 @@ class Usage:
 class _LimitState:
     """The usage of one limit, by key."""
 
-    def __init__(self, spec: LimitSpec, rows: JobTable, starts: Starts) -> None:
+    def __init__(self, spec: LimitSpec, rows: JobTable, starts: Starts, reserved: list[ReservedSlot]) -> None:
         self.spec = spec
         leased = map(rows.at, rows.live.keys(spec.scope, JobState.LEASED))
         self.running = Counter(key for job in leased if (key := job_limit_key(spec, job)))
+        self.running.update(key for slot in reserved if (key := limit_key(spec, slot.scope, slot.kind, slot.group)))
         self.starts: dict[LimitKey, list[int]] = {}
         for at_us, start_key in starts:
             self.starts.setdefault(start_key, []).append(at_us)

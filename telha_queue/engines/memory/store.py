@@ -10,12 +10,13 @@ from typing import TypeVar
 from telha_queue._internal._codec import encode_record, make_job_id
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import QueueConfig
+from telha_queue.engines.interface import JobUpdate
 from telha_queue.engines.memory.change_feed import ChangeFeed
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.memory.limits import Limits
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.rules import updates
-from telha_queue.engines.rules.store import JobKey, Store, StoredJob, get
+from telha_queue.engines.rules.store import JobKey, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobState, unpack_ids
 from telha_queue.model.record import RecordFields
@@ -49,9 +50,15 @@ class MemoryStore:
         """Calling these in reverse order undoes the current operation."""
 
     @contextmanager
-    def writing(self) -> Iterator[Store]:
-        """Run one operation under the lock. Roll it back if it raises a JobError, or else release dependents."""
+    def writing(self, changes: Iterable[JobUpdate] = ()) -> Iterator[Store]:
+        """Run one operation under the lock. Roll it back if it raises a JobError, or else release dependents.
+
+        Either way, the cancelled leases whose outcomes are among `changes` give up their slots.
+        """
         with self._monitor.locked():
+            for lease in updates.ended_leases(changes) if self.limits.reserved else ():
+                if self.limits.reserved.pop(lease, None):
+                    self._monitor.notify_ready()
             first_seq = self.feed.next_seq
             try:
                 yield self
@@ -125,7 +132,7 @@ class MemoryStore:
             self._monitor.notify_ready()
         elif job.fields.state != JobState.LEASED:
             self._monitor.notify_finished()
-            if self.limits.limits_running(job):
+            if self.limits.limits_running(job.scope, job.fields.kind, job.fields.group):
                 self._monitor.notify_ready()
 
     def publish_retention(self, job: StoredJob, transition: str, kind: str) -> None:
@@ -155,6 +162,12 @@ class MemoryStore:
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._pending_releases[job_id] = now_us
+
+    def reserve_slot(self, slot: ReservedSlot) -> None:
+        if self.limits.limits_running(slot.scope, slot.kind, slot.group):
+            reserved = [*self.limits.reserved_at(self.last_seen_us), slot]
+            self._undo.append(partial(setattr, self.limits, "reserved", self.limits.reserved))
+            self.limits.reserved = {each.lease: each for each in reserved}
 
     def _replace(self, job_id: bytes, job: StoredJob | None) -> StoredJob | None:
         """Store a job, or delete it if `job` is None. Returns its previous value."""

@@ -18,6 +18,7 @@ from telha_queue.config import QueueConfig
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.lease_cache import LeaseCache
+from telha_queue.engines.postgres.reserved_slots import reserving
 from telha_queue.engines.postgres.rows import Row
 from telha_queue.engines.postgres.settings import SettingsCache
 from telha_queue.engines.postgres.write import APPLIED_UNDER_LIMITS, LOST_RACE, NEARLY_FULL, Write
@@ -94,7 +95,10 @@ class EngineBase(ABC):
         Committing the same `Write` again returns True without applying it twice. May raise BacklogNearlyFull.
         """
         arguments = self._arguments_of(write)
-        [(result,)] = self.database.write(_write_statement(len(arguments)), arguments, prepare=True)
+        statement = _write_statement(len(arguments))
+        if write.reserved_slots:
+            statement, arguments = reserving(statement, arguments, write.reserved_slots)
+        [(result,)] = self.database.write(statement, arguments, prepare=True)
         if result == NEARLY_FULL:
             raise BacklogNearlyFull
         if result == LOST_RACE:

@@ -17,8 +17,8 @@ _INSERT = f"INSERT INTO {{schema}}.job_limit ({LIMIT_COLUMNS}) VALUES ({placehol
 _DELETE = "DELETE FROM {schema}.job_limit WHERE name = $1 RETURNING true"
 _USAGE = """
     SELECT per, key, sum(leased)::bigint, sum(started)::bigint FROM {schema}.job_limit l, LATERAL (
-        SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0 FROM {schema}.job
-        WHERE state = 1 AND {schema}.limit_matches_v1(l, scope, kind, grouped)
+        SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0 FROM {schema}.taken_slots_v1($3)
+        WHERE {schema}.limit_matches_v1(l, scope, kind, grouped)
         UNION ALL SELECT key, 0, 1 FROM {schema}.limit_start WHERE name = $1 AND at > $3 - rate_us
     ) used (key, leased, started)
     WHERE name = $1 GROUP BY per, key ORDER BY 3 DESC, 4 DESC, key LIMIT $2"""

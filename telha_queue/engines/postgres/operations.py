@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from contextlib import suppress
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, suppress
 
 from telha_queue.engines.interface import (
     DataWrite,
@@ -16,10 +16,12 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.reaping import Reaping
+from telha_queue.engines.postgres.reserved_slots import free_slots
 from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.rules import enqueue, retention, updates
 from telha_queue.engines.rules.keys import keys_of
 from telha_queue.engines.rules.store import JobKey
+from telha_queue.errors import JobError
 from telha_queue.job import BATCH_REFERENCE_PREFIX, JobRecord, unpack_ids
 from telha_queue.model.transitions import Command, Operation
 
@@ -46,7 +48,11 @@ class Operations(Reaping):
     def update_with_rules(self, changes: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
         """Apply updates in order to freshly read jobs."""
         job_ids = [change.job_id for change in changes]
-        return self._run(lambda rows: updates.update_many(rows, changes, atomic, now_us), now_us, job_ids)
+        with self._freeing_slots(changes):
+            outcomes = self._run(lambda rows: updates.update_many(rows, changes, atomic, now_us), now_us, job_ids)
+        rejected = [change for change, outcome in zip(changes, outcomes, strict=True) if isinstance(outcome, JobError)]
+        free_slots(self.database, rejected)
+        return outcomes
 
     def transact(
         self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
@@ -58,9 +64,10 @@ class Operations(Reaping):
         def rule(rows: WorkingSet) -> TransactionResult:
             return enqueue.transact(rows, self._config, changes, groups, puts, now_us, rows.backlog)
 
-        with suppress(BacklogNearlyFull):
-            return self._run(rule, now_us, job_ids, keys)
-        return self._run(rule, now_us, job_ids, keys, groups)
+        with self._freeing_slots(changes):
+            with suppress(BacklogNearlyFull):
+                return self._run(rule, now_us, job_ids, keys)
+            return self._run(rule, now_us, job_ids, keys, groups)
 
     def retry(self, scope: bytes, job_id: bytes, detail: str | None, now_us: int) -> JobRecord:
         return self._operate(scope, job_id, Command(Operation.RETRY, detail=detail), now_us)
@@ -85,6 +92,15 @@ class Operations(Reaping):
 
     def purge_many(self, scope: bytes | None, jobs: Sequence[bytes | JobRecord]) -> Outcomes:
         return self._run(lambda rows: retention.purge_many(rows, scope, jobs), 0, _ids_of(jobs))
+
+    @contextmanager
+    def _freeing_slots(self, changes: Sequence[JobUpdate]) -> Iterator[None]:
+        """Free reserved slots if an atomic call is rejected, as any call that reports a cancelled lease is."""
+        try:
+            yield
+        except updates.REJECTIONS:
+            free_slots(self.database, changes)
+            raise
 
     def _operate(self, scope: bytes, job_id: bytes, command: Command, now_us: int) -> JobRecord:
         return self._run(lambda rows: updates.update(rows, JobUpdate(scope, job_id, command), now_us), now_us, [job_id])

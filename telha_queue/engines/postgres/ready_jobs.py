@@ -76,8 +76,9 @@ _OTHER_CANDIDATES = """
 _USED_KEYS = """
     SELECT key, room, holder FROM {schema}.job_limit l, LATERAL (
         SELECT key, least(running - sum(leased), rate_count - sum(started)) AS room, (min(place))[1] AS holder FROM (
-            SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0, NULL::bytea[] FROM {schema}.job
-            WHERE state = 1 AND running IS NOT NULL AND {schema}.limit_matches_v1(l, scope, kind, grouped)
+            SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0, NULL::bytea[]
+            FROM {schema}.taken_slots_v1($2)
+            WHERE running IS NOT NULL AND {schema}.limit_matches_v1(l, scope, kind, grouped)
             UNION ALL SELECT key, 0, 1, NULL FROM {schema}.limit_start WHERE name = $1 AND at > $2 - rate_us
             UNION ALL SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 0, 0, ARRAY[place] FROM {schema}.job
             WHERE requeued AND ordered AND {schema}.limit_matches_v1(l, scope, kind, grouped)

@@ -20,6 +20,9 @@ _COUNTS = """
 _COUNTS_BY_KIND = """
     SELECT kind, state, sum(delta)::bigint FROM {schema}.count_delta WHERE scope = coalesce($1, scope) AND state >= 0
     GROUP BY kind, state HAVING sum(delta) <> 0 ORDER BY kind"""
+_NEXT_DUE = """
+    SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3), min(ends_at))
+    FROM {schema}.reserved_slot WHERE ends_at > $3"""
 _XMIN_AGE = """
     SELECT coalesce(max(age(xid)), 0)::bigint FROM (
         SELECT unnest(ARRAY[backend_xmin, backend_xid]) FROM pg_stat_activity
@@ -76,8 +79,7 @@ class Statistics(EngineBase):
         return self._integer("SELECT {schema}.oldest_ready_v1($1, $2, $3)", scope, kind_bounds(kinds), now_us)
 
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        sql = "SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3))"
-        return self._integer(sql, scope, kind_bounds(kinds), now_us)
+        return self._integer(_NEXT_DUE, scope, kind_bounds(kinds), now_us)
 
     def last_seen_us(self) -> int:
         return max(self._integer("SELECT max(at) FROM {schema}.count_delta") or 0, self._last_seen_us)

@@ -13,7 +13,7 @@ from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, Row, read_row
 from telha_queue.engines.postgres.write import Write
 from telha_queue.engines.rules.keys import keys_of
-from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob
+from telha_queue.engines.rules.store import JobKey, KeyType, ReservedSlot, StoredJob
 from telha_queue.errors import CorruptRecord
 from telha_queue.job import FINISHED_STATES, JobRecord, unpack_ids
 from telha_queue.model.record import RecordFields
@@ -76,6 +76,7 @@ class WorkingSet:
         self._backlogs = backlogs
         self._write = Write(now_us)
         self._changes: list[tuple[bytes, bytes, bytes, int, int, str]] = []
+        self._reserved_slots: list[ReservedSlot] = []
         self._generation_floor = 0
         self._loaded_rows: dict[bytes, Row | None] = {}
         self._loaded_keys: dict[JobKey, bytes | None] = {}
@@ -146,6 +147,7 @@ class WorkingSet:
         """Return the buffered changes as a write that succeeds only if no used row has changed. Call it once."""
         write = self._write
         write.changes = self._changes
+        write.reserved_slots = self._reserved_slots
         write.checks_backlog = self.backlog is None
         for job_id, job in self._jobs.items():
             row = self._loaded_rows.get(job_id)
@@ -263,6 +265,9 @@ class WorkingSet:
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         self._write.releases[job_id] = now_us
+
+    def reserve_slot(self, slot: ReservedSlot) -> None:
+        self._reserved_slots.append(slot)
 
     def _moved_at(self, job_id: bytes) -> int:
         row = self._loaded_rows.get(job_id)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import os
+from collections.abc import Sequence
 from typing import Any
 
 from telha_queue._internal._postgres import COMPLETIONS as COMPLETIONS
 from telha_queue._internal._postgres import FAILURES as FAILURES
 from telha_queue._internal._postgres import JobWrites
 from telha_queue.engines.postgres.arrays import BIGINT, BOOLEAN, BYTEA, array_of, pack_rows
+from telha_queue.engines.rules.store import ReservedSlot
 from telha_queue.job import JobRecord
 
 NEARLY_FULL, LOST_RACE, APPLIED, APPLIED_UNDER_LIMITS = range(-1, 3)
@@ -25,6 +27,8 @@ class Write(JobWrites):
 
     Call at most one of `insert`, `update`, `delete` and `check` for each job. `now_us` is 0 if the call has no time.
     """
+
+    reserved_slots: Sequence[ReservedSlot] = ()
 
     def __init__(self, now_us: int) -> None:
         super().__init__(new_version())

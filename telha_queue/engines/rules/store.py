@@ -42,6 +42,20 @@ class JobKey(NamedTuple):
     text: str
 
 
+LeaseId = tuple[bytes | None, bytes, str, int]
+"""Scope, job id, worker id and generation."""
+
+
+class ReservedSlot(NamedTuple):
+    """A cancelled lease, which counts as running until its holder reports an outcome or until `ends_at`."""
+
+    lease: LeaseId
+    scope: bytes
+    kind: str
+    group: str | None
+    ends_at: int
+
+
 class Store(Protocol):
     """The queue as one operation sees it. The engine isolates the operation, and discards its writes if it raises."""
 
@@ -92,6 +106,9 @@ class Store(Protocol):
 
     def schedule_release(self, job_id: bytes, now_us: int) -> None:
         """Have the engine call `updates.settle` for each dependent of a finished job, after this operation."""
+
+    def reserve_slot(self, slot: ReservedSlot) -> None:
+        """Keep the slot of a cancelled lease, if a `running` limit applies to its job."""
 
 
 def get(store: Store, scope: bytes | None, job_id: bytes) -> StoredJob:

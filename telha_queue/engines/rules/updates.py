@@ -6,14 +6,18 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from uuid import UUID
 
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import FailureInfo, JobRecords, JobUpdate, LeaseToken, Outcomes, Results
 from telha_queue.engines.rules import dependencies, keys
-from telha_queue.engines.rules.store import Store, StoredJob, get
+from telha_queue.engines.rules.store import LeaseId, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import CorruptRecord, InvalidTransition, JobError, JobNotFound, LeaseConflict, UniqueConflict
 from telha_queue.job import FINISHED_STATES, DeadJob, JobRecord, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, Rejection
+
+REJECTIONS = JobNotFound, LeaseConflict, InvalidTransition, UniqueConflict, CorruptRecord
+"""The errors that concern a single update."""
 
 
 def update_many(store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us: int) -> Outcomes:
@@ -25,7 +29,7 @@ def update_many(store: Store, updates: Sequence[JobUpdate], atomic: bool, now_us
             job = get(store, scope, job_id)
             initial_states.setdefault(job_id, job.fields.state)
             updated = apply(store, job, with_result(command, result), now_us, initial_states)
-        except (JobNotFound, LeaseConflict, InvalidTransition, UniqueConflict, CorruptRecord) as error:
+        except REJECTIONS as error:
             if atomic:
                 raise
             outcomes.append(error)
@@ -101,7 +105,26 @@ def apply(
     if is_retry:
         keys.reacquire_unique(store, job, now_us)
         dependencies.mark_blockers(store, fields)
+    elif command.operation == Operation.CANCEL and job.fields.state == JobState.LEASED:
+        store.reserve_slot(reserved_slot(job, now_us))
     return save(store, StoredJob(job.scope, fields), now_us)
+
+
+def reserved_slot(job: StoredJob, now_us: int) -> ReservedSlot:
+    """Return the reservation for a leased job that is cancelled now. It lasts one TTL, or to a later deadline."""
+    fields = job.fields
+    ends_at = max(fields.lease_deadline or 0, min(now_us + (fields.lease_ttl_us or 0), MAX_TIME_US))
+    lease = job.scope, fields.job_id, fields.worker_id or "", fields.lease_generation
+    return ReservedSlot(lease, job.scope, fields.kind, fields.group, ends_at)
+
+
+def ended_leases(updates: Iterable[JobUpdate]) -> list[LeaseId]:
+    """Return the leases whose outcomes these updates report. Their reserved slots are freed even by a rejected call."""
+    return [
+        (scope, job_id, command.worker_id, command.lease_generation)
+        for scope, job_id, command, _ in updates
+        if command.operation in (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE)
+    ]
 
 
 def save(store: Store, job: StoredJob, now_us: int) -> StoredJob:

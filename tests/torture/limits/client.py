@@ -11,6 +11,7 @@ from threading import Event, Semaphore
 
 from telha_queue import Exact, JobRecord, JobSpec, Queue, QueueConfig, Scope, connect
 from telha_queue.errors import BacklogFull, InvalidTransition, LeaseConflict, StorageError
+from tests.polling import wait_until
 from tests.torture.limits.audit import audit
 from tests.torture.limits.oracle import Limit
 
@@ -62,6 +63,9 @@ class Client:
             work.result()
 
     def audit(self) -> object:
+        # A client that was killed right after a cancellation has left its slot reserved.
+        free_at_us = self._queue.last_seen_us() + round(self._queue.config.lease_ttl_secs * 1e6)
+        wait_until(lambda: self._queue.now_us() > free_at_us)
         return audit(self._queue, LIMITS)
 
     def fill_relay(self) -> None:
@@ -103,6 +107,7 @@ class Client:
                 self._queue.release(job)
             case 2:
                 self._queue.cancel(job.scope, job.job_id)
+                self._queue.release(job)  # rejected, but it frees the slot
             case 3 | 4:
                 if following := self._queue.complete_and_lease(job):
                     self._finish(following, rng)

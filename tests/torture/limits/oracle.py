@@ -47,6 +47,8 @@ class Oracle:
         self.paused: set[Scope] = set()
         self.pending: list[JobRecord] = []
         self.leased: list[JobRecord] = []
+        self.cancelled: list[tuple[int, JobRecord]] = []
+        """The end of the reservation and the record of each cancelled lease whose outcome is unreported."""
         self.now_us = 0
 
     def load(self, queue: Queue) -> None:
@@ -63,13 +65,18 @@ class Oracle:
             if limit.rate and limit.key(job):
                 self.starts[name].append((at_us, job))
 
+    def cancel(self, job: JobRecord) -> None:
+        if job.state == JobState.LEASED and any(limit.running and limit.key(job) for limit in self.limits.values()):
+            self.cancelled.append((max(job.lease_deadline, self.now_us + job.lease_ttl_us), job))
+
     def blockers(self, job: JobRecord) -> list[str]:
         """Return the rules that forbid leasing a job now."""
         found = []
+        running = self.leased + [other for end_us, other in self.cancelled if end_us > self.now_us]
         for name, limit in self.limits.items():
             if not limit.key(job):
                 continue
-            if limit.running and len(limit.peers(job, self.leased)) >= limit.running:
+            if limit.running and len(limit.peers(job, running)) >= limit.running:
                 found.append(f"{name}: running")
             if limit.rate:
                 since_us = self.now_us - round(limit.rate[1] * 1e6)
@@ -102,6 +109,7 @@ class Oracle:
         """Return the jobs that an unbounded lease in priority order would take."""
         trial = Oracle(self.limits)
         trial.now_us, trial.pending, trial.leased = self.now_us, self.pending, list(self.leased)
+        trial.cancelled = self.cancelled
         trial.starts.update({name: list(starts) for name, starts in self.starts.items()})
         for job in self.eligible(scope, kinds):
             if not trial.blockers(job):

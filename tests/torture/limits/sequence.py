@@ -42,6 +42,7 @@ class Sequence:
             self._lease: 24,
             self._finish: 24,
             self._operate: 7,
+            self._report_cancelled: 2,
             self._count_ready: 8,
             self._step_clock: 9,
             self._change_limit: 5,
@@ -162,6 +163,12 @@ class Sequence:
             self._call("reschedule", job.scope, job.job_id, **change)
         else:
             self._call("cancel", job.scope, job.job_id)
+            self._oracle.cancel(job)
+
+    def _report_cancelled(self) -> None:
+        if cancelled := self._oracle.cancelled:
+            _, job = cancelled.pop(self._rng.randrange(len(cancelled)))
+            self._call("complete_many", [job], atomic=False)
 
     def _count_ready(self) -> None:
         scope, kinds = self._filter()
@@ -174,6 +181,7 @@ class Sequence:
         now_us = self._oracle.now_us
         times = [now_us + secs * 10**6 for secs in (-3600, -1, 1, 1, 2, 30)]
         ends = [at + WINDOW_SECS[name] * 10**6 for name, starts in self._oracle.starts.items() for at, _ in starts]
+        ends += [end_us for end_us, _ in self._oracle.cancelled]
         if end_us := min((end_us for end_us in ends if end_us > now_us), default=0):
             times += [end_us - 1, end_us] * 2
         at_us = self._rng.choice(times)
@@ -226,6 +234,8 @@ class Sequence:
         self._clock.set_us(now_us - is_set_back * 10**9)
         self.log.append(f"restart {crashes=} {is_set_back=}")
         self._clients = self._reopen(crashes)
+        if self._clients[0]._engine.capabilities.single_owner:  # a directory does not store reserved slots
+            self._oracle.cancelled.clear()
         self._set_clock(max(client.now_us() for client in self._clients) + 100)
         self.counters["restarts"] += 1
 

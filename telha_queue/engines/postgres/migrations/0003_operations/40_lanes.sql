@@ -1,5 +1,5 @@
--- Applies one batch of lane_update, and opens rows whose time has come. Returns false if more may remain.
--- Requires the scheduler lock.
+-- Applies one batch of lane_update and of ended reservations, and opens rows whose time has come. Returns false if
+-- more may remain. Requires the scheduler lock.
 CREATE OR REPLACE FUNCTION {schema}.update_lanes_v1(p_now bigint) RETURNS boolean LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
@@ -15,8 +15,13 @@ BEGIN
     WITH taken AS (
         DELETE FROM {schema}.lane_update u
         WHERE ctid = ANY (ARRAY(SELECT ctid FROM {schema}.lane_update ORDER BY scope LIMIT v_batch)) RETURNING u
+    ), ended AS (
+        DELETE FROM {schema}.reserved_slot WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM {schema}.reserved_slot WHERE ends_at <= p_now LIMIT v_batch FOR UPDATE SKIP LOCKED
+        ))
+        RETURNING (scope, kind, job_group, NULL)::{schema}.lane_update
     )
-    SELECT array_agg(u) INTO v_updates FROM taken;
+    SELECT array_agg(u) INTO v_updates FROM (TABLE taken UNION ALL TABLE ended) updates;
     IF cardinality(v_updates) >= v_many THEN  -- a lease would correct these lanes one at a time
         WITH touched AS MATERIALIZED (
             SELECT l.*,
