@@ -20,14 +20,14 @@ _PAGE_JOBS = 1000
 _LINE_BITS = 48
 
 
-class Predicted(NamedTuple):
+class PredictedJob(NamedTuple):
     """The fields of a `JobRecord` that an import uses."""
 
     job_id: UUID
     is_new: bool
 
 
-class Prediction:
+class EnqueuePredictor:
     """Follows `_enqueue` in `engines/rules/enqueue.py`. What the token may not read is assumed to be no obstacle."""
 
     def __init__(self, queue: Queue | None, state: ImportState) -> None:
@@ -38,7 +38,7 @@ class Prediction:
         """A job that would be created has a made-up id: this prefix and its line number."""
         self._scanned_scopes: set[Scope] = set()
 
-    def enqueue(self, line: int, scope: Scope, spec: JobSpec) -> Predicted | JobError:
+    def enqueue(self, line: int, scope: Scope, spec: JobSpec) -> PredictedJob | JobError:
         """Return the outcome that a line would have."""
         try:
             return self._enqueue(UUID(int=self._id_prefix << _LINE_BITS | line), scope, spec)
@@ -47,19 +47,19 @@ class Prediction:
                 return error
             return JobError(str(error).replace(f"job {error.job_id}", f"the job of line {other}"))
 
-    def _enqueue(self, job_id: UUID, scope: Scope, spec: JobSpec) -> Predicted:
+    def _enqueue(self, job_id: UUID, scope: Scope, spec: JobSpec) -> PredictedJob:
         job = KeyOwner(job_id, spec.kind, JobState.PENDING, sha256(spec.payload).digest())
         if spec.idempotency_key is not None and (owner := self._idempotency_owner(scope, spec.idempotency_key)):
             if owner.kind != job.kind or owner.payload_hash not in (None, job.payload_hash):
                 raise IdempotencyConflict(owner.job_id)
-            return Predicted(owner.job_id, False)
+            return PredictedJob(owner.job_id, False)
         unique = spec.unique
         if unique and unique.on_conflict != "replace" and (owner := self._unique_owner(scope, unique.key)):
             if unique.on_conflict == "coalesce" and (owner.state, owner.kind) == (JobState.PENDING, job.kind):
                 self._state.forget_payload(owner.job_id)
             elif unique.on_conflict != "return":
                 raise UniqueConflict(owner.job_id, state=owner.state)
-            return Predicted(owner.job_id, False)
+            return PredictedJob(owner.job_id, False)
         dead = [other for other in spec.depends_on or () if isinstance(other, UUID) and self._is_dead(scope, other)]
         if dead and spec.dependency_policy == "cancel":
             job = job._replace(state=JobState.DEAD)
@@ -67,7 +67,7 @@ class Prediction:
             self._state.set_key_owner(scope, "idempotency", spec.idempotency_key, job)
         if unique and (job.state == JobState.PENDING or not isinstance(unique.until, str)):
             self._state.set_key_owner(scope, "unique", unique.key, job)
-        return Predicted(job_id, True)
+        return PredictedJob(job_id, True)
 
     def _line_of(self, job_id: UUID) -> int | None:
         prefix, line = divmod(job_id.int, 1 << _LINE_BITS)

@@ -22,7 +22,7 @@ import click
 from telha_queue._internal.arguments import new_job
 from telha_queue.cli import exits, job_lines, tables
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.import_prediction import Predicted, Prediction
+from telha_queue.cli.import_prediction import EnqueuePredictor, PredictedJob
 from telha_queue.cli.import_state import Copy, ImportState
 from telha_queue.cli.interrupts import Interrupts
 from telha_queue.cli.line_reader import Line, LineReader
@@ -80,8 +80,9 @@ def _open(stack: ExitStack, path: str | None, create: bool, dry_run: bool) -> Qu
     except (exits.CommandError, JobError) as error:
         if not (dry_run and create):
             raise
-        if not isinstance(error.__cause__ or error, InvalidPath):
-            click.echo(f"checking the lines against an empty queue: {error}", err=True)
+        is_unused = path is not None and (not os.path.exists(path) or (os.path.isdir(path) and not os.listdir(path)))
+        if not (is_unused and isinstance(error.__cause__ or error, InvalidPath)):
+            click.echo(f"telha: checking the lines against an empty queue: {error}", err=True)
         return None
 
 
@@ -112,7 +113,7 @@ class _Importer:
         self.rejected = 0
         self._created = self._existed = 0
         self._queue = queue
-        self._prediction = Prediction(queue, state) if dry_run else None
+        self._prediction = EnqueuePredictor(queue, state) if dry_run else None
         self._now_us = tables.now_us if queue is None else queue.now_us
         self._max_payload_bytes = (QueueConfig.from_env() if queue is None else queue.config).max_payload_bytes
         self._defaults = defaults
@@ -314,13 +315,13 @@ class _Importer:
         if displaced:
             self._store(scope, displaced)
 
-    def _enqueue(self, scope: Scope, jobs: list[_Job]) -> Sequence[JobRecord | Predicted | JobError]:
+    def _enqueue(self, scope: Scope, jobs: list[_Job]) -> Sequence[JobRecord | PredictedJob | JobError]:
         if self._prediction:
             return [self._prediction.enqueue(job.number, scope, job.spec) for job in jobs]
         assert self._queue is not None
         return _enqueue(self._queue, scope, [job.spec for job in jobs])
 
-    def _record(self, results: Iterable[tuple[_Job, JobRecord | Predicted]]) -> None:
+    def _record(self, results: Iterable[tuple[_Job, JobRecord | PredictedJob]]) -> None:
         """Remember the jobs that a dependent, or the continuation of an interrupted import, may need."""
         self._state.add_copies(
             Copy(job.number, job.scope, job.source_id, record.job_id, record.is_new)
@@ -328,7 +329,7 @@ class _Importer:
             if job.source or self._is_postponing
         )
 
-    def _is_displaced(self, job: _Job, holder: JobRecord | Predicted) -> bool:
+    def _is_displaced(self, job: _Job, holder: JobRecord | PredictedJob) -> bool:
         """Whether an unfinished job shared its unique key with another exported job, whose copy now holds it.
 
         Both jobs existed in the source, for example a running job and its waiting successor, so both must be kept.

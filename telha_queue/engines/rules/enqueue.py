@@ -82,7 +82,7 @@ def _enqueue(
 ) -> JobRecord:
     """Store a job or return the owner of its key. Raises only before its first write.
 
-    `earlier` has the outcomes of the preceding jobs in the batch.
+    `earlier` has the outcomes of the preceding jobs in the batch. cli/import_prediction.py must predict the same.
     """
     duplicate = keys.find_duplicate(store, config, scope, job, now_us)
     if duplicate is not None:
