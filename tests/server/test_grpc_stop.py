@@ -6,6 +6,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from queue import SimpleQueue
+from types import SimpleNamespace
 
 import grpc
 import pytest
@@ -30,6 +31,14 @@ def served(tmp_path, monkeypatch):
         server = serving.enter_context(Server(queue, tmp_path, settings))
         with grpc.insecure_channel(server.listeners[0].address) as channel:
             yield channel, lambda: pool.submit(serving.close)
+
+
+@pytest.fixture
+def clock(monkeypatch):
+    """The manual clock of `ActiveCalls`."""
+    clock = SimpleNamespace(secs=0, monotonic=lambda: clock.secs)
+    monkeypatch.setattr("telha_queue.server.grpc.active_calls.time", clock)
+    return clock
 
 
 @pytest.mark.parametrize("name", ["Greet", "LeaseStream"])
@@ -69,6 +78,41 @@ def test_stop_waits_for_an_active_call_but_not_for_a_health_watch(served, monkey
     assert started.wait(TIMEOUT_SECS)
     stop().result(TIMEOUT_SECS)
     assert call.result() == b"reply"
+
+
+@pytest.mark.parametrize("name", ["Greet", "LeaseStream"])
+def test_stop_allows_time_for_replies_to_cross_a_slow_link(served, clock, monkeypatch, name):
+    channel, stop = served
+    checks = []
+    close_if_idle = ActiveCalls.close_if_idle
+
+    def stream(dispatcher, call, session, metadata, requests):
+        next(requests)
+        yield from [bytes(32_000)] * 10
+
+    def check(calls, idle_secs):
+        checks.append(close_if_idle(calls, idle_secs))
+        if not calls._count:
+            clock.secs += 1
+        return checks[-1]
+
+    monkeypatch.setattr(Dispatcher, "execute", lambda *_: bytes(320_000))
+    monkeypatch.setattr(Dispatcher, "stream", stream)
+    monkeypatch.setattr(ActiveCalls, "close_if_idle", check)
+    watch = HealthStub(channel).Watch(HealthCheckRequest())  # keeps grpcio's own stop from ending
+    next(watch)
+    assert sum(map(len, channel.unary_stream(CALLS[name].path)(b""))) == 320_000
+    stop().result(TIMEOUT_SECS)
+    assert checks.index(True) >= 11
+
+
+def test_past_traffic_delays_a_stop_for_ten_minutes_at_most(clock):
+    calls = ActiveCalls()
+    calls.add_reply(10**12)
+    clock.secs = 599
+    assert not calls.close_if_idle(0)
+    clock.secs = 600
+    assert calls.close_if_idle(0)
 
 
 def test_call_that_arrives_after_the_last_check_is_not_run():

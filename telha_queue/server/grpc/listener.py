@@ -33,7 +33,7 @@ from telha_queue.wire.messages import POOL, SERVICE
 
 _SPARE_CALLS = 64
 _LINGER_SECS = 0.5
-"""At shutdown, the time for clients to read their last replies and disconnect, once no call is being served."""
+"""At shutdown, the time for clients to disconnect, once no call is being served and no reply is in transit."""
 _LOCAL_SUFFIX = ".local"
 """Appended to the gRPC socket's path to name the local socket."""
 

@@ -6,6 +6,7 @@ An unauthenticated call is rejected before its request is read.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from functools import partial
 from typing import Any, Never
 
@@ -51,7 +52,9 @@ class JobsService(grpc.GenericRpcHandler):
         try:
             self._calls.add(context)
             wait_slot = partial(self._limiter.slot, session.principal.name)
-            return self._dispatcher.execute(call, session, metadata, data, context.is_active, wait_slot)
+            reply = self._dispatcher.execute(call, session, metadata, data, context.is_active, wait_slot)
+            self._calls.add_reply(len(reply))
+            return reply
         except JobError as error:
             _abort(error, context)
 
@@ -59,8 +62,13 @@ class JobsService(grpc.GenericRpcHandler):
         self, call: Call, session: Session, metadata: dict[str, str], data: Iterator[bytes], context: Any
     ) -> Iterator[bytes]:
         try:
-            with self._limiter.slot(session.principal.name):
-                yield from self._dispatcher.stream(call, session, metadata, self._counted(data, context))
+            with (
+                self._limiter.slot(session.principal.name),
+                closing(self._dispatcher.stream(call, session, metadata, self._counted(data, context))) as replies,
+            ):
+                for reply in replies:
+                    self._calls.add_reply(len(reply))
+                    yield reply
         except JobError as error:
             _abort(error, context)
 
