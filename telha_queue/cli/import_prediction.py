@@ -9,7 +9,7 @@ from uuid import UUID, uuid4
 
 from telha_queue.cli.import_state import ImportState, KeyOwner
 from telha_queue.errors import IdempotencyConflict, JobError, JobNotFound, PermissionDenied, UniqueConflict
-from telha_queue.job import JobSpec, JobState
+from telha_queue.job import FINISHED_STATES, JobSpec, JobState
 from telha_queue.model.key_ownership import owns_idempotency_key, owns_unique_key, payload_may_have_changed
 from telha_queue.scope import Scope
 
@@ -50,23 +50,30 @@ class EnqueuePredictor:
     def _enqueue(self, job_id: UUID, scope: Scope, spec: JobSpec) -> PredictedJob:
         job = KeyOwner(job_id, spec.kind, JobState.PENDING, sha256(spec.payload).digest())
         if spec.idempotency_key is not None and (owner := self._idempotency_owner(scope, spec.idempotency_key)):
-            if owner.kind != job.kind or owner.payload_hash not in (None, job.payload_hash):
+            is_match = owner.payload_hash in (None, job.payload_hash)
+            if owner.kind != job.kind or not (is_match or self._state.has_change(owner.job_id, "coalesced")):
                 raise IdempotencyConflict(owner.job_id)
             return PredictedJob(owner.job_id, False)
         unique = spec.unique
-        if unique and unique.on_conflict != "replace" and (owner := self._unique_owner(scope, unique.key)):
+        owner = self._unique_owner(scope, unique.key) if unique else None
+        if unique and owner and unique.on_conflict != "replace":
             if unique.on_conflict == "coalesce" and (owner.state, owner.kind) == (JobState.PENDING, job.kind):
-                self._state.forget_payload(owner.job_id)
+                self._state.add_change(owner.job_id, "coalesced")
             elif unique.on_conflict != "return":
                 raise UniqueConflict(owner.job_id, state=owner.state)
             return PredictedJob(owner.job_id, False)
         dead = [other for other in spec.depends_on or () if isinstance(other, UUID) and self._is_dead(scope, other)]
         if dead and spec.dependency_policy == "cancel":
             job = job._replace(state=JobState.DEAD)
+            self._state.add_change(job_id, "died")
+        if owner and owner.state not in FINISHED_STATES:  # replaced
+            self._state.add_change(owner.job_id, "died")
         if spec.idempotency_key is not None:
             self._state.set_key_owner(scope, "idempotency", spec.idempotency_key, job)
         if unique and (job.state == JobState.PENDING or not isinstance(unique.until, str)):
             self._state.set_key_owner(scope, "unique", unique.key, job)
+        elif unique:
+            self._state.release_unique_key(scope, unique.key)
         return PredictedJob(job_id, True)
 
     def _line_of(self, job_id: UUID) -> int | None:
@@ -74,13 +81,14 @@ class EnqueuePredictor:
         return line if prefix == self._id_prefix else None
 
     def _is_dead(self, scope: Scope, job_id: UUID) -> bool:
-        """Whether a dependency is a dead job of the queue. Raises JobNotFound."""
+        """Whether a dependency is dead after the earlier lines. Raises JobNotFound."""
+        has_died = self._state.has_change(job_id, "died")
         if self._line_of(job_id) is not None:
-            return False
+            return has_died
         if self._queue is None:
             raise JobNotFound(job_id)
         with suppress(PermissionDenied):
-            return self._queue.get(scope, job_id).state == JobState.DEAD
+            return self._queue.get(scope, job_id).state == JobState.DEAD or has_died
         return False
 
     def _idempotency_owner(self, scope: Scope, key: str) -> KeyOwner | None:
@@ -106,7 +114,6 @@ class EnqueuePredictor:
         page = queue.list(scope, limit=_PAGE_JOBS)
         while page:
             for job in page:
-                key = job.unique_key if owns_unique_key(job, now_us) else None
-                if key is not None and not self._state.key_owner(scope, "unique", key):  # unless a line took it
+                if (key := job.unique_key) is not None and owns_unique_key(job, now_us):
                     self._state.set_key_owner(scope, "unique", key, KeyOwner(job.job_id, job.kind, job.state))
             page = queue.list(scope, limit=_PAGE_JOBS, after=page[-1])

@@ -1,7 +1,7 @@
 """What an import remembers about exported jobs: the ids of their copies, and the lines that it has postponed.
 
-A dry run also records the owners of keys. All this is kept in a temporary SQLite database, so that memory does not grow
-with the file.
+A dry run also records the owners of keys and its changes to jobs. All this is kept in a temporary SQLite database, so
+that memory does not grow with the file.
 """
 
 from __future__ import annotations
@@ -22,6 +22,7 @@ from telha_queue.job import LAST_ID
 from telha_queue.scope import Scope
 
 _KeyType = Literal["idempotency", "unique"]
+_Change = Literal["coalesced", "died"]
 
 _BATCH_CHARS = 1024 * 1024
 _SCHEMA = """
@@ -35,7 +36,7 @@ CREATE TEMP TABLE owner (
     scope BLOB, key_type TEXT, key TEXT, job_id BLOB, kind TEXT, state INTEGER, payload_hash BLOB,
     PRIMARY KEY (scope, key_type, key)
 );
-CREATE INDEX owner_by_job ON owner (job_id);
+CREATE TEMP TABLE change (job_id BLOB, name TEXT, PRIMARY KEY (job_id, name));
 """
 
 
@@ -162,9 +163,17 @@ class ImportState:
         row = scope.key, key_type, key, owner.job_id.bytes, owner.kind, int(owner.state), owner.payload_hash
         self._first("INSERT OR REPLACE INTO owner VALUES (?, ?, ?, ?, ?, ?, ?)", *row)
 
-    def forget_payload(self, job_id: UUID) -> None:
-        """Let any payload match a job that another was coalesced into."""
-        self._first("UPDATE owner SET payload_hash = NULL WHERE job_id = ?", job_id.bytes)
+    def release_unique_key(self, scope: Scope, key: str) -> None:
+        """Forget the owner of a unique key."""
+        self._first("DELETE FROM owner WHERE scope = ? AND key_type = 'unique' AND key = ?", scope.key, key)
+
+    def add_change(self, job_id: UUID, change: _Change) -> None:
+        """Record what a line would do to a job, which is either stored or that of a line."""
+        self._first("INSERT OR IGNORE INTO change VALUES (?, ?)", job_id.bytes, change)
+
+    def has_change(self, job_id: UUID, change: _Change) -> bool:
+        """Whether a change to a job is recorded."""
+        return self._first("SELECT 1 FROM change WHERE job_id = ? AND name = ?", job_id.bytes, change) is not None
 
     def _first(self, statement: str, *parameters: object) -> Any:
         """Execute a statement and return its first row, or None."""

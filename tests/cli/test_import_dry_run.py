@@ -93,6 +93,36 @@ def test_dry_run_predicts_the_real_run(load, any_queue):
     assert re.fullmatch(pattern, real.stderr)
 
 
+def test_dry_run_follows_what_earlier_lines_do_to_jobs(load, any_queue):
+    def dependent(key, job, on_conflict="raise", **fields):
+        return unique(key, on_conflict, depends_on=[str(job.job_id)], dependency_policy="cancel", **fields)
+
+    dead = any_queue.cancel(ACME, any_queue.enqueue(ACME, "x").job_id)
+    any_queue.enqueue(ACME, "x", b"a", idempotency_key="stored", unique=Unique("coalesced"))
+    first, second = (any_queue.enqueue(ACME, "x", unique=Unique(key)) for key in ("first", "second"))
+    cases = [
+        (False, keyed("stored", payload="c")),
+        (True, unique("coalesced", "coalesce", payload="b")),
+        (True, keyed("stored", payload="c")),
+        (False, keyed("stored", "y")),
+        (True, unique("first", "replace")),
+        (True, dependent("a", first)),
+        (False, dependent("a", first, scope="globex")),
+        (True, unique("a", "raise")),
+        (False, unique("a", "raise")),
+        (True, dependent("second", dead, "replace")),
+        (True, unique("second", "raise")),
+        (True, dependent("b", second)),
+        (True, unique("b", "raise")),
+        (True, exported(1) | dependent("c", dead)),
+        (True, exported(2, 1) | unique("d", "raise", dependency_policy="cancel")),
+        (True, unique("d", "raise")),
+    ]
+    expected = [number for number, (is_valid, _) in enumerate(cases, 1) if not is_valid]
+    for options in (("--dry-run",), ()):
+        assert rejected_lines(load([line for _, line in cases], "--scope", "acme", *options)) == expected
+
+
 def test_queue_that_would_be_created_has_no_dependencies(load, path):
     lines = [exported(1, 99), exported(2, 99, is_waiting=False), exported(3, 2), keyed("k"), unique("k", "raise")]
     assert rejected_lines(load(lines, "--dry-run", "--create")) == [1]
