@@ -1,8 +1,8 @@
-"""Keeps a job's place under the queue's `running` and `ordered` limits for as long as its handler runs.
+"""Keeps a job's slot under the queue's `running` and `ordered` limits for as long as its handler runs.
 
-The place belongs to the lease. When a timeout or shutdown decides the outcome of such a job, the outcome is therefore
+The slot belongs to the lease. When a timeout or shutdown decides the outcome of such a job, the outcome is therefore
 withheld, and the lease renewed, until the handler has returned. The same applies to a lost lease, because the queue
-reserves the place of a cancelled job until its outcome is reported.
+reserves the slot of a cancelled job until its outcome is reported.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
 from telha_queue.job import JobRecord
 from telha_queue.limits import Limit
 from telha_queue.queue import Queue
@@ -25,6 +25,7 @@ from telha_queue.worker.running_job import RunningJob
 log = logging.getLogger("telha_queue.worker")
 
 _STOP_READ_SECS = 0.4
+_STOP_READ_INTERVAL_SECS = 0.25
 
 
 class LimitedOutcomes:
@@ -37,21 +38,37 @@ class LimitedOutcomes:
         self._hold_secs = hold_secs
         self.jobs: dict[RunningJob, Outcome] = {}
         self._is_stopping = False
+        self._has_read = threading.Event()
+        self._has_stopped = threading.Event()
         self._last_limits: list[Limit] | None = None
 
-    def prepare_stop(self, on_answer: Callable[[], None]) -> None:
-        """Read the limits one last time, waiting only briefly, so that `put` no longer blocks on the queue."""
+    def begin_stop(self, on_answer: Callable[[], None]) -> None:
+        """Read the limits in the background until `end_stop`, so that `put` no longer blocks on the queue.
+
+        The reads also show whether the queue answers while the handlers run.
+        """
 
         def read() -> None:
-            self._last_limits = self._read_limits()
-            if self._last_limits is not None:
-                on_answer()
+            while True:
+                with suppress(StorageError):
+                    self._last_limits = self._read_limits()
+                    on_answer()
+                self._has_read.set()
+                if self._has_stopped.wait(_STOP_READ_INTERVAL_SECS):
+                    return
 
         self._is_stopping = True
-        with suppress(RuntimeError):  # out of threads, or Python 3.12 at exit
-            thread = threading.Thread(target=read, name="telha-limits", daemon=True)
-            thread.start()
-            thread.join(_STOP_READ_SECS)
+        try:
+            threading.Thread(target=read, name="telha-limits", daemon=True).start()
+        except RuntimeError:  # out of threads, or Python 3.12 at exit
+            self._has_read.set()
+
+    def await_limits(self) -> None:
+        """Wait briefly for the first read of `begin_stop`."""
+        self._has_read.wait(_STOP_READ_SECS)
+
+    def end_stop(self) -> None:
+        self._has_stopped.set()
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
@@ -75,23 +92,30 @@ class LimitedOutcomes:
 
     def give_up(self, job: RunningJob) -> None:
         """Submit a job's withheld outcome, if any, although its handler has not returned."""
-        if self.submit(job):
+        are_limits_unknown = self._is_stopping and self._last_limits is None
+        if self.submit(job) and not are_limits_unknown:
             log.error(
-                "job %s (%s): freeing its place under a running or ordered limit, although its handler still runs",
+                "job %s (%s): freeing its slot under a running or ordered limit, although its handler still runs",
                 job.record.job_id, job.task.kind,
             )  # fmt: skip
 
     def _limited(self, jobs: list[RunningJob]) -> list[RunningJob]:
-        limits = self._last_limits if self._is_stopping else self._read_limits()
+        try:
+            limits = self._last_limits if self._is_stopping else self._read_limits()
+        except StorageError:
+            limits = None
         if limits is None:  # withholding is the safe choice
             return jobs
         return [job for job in jobs if any(_applies(limit, job.record) for limit in limits)]
 
     def _read_limits(self) -> list[Limit] | None:
+        """Return the limits that have slots, or None if the queue refuses to list them. Raises StorageError."""
         try:
             return [limit for limit in self._queue.limits() if limit.running is not None or limit.ordered]
         except UnsupportedByEngine:
             return []
+        except StorageError:
+            raise
         except JobError:
             return None
 

@@ -56,7 +56,7 @@ class OutcomeWriter:
         begin_refill: Callable[[], Refill | None],
         end_refill: Callable[[Refill, Sequence[JobRecord]], None],
         on_batch_done: Callable[[Sequence[RunningJob]], None],
-        on_answer: Callable[[float], None],
+        on_answer: Callable[[], None],
     ) -> None:
         self._queue = queue
         self._keeper = keeper
@@ -193,19 +193,17 @@ class OutcomeWriter:
         done, records, results, others = split_completions(jobs, Done)
         failed = [job for job in others if type(job.outcome) is Failed]
         failures = [_to_failure(job) for job in failed]
-        sent_at = time.monotonic()
         written, leased = self._queue.finish_many(records, results, failures, late=self._late, **lease)
         if written:
-            self._on_answer(sent_at)
+            self._on_answer()
         set_write_results(done + failed, written)
         return leased
 
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         assert isinstance(job.outcome, Requeued)
-        sent_at = time.monotonic()
         job.write_result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
-        self._on_answer(sent_at)
+        self._on_answer()
 
     def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
         """Call `write`, which sets each job's result, retrying transient errors with exponential backoff."""
@@ -228,6 +226,7 @@ class OutcomeWriter:
                 self._stop_retrying.wait(retry_secs)
                 jobs = self._drop_lost(jobs)
             except Exception as error:  # noqa: BLE001  # one job's error must not block the other outcomes
+                self._on_answer()
                 self._isolate_error(jobs, write, error, maybe_applied)
                 return
             else:

@@ -358,11 +358,10 @@ class Poller:
     def _give_back(self, records: Sequence[JobRecord]) -> None:
         for record in records:
             try:
-                sent_at = time.monotonic()
                 self._queue.release(record)
-                self._deadline.note_answer(sent_at)
             except JobError as error:
                 log.warning("job %s: could not release it, so its lease will expire: %s", record.job_id, error)
+            self._deadline.note_answer()
 
     def _admit(self, share: Share, jobs: Sequence[RunningJob]) -> None:
         if self._batches is not None:
@@ -371,10 +370,9 @@ class Poller:
             self._start_jobs(started)
 
     def _lease(self, share: Share, limit: int, kinds: Sequence[Exact]) -> list[RunningJob]:
-        sent_at = time.monotonic()
         records = self._queue.lease_many(self._scope, limit, kinds, **self._lease_options())
         if records:
-            self._deadline.note_answer(sent_at)
+            self._deadline.note_answer()
         if self._is_abandoned:
             self._give_back(records)
             return []

@@ -180,11 +180,12 @@ class Slots:
         with self._lock:
             self._changed.wait_for(lambda: self._version != version or self._is_stopping, timeout_secs)
 
-    def wait_drained(self, deadline: float, *, should_abort: Callable[[], bool]) -> bool:
+    def wait_drained(self, timeout_secs: float, should_abort: Callable[[], bool] = lambda: False) -> bool:
         """Block until no job is running and no outcome is pending.
 
-        Returns False if the monotonic `deadline` passes or `should_abort` returns True first.
+        Returns False on timeout, or if `should_abort` returns True first.
         """
+        deadline = time.monotonic() + timeout_secs
         with self._lock:
             while self._running or self._leases:
                 remaining_secs = deadline - time.monotonic()

@@ -1,7 +1,7 @@
 """The one deadline that bounds every wait for the queue while a worker stops.
 
 A slow queue differs from a stuck one in that it keeps answering. The deadline is therefore the end of the grace period,
-or a short silence after the latest answer or newly submitted outcome, whichever is later.
+or an idle timeout after the latest answer, whichever is later.
 """
 
 from __future__ import annotations
@@ -11,16 +11,13 @@ import threading
 import time
 from collections.abc import Callable
 
-NETWORK_SILENCE_SECS = 0.6
-"""Together with `_EXIT_SECS`, this is the second by which a stuck database can delay a stop."""
-LOCAL_SILENCE_SECS = 5.0
+NETWORK_IDLE_SECS = 3.0
+LOCAL_IDLE_SECS = 5.0
 """A local queue may be starting a new owner."""
 MAX_OVERTIME_SECS = 10.0
 """How long after the grace period a queue that keeps answering is waited for."""
 _EXIT_SECS = 0.4
 """Left for closing the queue and ending the process."""
-_SLOW_FACTOR, _MAX_SLOW_SECS = 3, 3.0
-"""A queue whose latest write was slow may be silent for a multiple of that write's duration, up to a limit."""
 _STEP_SECS = 0.01
 _STEP_SLACK_SECS = 0.002
 
@@ -28,42 +25,34 @@ _STEP_SLACK_SECS = 0.002
 class StopDeadline:
     """One thread calls `begin` and waits. Any thread may call `note_answer`, also before that, and `hurry`."""
 
-    def __init__(self, is_networked: bool, has_handlers: Callable[[], bool]) -> None:
+    def __init__(self, is_networked: bool) -> None:
         self.is_hurried = False
-        self._silence_secs = NETWORK_SILENCE_SECS if is_networked else LOCAL_SILENCE_SECS
-        self._has_handlers = has_handlers
+        self._idle_secs = NETWORK_IDLE_SECS if is_networked else LOCAL_IDLE_SECS
         self._grace_ends_at = self._overtime_ends_at = math.inf
         self._lag_secs = 0.0
-        """The time for which the waiting thread could not run, as when a handler holds the GIL. It is no silence."""
-        self._active_at = 0.0
-        self._write_secs = 0.0
+        """How long the waiting thread could not run, as when a handler holds the GIL. Not counted as idle."""
+        self._answered_at = 0.0
         self._has_passed = False
 
     def begin(self, grace_secs: float) -> None:
         """Start the grace period."""
         self._grace_ends_at = time.monotonic() + grace_secs
-        self.extend()
+        self.note_answer()
 
     def hurry(self) -> None:
         """End the grace period. Takes no lock."""
         self.is_hurried = True
 
-    def extend(self) -> None:
-        """Restart the silence, because the queue has answered or has been given more to write."""
-        self._active_at = self._now()
-
-    def note_answer(self, sent_at: float) -> None:
-        """Record that the queue has answered a write that began at the monotonic time `sent_at`."""
-        self._write_secs = time.monotonic() - sent_at
-        self.extend()
+    def note_answer(self) -> None:
+        """Restart the idle timeout, because the queue has answered."""
+        self._answered_at = self._now()
 
     def is_grace_over(self) -> bool:
         return self.is_hurried or time.monotonic() >= self._grace_ends_at
 
     def remaining_secs(self) -> float:
         """Return the time until the deadline, unless it is extended meanwhile. Once it has passed, this stays 0."""
-        silence_secs = max(self._silence_secs, min(_SLOW_FACTOR * self._write_secs, _MAX_SLOW_SECS))
-        secs = min(self._active_at + silence_secs, self._overtime_ends_at) - self._now()
+        secs = min(self._answered_at + self._idle_secs, self._overtime_ends_at) - self._now()
         if not self.is_hurried:
             secs = max(secs, self._grace_ends_at - _EXIT_SECS - time.monotonic())
         self._has_passed = self._has_passed or secs <= 0
@@ -78,8 +67,6 @@ class StopDeadline:
         """
         ends_at = self._now() + limit_secs
         while True:
-            if not self.is_grace_over() and self._has_handlers():  # their outcomes are yet to be written
-                self.extend()
             started_at = time.monotonic()
             is_done = step(_STEP_SECS)
             self._lag_secs += max(time.monotonic() - started_at - _STEP_SECS - _STEP_SLACK_SECS, 0)

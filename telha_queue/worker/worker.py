@@ -23,12 +23,12 @@ import socket
 import threading
 import time
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import ExitStack, closing, suppress
+from contextlib import ExitStack, closing
 from typing import Any, Self
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
-from telha_queue.config import MAX_BATCH_JOBS, MAX_KINDS
+from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -76,7 +76,6 @@ EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
 _LIMITED_WAIT_SECS = 3.0
 """How long a stop waits for handlers that occupy a limit, after the grace period."""
-_PROBE_INTERVAL_SECS = 0.1
 _POLLER_EXIT_SECS = 0.1
 _CLOSE_TIMEOUT_SECS = 5.0
 
@@ -170,7 +169,7 @@ class Worker:
         self.counters = Counters([task.kind for task in tasks])
         cores = math.ceil((os.cpu_count() or 1) / (1 if link is None else link.count))
         self._slots = Slots(tasks, lanes, concurrency, prefetch, processes or cores)
-        self._deadline = StopDeadline(capabilities.networked, lambda: bool(self._unfinished()))
+        self._deadline = StopDeadline(capabilities.networked)
         reserve_standard_descriptors()
         self._keeper = queue.keeper()
         self._writer = OutcomeWriter(
@@ -301,8 +300,8 @@ class Worker:
         Returns True if every handler finished and every outcome was written. A released job does not use up an
         attempt, and its handler's result is discarded. Concurrent callers wait for the same shutdown.
 
-        A database or server that does not answer is waited for until the grace period ends, or for a second after the
-        last handler has returned or was released, if that is later. One that keeps answering gets up to 10 s more.
+        A queue that does not answer is waited for until the grace period ends or, if that is later, for 3 s after its
+        last answer; 5 s for a directory or a unix socket. One that keeps answering gets up to 10 s more.
         """
         with self._state_lock:
             is_first, self._is_stopped = not self._is_stopped, True
@@ -343,12 +342,13 @@ class Worker:
         deadline.begin(grace_secs)
         log.info("worker %s is stopping; waiting up to %g s for handlers", self.worker_id, grace_secs)
         self._poller.stop()
+        self._limited.begin_stop(self._note_read)
         self._poller.join(_POLLER_EXIT_SECS)  # a lease call that takes longer must not delay the releases
         released = self._release_prefetched()
         self._poller.join(until=deadline.is_grace_over)
         released += self._release_prefetched()
         try:
-            deadline.wait(self._wait_drained, until=deadline.is_grace_over)
+            deadline.wait(self._slots.wait_drained, until=deadline.is_grace_over)
         except BaseException:  # Ctrl-C, or sys.exit() in a signal handler, ends only the grace period
             self.hurry()
             raise
@@ -358,20 +358,29 @@ class Worker:
                 self._poller.abandon()
             released += self._release_prefetched()
             self._await_limited()
+            self._limited.end_stop()
             # The writer must outlive threads that are still submitting an outcome.
             all_submitted = deadline.wait(self._slots.wait_for_finishing)
             self._writer.stop(deadline)
             all_written = all_submitted and not self._writer.is_alive and self.counters.total("unwritten") == 0
             self._close_components()
         released += sum(len(holder.jobs) for holder in unfinished)
-        log.info("worker %s stopped; released %d jobs", self.worker_id, released)
+        if all_written:
+            log.info("worker %s stopped; released %d jobs", self.worker_id, released)
+        else:
+            log.error(
+                "worker %s stopped without storing every outcome; those jobs run again when their leases expire",
+                self.worker_id,
+            )
         return not unfinished and all_written
-
-    def _wait_drained(self, timeout_secs: float) -> bool:
-        return self._slots.wait_drained(time.monotonic() + timeout_secs, should_abort=lambda: False)
 
     def _unfinished(self) -> list[RunningJob]:
         return [job for job in self._slots.running() if not job.is_finishing]
+
+    def _note_read(self) -> None:
+        """Count a read as an answer only while no write is due, since reads also succeed when writes are stuck."""
+        if self._limited.jobs or (self._unfinished() and not self._deadline.is_grace_over()):
+            self._deadline.note_answer()
 
     def _release_prefetched(self) -> int:
         """Release the jobs that have no slot, and count them. A lease call in progress can add more."""
@@ -382,8 +391,8 @@ class Worker:
 
     def _release_running(self) -> list[RunningJob]:
         unfinished = self._unfinished()
-        if unfinished and self.queue._engine.capabilities.networked:
-            self._limited.prepare_stop(self._deadline.extend)
+        if unfinished:
+            self._limited.await_limits()
         for holder in unfinished:
             self._executor.requeue(holder)
         return unfinished
@@ -392,24 +401,11 @@ class Worker:
         """Wait briefly for the handlers that occupy a limit, if the queue could still store their release."""
         if not self._limited.jobs:
             return
-        if self.queue._engine.capabilities.networked:
-            with suppress(RuntimeError):  # out of threads, or Python 3.12 at exit
-                threading.Thread(target=self._probe_limited, name="telha-probe", daemon=True).start()
         self._deadline.wait(
-            self._wait_drained, _LIMITED_WAIT_SECS, until=lambda: self._should_abort() or not self._limited.jobs
+            self._slots.wait_drained, _LIMITED_WAIT_SECS, until=lambda: self._should_abort() or not self._limited.jobs
         )
         for job in self._limited.jobs.copy():
             self._limited.give_up(job)
-        self._deadline.extend()
-
-    def _probe_limited(self) -> None:
-        """Renew the leases of withheld outcomes. No other write shows meanwhile whether the queue answers."""
-        while records := [job.record for job in self._limited.jobs.copy()]:
-            with suppress(JobError):
-                sent_at = time.monotonic()
-                self.queue.extend_many(records[:MAX_BATCH_JOBS])
-                self._deadline.note_answer(sent_at)
-            time.sleep(_PROBE_INTERVAL_SECS)
 
     def _close_components(self) -> None:
         self._announcer.stop()  # first, so that closing the resources cannot use up its time
@@ -432,13 +428,13 @@ class Worker:
         timeout or if the worker is not running.
         """
         deadline = time.monotonic() + timeout_secs
-        while self._poller.is_alive and self._slots.wait_drained(deadline, should_abort=self._should_abort):
+        while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
             jobs_leased, remaining_secs = self._slots.jobs_leased, deadline - time.monotonic()
             if remaining_secs <= 0:
                 return False
             found_jobs = self._poller.poll_now(remaining_secs)
             # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
-            is_drained = self._slots.wait_drained(0, should_abort=self._should_abort)
+            is_drained = self._slots.wait_drained(0)
             if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
                 return self._poller.is_alive
         return False

@@ -20,8 +20,8 @@ pytestmark = pytest.mark.matrix
 
 SCOPE = Scope.SYSTEM
 GRACE_SECS = 1
-BOUND_SECS = GRACE_SECS + 3
-"""Three times the documented allowance."""
+BOUND_SECS = GRACE_SECS + 9
+"""A limited handler and a stuck write get 3 s each. The rest allows for a busy machine."""
 TASKS = """
 import threading
 from telha_queue.worker import task
@@ -81,9 +81,9 @@ def test_slow_database_stores_every_release(postgres, postgres_url, postgres_sch
     with connect(postgres_url) as queue, ExitStack() as stack:
         stack.callback(hang.set)
         jobs = [queue.enqueue(SCOPE, "hangs") for _ in range(count)]
-        postgres.execute(SLOW_WRITES.format(schema=postgres_schema) % write_secs)
         with Worker(queue, tasks=[task("hangs")(lambda job: hang.wait())], concurrency=count) as worker:
             wait_until(lambda: worker.load()["general"].used == count)
+            postgres.execute(SLOW_WRITES.format(schema=postgres_schema) % write_secs)
             worker.stop(grace_secs=0)
             assert [queue.find(job.job_id).events[-1].transition for job in jobs] == ["released"] * count
 

@@ -70,13 +70,13 @@ def test_wait_idle_waits_for_a_job_leased_just_after_the_slots_were_drained(monk
     with Worker(queue, tasks=[task("x")(lambda job: (started.set(), proceed.wait(TIMEOUT_SECS)))]) as worker:
         wait_drained = type(worker._slots).wait_drained
 
-        def racing_wait(slots, deadline, **options):
+        def racing_wait(slots, *args):
             if not started.is_set():
                 queue.enqueue(ACME, "x")
                 assert started.wait(TIMEOUT_SECS)
                 return True
             proceed.set()
-            return wait_drained(slots, deadline, **options)
+            return wait_drained(slots, *args)
 
         monkeypatch.setattr(type(worker._slots), "wait_drained", racing_wait)
         assert worker.wait_idle()

@@ -6,6 +6,7 @@ from telha_queue import Queue, Scope
 from telha_queue.errors import Unauthenticated
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, poller, task
+from telha_queue.worker.stop_deadline import StopDeadline
 
 
 def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until):
@@ -24,7 +25,7 @@ def test_finished_job_does_not_end_a_wait_for_every_kind(monkeypatch, wait_until
 
 def test_worker_stops_although_the_queue_does_not_respond(monkeypatch, wait_until):
     resume = threading.Event()
-    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_SILENCE_SECS", 0.1)
+    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 0.1)
     for method in ("wait_ready", "wake"):
         monkeypatch.setattr(Queue, method, lambda *args: resume.wait())
     with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: None)]) as worker:
@@ -49,3 +50,30 @@ def test_rejected_call_in_a_handler_thread_ends_the_wait(monkeypatch, wait_until
             monkeypatch.setattr(Queue, "finish_many", reject)
             finish.set()
             wait_until(lambda: worker._poller.rejection is revoked)
+
+
+def test_stop_with_a_running_handler_does_not_wait_for_the_limits(monkeypatch, wait_until, caplog):
+    resume = threading.Event()
+    monkeypatch.setattr("telha_queue.worker.stop_deadline.LOCAL_IDLE_SECS", 0.1)
+    with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: resume.wait())]) as worker:
+        queue.enqueue(Scope.SYSTEM, "x")
+        wait_until(lambda: any(job.started_ns for job in worker._slots.running()))
+        for method in ("limits", "release"):
+            monkeypatch.setattr(Queue, method, lambda *args, **options: (resume.wait(), [])[1])
+        assert not worker.stop(grace_secs=0)
+        resume.set()
+    assert "without storing every outcome" in caplog.text
+    assert "freeing its slot" not in caplog.text
+
+
+def test_rejected_releases_count_as_answers(monkeypatch, wait_until):
+    resume, answers = threading.Event(), []
+    monkeypatch.setattr(StopDeadline, "note_answer", lambda self: answers.append(threading.current_thread().name))
+    monkeypatch.setattr(StopDeadline, "remaining_secs", lambda self: 5)
+    with memory_queue() as queue, Worker(queue, tasks=[task("x")(lambda job: resume.wait())]) as worker:
+        job = queue.enqueue(Scope.SYSTEM, "x")
+        wait_until(lambda: any(job.started_ns for job in worker._slots.running()))
+        queue.cancel(job.scope, job.job_id)
+        worker.stop(grace_secs=0)
+        resume.set()
+    assert answers.count("telha-outcomes") == 1
