@@ -45,6 +45,8 @@ TRAIL_BYTES = 64 * 1024
 """Limit on the total detail text in an event trail. The oldest events, except the first, are dropped to fit."""
 MAX_INLINE_BYTES = 4096
 """A larger payload or result is stored outside the record."""
+SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND = CONTROL_KINDS = "telha.schedule", "telha.signal", "telha.wake"
+"""The kinds of the jobs that drive stored schedules and workflows."""
 
 
 class _Settings(NamedTuple):

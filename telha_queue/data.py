@@ -10,6 +10,8 @@ from telha_queue.errors import InvalidArgument
 MAX_FAMILY_BYTES = 64
 MAX_KEY_BYTES = 1024
 MAX_SCAN = 1000
+STEPS_FAMILY = "telha.steps"
+"""The rows of workflows. Each key starts with the scope's key and the id of the job that owns the row."""
 
 Rows = list[tuple[bytes, bytes]]
 
