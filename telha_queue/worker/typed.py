@@ -60,14 +60,14 @@ class TypedCodec:
         return arguments
 
     def encode_result(self, value: Any) -> bytes:
-        encode = self._result.encode
+        encode = self.result_format.encode
         try:
             return encode(value)
         except ValueError as error:
             raise InvalidType(f"the return value of {self._label}: {_explain(error)}") from None
 
     def decode_result(self, result: bytes) -> Any:
-        return self._result.decode(result)
+        return self.result_format.decode(result)
 
     @property
     def _label(self) -> str:
@@ -80,7 +80,8 @@ class TypedCodec:
         return self._build(TypedFormat.of_arguments, {name: self._annotation(name) for name in self._parameters})
 
     @cached_property
-    def _result(self) -> TypedFormat:
+    def result_format(self) -> TypedFormat:
+        """The format of the return value. Raises ConfigError for an unusable annotation."""
         from telha_queue.worker.typed_format import TypedFormat
 
         return self._build(TypedFormat.of_value, self._annotation("return"))
@@ -100,7 +101,7 @@ class TypedCodec:
 
     def _annotation(self, name: str) -> Any:
         try:
-            annotation = _raw_annotations(defining_function(self._function)).get(name, Any)
+            annotation = raw_annotations(defining_function(self._function)).get(name, Any)
             return evaluate(self._function, {name: annotation})[name]
         except NameError as error:
             raise ConfigError(
@@ -108,7 +109,8 @@ class TypedCodec:
             ) from None
 
 
-def _raw_annotations(function: Callable[..., Any]) -> dict[str, Any]:
+def raw_annotations(function: Callable[..., Any]) -> dict[str, Any]:
+    """Return the annotations without evaluating those that name something undefined."""
     if sys.version_info >= (3, 14):
         from annotationlib import Format, get_annotations
 
