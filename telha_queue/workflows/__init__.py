@@ -1,0 +1,29 @@
+"""Durable workflows: functions that resume after their last stored step. Declare them with `App.workflow`.
+
+A workflow is one job. Its function runs from the top on every lease, and a step that is already stored returns its
+value without running. To wait, it releases the job; a signal, its children or the clock make the job due again.
+"""
+
+from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, parent_id
+from telha_queue.workflows.control import CONTROL_TASKS
+from telha_queue.workflows.flow import AsyncFlow, Flow, run_workflow, run_workflow_async
+from telha_queue.workflows.replay import StepMismatch
+from telha_queue.workflows.signals import send_signal
+from telha_queue.workflows.steps import Step, read_steps, retry_from
+
+__all__ = [
+    "AsyncFlow",
+    "CONTROL_TASKS",
+    "ChildFailed",
+    "Flow",
+    "Step",
+    "StepMismatch",
+    "TaskSpec",
+    "child_of",
+    "parent_id",
+    "read_steps",
+    "retry_from",
+    "run_workflow",
+    "run_workflow_async",
+    "send_signal",
+]

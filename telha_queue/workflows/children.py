@@ -1,0 +1,76 @@
+"""The children of a gather. Each has an idempotency key that names its place, so no list of their ids is stored."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from uuid import UUID
+
+from telha_queue.errors import JobFailed
+from telha_queue.job import FINISHED_STATES, JobRecord, JobSpec, shown_error
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker import Permanent
+from telha_queue.workflows.rows import batches
+from telha_queue.workflows.steps import Step
+
+if TYPE_CHECKING:
+    from telha_queue.workflows.rows import Source
+
+R = TypeVar("R")
+R_co = TypeVar("R_co", covariant=True)
+
+_KEY = re.compile(r"child [0-9]+ of ([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}) step [0-9]+ lease [0-9]+")
+_PARENT_ENDED = "its workflow has ended"
+
+
+class ChildFailed(JobFailed, Permanent):
+    """A child of `Flow.gather` is dead. If uncaught, this ends the workflow, whose retry also retries the child."""
+
+
+class TaskSpec(JobSpec, Generic[R_co]):
+    """A `JobSpec` that also knows how to decode the job's result. An `App` task's `spec` returns one."""
+
+    decode_result: Callable[[bytes], R_co]
+    scope: Scope | None
+    """The scope that the task's options name, if any."""
+
+    @staticmethod
+    def of(spec: JobSpec, decode_result: Callable[[bytes], R], scope: Scope | None = None) -> TaskSpec[R]:
+        """Add a decoder to a spec."""
+        typed: Any = TaskSpec._make(spec)
+        typed.decode_result, typed.scope = decode_result, scope
+        result: TaskSpec[R] = typed
+        return result
+
+
+def child_key(parent: JobRecord, step: Step, position: int) -> str:
+    """Return the idempotency key of a child. Every release must derive the same key."""
+    return f"child {position} of {parent.job_id} step {step.number} lease {step.generation}"
+
+
+def child_of(queue: Source, parent: JobRecord, step: Step, position: int) -> JobRecord | None:
+    """Return a gather's child by its position, from 0, or None if it has been purged or is not yet enqueued."""
+    return queue.get_by_idempotency_key(parent.scope, child_key(parent, step, position))
+
+
+def parent_id(job: JobRecord) -> UUID | None:
+    """Return the id of the workflow that a job is a child of, or None."""
+    match = _KEY.fullmatch(job.idempotency_key or "")
+    return None if match is None else UUID(match[1])
+
+
+def cancel_children(queue: Queue, parent: JobRecord, step: Step) -> None:
+    """Cancel a gather's unfinished children."""
+    for positions in batches(range(step.enqueued)):
+        while True:  # a child that has changed state since it was read is skipped
+            children = (child_of(queue, parent, step, position) for position in positions)
+            unfinished = [child for child in children if child is not None and child.state not in FINISHED_STATES]
+            if not unfinished or len(queue.operate_many("cancel", unfinished, reason=_PARENT_ENDED)) == len(unfinished):
+                break
+
+
+def was_cancelled_with_parent(child: JobRecord) -> bool:
+    """Whether `cancel_children` ended this child."""
+    return child.dead_reason == "cancelled" and (shown_error(child) or "").endswith(_PARENT_ENDED)

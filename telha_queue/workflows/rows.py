@@ -1,0 +1,88 @@
+"""The rows of a workflow in the data family `STEPS_FAMILY`. docs/internals/format.md specifies them."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from typing import TYPE_CHECKING, Any, TypeVar
+from uuid import UUID
+
+from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
+from telha_queue.data import MAX_SCAN, STEPS_FAMILY
+from telha_queue.job import JobRecord
+from telha_queue.scope import Scope
+
+if TYPE_CHECKING:
+    from telha_queue._internal.operations import Operations
+    from telha_queue.queue import Queue
+
+    Source = Queue | Operations
+    """A queue, or a server's `Session`."""
+
+T = TypeVar("T")
+
+MAX_NAME_BYTES = 200
+"""Of a step or a signal."""
+BATCH_ITEMS = MAX_BATCH_JOBS - 2
+"""Leaves room in a transaction for its fence and one more job or row."""
+_BATCH_BYTES = MAX_BATCH_BYTES // 2
+
+
+class Rows:
+    """The keys of one workflow's rows, and a reader for them."""
+
+    def __init__(self, queue: Any, scope: Scope, job_id: UUID) -> None:
+        self._data = queue.data(STEPS_FAMILY)
+        self._job = scope.key + job_id.bytes
+        self.steps = self._job + b"s"
+        """The prefix of `rewind`, the stored steps and `open_step`, which sort in that order."""
+        self.rewind = self.step(0)
+        """Holds the number of the first step that an operator has asked to run again."""
+        self.open_step = self.step(2**32 - 1)
+        """Holds the step that is waiting or has failed."""
+
+    def step(self, number: int) -> bytes:
+        """Return the key of a stored step. The first has number 1."""
+        return self.steps + number.to_bytes(4)
+
+    def results(self, number: int) -> bytes:
+        """Return the prefix of the results of a step's children."""
+        return self._job + b"r" + number.to_bytes(4)
+
+    def result(self, number: int, position: int) -> bytes:
+        """Return the key of the result of one child."""
+        return self.results(number) + position.to_bytes(4)
+
+    def signals(self, name: str) -> bytes:
+        """Return the prefix of the signals of this name that no wait has consumed, oldest first."""
+        return self._job + b"m" + name.encode() + b"\0"
+
+    def signal(self, name: str, sender: JobRecord) -> bytes:
+        """Return the key of the signal that a job carries."""
+        return self.signals(name) + sender.created_at.to_bytes(8) + sender.job_id.bytes
+
+    def get(self, key: bytes) -> bytes | None:
+        """Return the value of a row, or None."""
+        value: bytes | None = self._data.get(key)
+        return value
+
+    def scan(self, prefix: bytes, page_rows: int = MAX_SCAN) -> Iterator[tuple[bytes, bytes]]:
+        """Yield the rows with this prefix in key order, reading a page at a time."""
+        after = None
+        while page := self._data.scan(prefix, after=after, limit=page_rows):
+            yield from page
+            after = page[-1][0]
+
+
+def batches(items: Iterable[T], size_bytes: Callable[[T], int] = lambda item: 0) -> Iterator[list[T]]:
+    """Split items into lists that each fit in a transaction."""
+    batch: list[T] = []
+    total_bytes = 0
+    for item in items:
+        item_bytes = size_bytes(item)
+        if len(batch) == BATCH_ITEMS or (batch and total_bytes + item_bytes > _BATCH_BYTES):
+            yield batch
+            batch, total_bytes = [], 0
+        batch.append(item)
+        total_bytes += item_bytes
+    if batch:
+        yield batch

@@ -1,0 +1,131 @@
+"""The record of a step, and the operations on a workflow's steps that need no lease."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import UUID
+
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition, InvalidType, short_repr
+from telha_queue.job import JobRecord, JobState
+from telha_queue.scope import Scope
+from telha_queue.workflows.rows import Rows
+
+if TYPE_CHECKING:
+    from telha_queue.workflows.rows import Source
+
+
+class Step(NamedTuple):
+    """One call of a `Flow` method. Timestamps are microseconds since the Unix epoch."""
+
+    number: int
+    """The position in the workflow, from 1."""
+    type: str
+    """One of "step", "gather", "wait" and "sleep"."""
+    name: str
+    started_at: int
+    ended_at: int | None = None
+    """None while the step waits, and after a failure that the workflow has not handled."""
+    until: int | None = None
+    """When a sleep ends or a wait times out."""
+    signals: tuple[str, ...] = ()
+    """The names that a wait accepts."""
+    received: str | None = None
+    """The name of the signal that ended a wait, or None after a timeout."""
+    children: int = 0
+    """The number of a gather's children."""
+    enqueued: int = 0
+    """How many of them have been enqueued."""
+    completed: int = 0
+    """How many of them had completed when the workflow last ran."""
+    generation: int = 0
+    """The lease that began a gather. It distinguishes its children from those of a run that was rewound."""
+    error: str | None = None
+    """The message of the exception that the step raised."""
+    error_class: str | None = None
+    """That exception's class, as MODULE:NAME."""
+    value: bytes = b""
+    """The JSON of a step's return value, or of the signal that a wait received."""
+
+
+def encode_step(step: Step) -> bytes:
+    """Encode a step as a line of JSON without the default fields, followed by its value."""
+    defaults = Step._field_defaults
+    fields = {name: value for name, value in zip(Step._fields[:-1], step, strict=False) if value != defaults.get(name)}
+    return json.dumps(fields, separators=(",", ":")).encode() + b"\n" + step.value
+
+
+def decode_step(row: bytes) -> Step:
+    """Decode a row, ignoring the fields of later releases. Raises CorruptRecord."""
+    header, _, value = row.partition(b"\n")
+    try:
+        fields = {name: each for name, each in json.loads(header).items() if name in Step._fields}
+        step = Step(**{**fields, "signals": tuple(fields.get("signals", ())), "value": value})
+    except (ValueError, TypeError, AttributeError, RecursionError):
+        step = None
+    if step is None or not _is_valid(step):
+        raise CorruptRecord(f"a row of {STEPS_FAMILY} is not a step: {short_repr(header)}; only workflows may write it")
+    return step
+
+
+def _is_valid(step: Step) -> bool:
+    """Any program can write to the family, and operators' views must not fail on what it wrote."""
+    counts = step.number, step.children, step.enqueued, step.completed
+    large = step.started_at, step.ended_at or 0, step.until or 0, step.generation
+    texts = step.type, step.name, step.received or "", step.error or "", step.error_class or "", *step.signals
+    return (
+        all(type(each) is int and 0 <= each < 2**32 for each in counts)
+        and all(type(each) is int and 0 <= each < 2**64 for each in large)
+        and all(type(each) is str for each in texts)
+    )
+
+
+def load_steps(rows: Rows) -> Iterator[tuple[Step, bool]]:
+    """Yield each step in order, and whether an operator has asked to run it again."""
+    rewind_to = None
+    for key, row in rows.scan(rows.steps):
+        if key == rows.rewind:
+            rewind_to = int.from_bytes(row)
+        else:
+            step = decode_step(row)
+            yield step, rewind_to is not None and step.number >= rewind_to
+
+
+def read_open_step(rows: Rows) -> Step | None:
+    """Return the step that is waiting or has failed, if any."""
+    row = rows.get(rows.open_step)
+    return None if row is None else decode_step(row)
+
+
+def read_steps(queue: Source, scope: Scope, job_id: UUID) -> Iterator[Step]:
+    """Yield a workflow's steps in order. The last may be waiting or have failed; one that is running is not stored.
+
+    Yields nothing for an unknown job, or one that is not a workflow.
+    """
+    return (step for step, is_rewound in load_steps(Rows(queue, scope, job_id)) if not is_rewound)
+
+
+def retry_from(queue: Source, scope: Scope, job_id: UUID, step: int | str, *, actor: str = "") -> JobRecord:
+    """Retry a dead workflow, running the step with this number or name, and all later ones, again.
+
+    Raises InvalidArgument unless exactly one step matches, and otherwise the errors of `Queue.retry`.
+    """
+    if type(step) is not int and not isinstance(step, str):
+        raise InvalidType(f"step must be a step's number or name, not {type(step).__name__}")
+    if (state := queue.get(scope, job_id).state) is not JobState.DEAD:
+        raise InvalidTransition(job_id, verb="retry", state=state)
+    numbers = [each.number for each in read_steps(queue, scope, job_id) if step in (each.number, each.name)]
+    if not numbers:
+        raise InvalidArgument(f"job {job_id} has no step {short_repr(step)}; give the number or name of a stored step")
+    if len(numbers) > 1:
+        raise InvalidArgument(
+            f"job {job_id} has {len(numbers)} steps named {step!r}; give a number, such as {numbers[0]}"
+        )
+    source: Any = queue
+    with source.transaction() as tx:  # the workflow deletes the steps itself, since there can be too many for one write
+        tx.retry(scope, job_id, actor=actor)
+        tx.put(STEPS_FAMILY, Rows(queue, scope, job_id).rewind, numbers[0].to_bytes(4))
+    retried: JobRecord = tx.jobs[0]
+    return retried
