@@ -23,7 +23,10 @@ MAX_SECS = 10 * 365 * 24 * 3600
 MAX_US = MAX_SECS * 1_000_000
 MAX_ATTEMPTS = 2**32 - 1
 MAX_KIND_BYTES = 128
+MAX_FILTER_KINDS = 1024
+"""Kinds in the filter of a lease, a wait or a query."""
 MAX_KINDS = 64
+"""Kinds in a stored limit, and in a filter that every release accepts."""
 """In one kind filter."""
 MAX_WORKER_ID_BYTES = 128
 MAX_IDEMPOTENCY_KEY_BYTES = 255
