@@ -15,7 +15,7 @@ from python.values cimport (
     bytes_or_none, checked_bytes, checked_utf8, int_or_none, make_error, read_command, read_policy, require_length,
 )
 from record.backoff cimport Policy
-from record.command cimport APPLIED, LEASE, Command
+from record.command cimport APPLIED, FAIL, LEASE, Command
 from record.record cimport (
     Bytes, NewEvent, RecordView, decode, encode_row, equal, is_nil, kOk, row_of, text,
 )
@@ -134,7 +134,7 @@ cdef class JobWrites:
     cpdef insert(self, JobRecord job):
         self.inserted.append(self._store(job, 0))
 
-    cpdef update(self, Row before, JobRecord job):
+    cpdef update(self, Row before, JobRecord job, bint has_failed=False):
         cdef const RecordView* old = _view_of(_job_of(before))
         cdef const RecordView* view = _view_of(job)
         self.updated.append(self._store(job, before.version))
@@ -144,7 +144,7 @@ cdef class JobWrites:
             self.unleased_ids.append(before.id)
         if view.state == keys.COMPLETED and old.state != keys.COMPLETED:
             self._count(job, b"", COMPLETIONS, 1)
-        elif view.attempts > old.attempts and is_nil(view.reaped_worker_id):
+        elif has_failed:  # `attempts` cannot tell, because the same write may have reset it
             self._count(job, b"", FAILURES, 1)
 
     def delete(self, Row before not None):
@@ -224,7 +224,7 @@ cdef class JobWrites:
             keys.patch_state(key, after.state)
             record = JobRecord.__new__(JobRecord)
             record._row, record._source = row_of(key, _span(value.data(), value.size())), row.job._source
-            JobWrites.update(self, row, record)
+            JobWrites.update(self, row, record, c_command.operation == FAIL)
             records[row.id] = record
         return list(records.values())
 

@@ -20,6 +20,8 @@ cdef class JobBase:
     """The job's record at the time of the lease."""
     cdef public bint is_completed
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    cdef public JobRecord _released
+    cdef public object _release_ended
     cdef public object _queue
     cdef public object _task
     cdef public object _lost
@@ -103,7 +105,7 @@ def split_completions(jobs, done_type):
     cdef list done = [], records = [], results = [], others = []
     for item in jobs:
         job = <RunningJobBase?>item
-        if job.is_completed:
+        if job.is_completed or job._released is not None:
             continue
         if type(job.outcome) is done_type:
             done.append(job)

@@ -118,6 +118,17 @@ class Transaction:
         """Return a leased job to the queue without counting an attempt."""
         self._add_fenced(lease, Command(Operation.RELEASE, delay_us=check.duration_us("delay_secs", delay_secs)))
 
+    def extend(
+        self, lease: JobRecord | Lease, *, lease_ttl_secs: float | None = None, resets_attempts: bool = False
+    ) -> None:
+        """Extend a lease, so that the transaction commits only while the lease is held.
+
+        `resets_attempts` also sets the job's `attempts` and `crashes` to 0, which restarts its limits and backoff.
+        The commit raises UnsupportedByEngine if the server or the queue's owner is too old for this operation.
+        """
+        operation = Operation.RESET if check.flag("resets_attempts", resets_attempts) else Operation.EXTEND
+        self._add_fenced(lease, Command(operation, ttl_us=check.heartbeat_us(lease_ttl_secs)))
+
     def checkpoint(
         self,
         lease: JobRecord | Lease,

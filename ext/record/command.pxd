@@ -22,6 +22,7 @@ cdef enum Operation:
     COALESCE = 14
     SETTLE = 15
     LINK = 16
+    RESET = 17
 
 cdef enum Cause:
     CAUSE_ERROR = 0

@@ -12,8 +12,8 @@ from libcpp.string cimport string
 from record.backoff cimport Policy, add_duration_us, backoff_us, count_failed_attempt, dead_reason_for
 from record.command cimport (
     APPLIED, CANCEL, CAUSE_CRASH, CAUSE_TIMEOUT, CHECKPOINT, COALESCE, COMPLETE, EXPIRE, EXTEND, FAIL,
-    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RELEASE, RESCHEDULE, RESTORE, SETTLE,
-    STATS, Command, TransitionEvent,
+    INVALID_TRANSITION, LEASE, LEASE_CONFLICT, LINK, NOT_DUE, PROGRESS, REAP, RELEASE, RESCHEDULE, RESET, RESTORE,
+    SETTLE, STATS, Command, TransitionEvent,
 )
 from record.keys cimport COMPLETED, DEAD, LEASED, PENDING, State
 from record.record cimport Bytes, NewEvent, RecordView, encode, equal, is_nil, nil, text
@@ -72,6 +72,8 @@ cdef inline int step(
         return settle(after, command, now_us, emitted)
     if command.operation == LINK:
         return set_has_dependents(after)
+    if command.operation == RESET:
+        return _reset(after, command, now_us, emitted)
     return _retry(after, command, now_us, emitted)
 
 
@@ -104,6 +106,13 @@ cdef inline int _extend(
         return LEASE_CONFLICT
     _extend_deadline(job, command, now_us)
     return _set_event(emitted, now_us, b"extended", nil())
+
+
+cdef inline int _reset(
+    RecordView* job, const Command* command, int64_t now_us, TransitionEvent* emitted
+) noexcept nogil:
+    job.attempts = job.crashes = 0
+    return _extend(job, command, now_us, emitted)
 
 
 cdef inline int _checkpoint(

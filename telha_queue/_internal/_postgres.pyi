@@ -42,7 +42,8 @@ class JobWrites:
 
     def __init__(self, version: int) -> None: ...
     def insert(self, job: JobRecord) -> None: ...
-    def update(self, before: Row, job: JobRecord) -> None: ...
+    def update(self, before: Row, job: JobRecord, has_failed: bool = False) -> None:
+        """Replace a job's row. `has_failed` counts a failure that its worker has reported."""
     def delete(self, before: Row) -> None:
         """Delete a job with its separately stored payload and result."""
 

@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from threading import Event
 from typing import Any, Self, TypeVar, final
 
 from typing_extensions import disjoint_base
@@ -16,6 +17,10 @@ class JobBase:
     """The job's record at the time of the lease."""
     is_completed: bool
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    _released: JobRecord | None
+    """The record that `releasing` has committed."""
+    _release_ended: Event | None
+    """Exists once `releasing` has begun to commit, and is set when that commit has ended."""
     _queue: Any
     _task: Any
     _lost: Any
@@ -78,7 +83,7 @@ class RunningJobBase(JobBase):
 def split_completions(
     jobs: Iterable[_Job], done_type: type
 ) -> tuple[list[_Job], list[JobRecord], list[bytes | None], list[_Job]]:
-    """Return the jobs to complete, their records, their results and the other jobs. Omits those with `is_completed`."""
+    """Return the jobs to complete, their records, their results and the other jobs. Omits those already committed."""
 
 def set_write_results(jobs: Iterable[RunningJobBase], results: Iterable[object]) -> None: ...
 def split_stored(jobs: Iterable[_Job]) -> tuple[list[_Job], list[_Job]]:

@@ -55,7 +55,14 @@ from telha_queue.reports import (
 )
 from telha_queue.scope import Scope, scope_as_stored
 from telha_queue.wire import messages
-from telha_queue.wire.features import FINISH_FEATURE, LIMITS_FEATURE, SEARCH_FEATURE, SETTINGS_FEATURE, WORKERS_FEATURE
+from telha_queue.wire.features import (
+    FENCE_FEATURE,
+    FINISH_FEATURE,
+    LIMITS_FEATURE,
+    SEARCH_FEATURE,
+    SETTINGS_FEATURE,
+    WORKERS_FEATURE,
+)
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
 from telha_queue.wire.limits import limit_message, limit_of
 from telha_queue.wire.settings import configure_request, settings_of
@@ -276,7 +283,13 @@ class ServerEngine:
         for key, value in puts:
             family, row_key = split_key(key)
             request.puts.add(family=family, key=row_key, value=value)
-        reply = self.transport.call("Transact", request)
+        try:
+            reply = self.transport.call("Transact", request)
+        except InvalidArgument:  # also how an older server rejects an unknown operation
+            if any(change.HasField("extend") for change in request.changes):
+                self._greet_again()
+                self._require("Transaction.extend", FENCE_FEATURE)
+            raise
         self._mark_names_sent(scopes)
         records = self._records(reply.stored)
         self._verify_groups(new_jobs, records)
@@ -779,8 +792,17 @@ def _cancel(scope: bytes | None, job_id: bytes, detail: str | None) -> Any:
 
 def _change(change: JobUpdate) -> Any:
     """Encode one operation of a transaction."""
-    name = change.command.operation.name.lower()
-    return messages.Change(**{name: _CHANGES[change.command.operation](change, change.command)})
+    operation = change.command.operation
+    name = "extend" if operation is Operation.RESET else operation.name.lower()
+    return messages.Change(**{name: _CHANGES[operation](change, change.command)})
+
+
+def _extension(change: JobUpdate, command: Command) -> Any:
+    return messages.ExtendChange(
+        lease=_lease_of(change, command),
+        lease_ttl_us=command.ttl_us or None,
+        resets_attempts=command.operation is Operation.RESET,
+    )
 
 
 def _lease_of(change: JobUpdate, command: Command) -> Any:
@@ -808,6 +830,8 @@ _CHANGES: dict[Operation, Callable[[JobUpdate, Command], Any]] = {
     Operation.CHECKPOINT: lambda change, command: _checkpoint(
         _lease_of(change, command), command.continuation, command.durable, command.ttl_us
     ),
+    Operation.EXTEND: _extension,
+    Operation.RESET: _extension,
     Operation.RETRY: lambda change, command: _retry(change.scope, change.job_id, command.detail),
     Operation.CANCEL: lambda change, command: _cancel(change.scope, change.job_id, command.detail),
 }

@@ -40,6 +40,8 @@ class Operation(IntEnum):
     COALESCE = 14
     SETTLE = 15
     LINK = 16
+    RESET = 17
+    """EXTEND that also sets `attempts` and `crashes` to 0."""
 
 
 class Rejection(IntEnum):
@@ -151,6 +153,10 @@ def _extend(record: RecordFields, command: Command, now_us: int, policy: Policy)
     if not _owns_lease(record, command):
         return Rejection.LEASE_CONFLICT
     return log_event(_extend_deadline(record, command, now_us), now_us, "extended")
+
+
+def _reset(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
+    return _extend(record._replace(attempts=0, crashes=0), command, now_us, policy)
 
 
 def _checkpoint(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
@@ -323,6 +329,7 @@ _RULES: dict[Operation, Callable[[RecordFields, Command, int, Policy], RecordFie
     Operation.COALESCE: _coalesce,
     Operation.SETTLE: _settle,
     Operation.LINK: _link,
+    Operation.RESET: _reset,
 }
 
 

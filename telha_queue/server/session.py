@@ -492,6 +492,7 @@ class SessionTransaction:
     complete = _buffered("complete")
     fail = _buffered("fail")
     release = _buffered("release")
+    extend = _buffered("extend")
     checkpoint = _buffered("checkpoint")
     retry = _buffered("retry")
     cancel = _buffered("cancel")

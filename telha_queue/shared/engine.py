@@ -6,7 +6,7 @@ import os
 import weakref
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from telha_queue._internal._keeper import Renewer
 from telha_queue._internal._pool import forwarder
@@ -14,18 +14,23 @@ from telha_queue._internal.clock import GuardedClock
 from telha_queue.config import QueueConfig
 from telha_queue.engines.interface import (
     Capabilities,
+    DataWrite,
     FailureInfo,
     FinishResult,
+    JobGroup,
     JobRecords,
+    JobUpdate,
     Kinds,
     LeaseTerms,
     LeaseToken,
     Results,
+    TransactionResult,
     kind_pairs,
 )
 from telha_queue.engines.separate_calls import finish_separately
-from telha_queue.errors import JobError, UnsupportedByEngine
+from telha_queue.errors import InvalidArgument, JobError, UnsupportedByEngine
 from telha_queue.job import JobState
+from telha_queue.model.transitions import Operation
 from telha_queue.reports import Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, scope_as_stored, warn_if_lookalike
 from telha_queue.shared.launch import Launcher
@@ -114,6 +119,21 @@ class SharedEngine:
                 return finished
         return finish_separately(self, tokens, results, failures, accept_late, n, terms, now_us)
 
+    def transact(
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        args = [*map(_decodable_update, changes)], groups, puts, now_us
+        try:
+            result: TransactionResult = self._pool.call("transact", args, True, self)
+        except InvalidArgument as error:
+            if not str(error).startswith("operation must be one of"):  # the released owners' text
+                raise
+            raise UnsupportedByEngine(
+                "the queue's owner is too old to support Transaction.extend; "
+                "stop the processes that use the queue and restart them with one version"
+            ) from None
+        return result
+
     def list(
         self,
         scope: bytes | None,
@@ -167,6 +187,13 @@ class SharedEngine:
         if len(self._scopes) >= _MAX_CACHED_SCOPES:
             self._scopes.clear()
         self._scopes[scope.key] = scope
+
+
+def _decodable_update(update: JobUpdate) -> JobUpdate:
+    """Send RESET as a number. An older owner rejects an unknown number, but disconnects on an unknown member."""
+    if update.command.operation is not Operation.RESET:
+        return update
+    return update._replace(command=update.command._replace(operation=cast(Operation, Operation.RESET.value)))
 
 
 for _name in METHODS.keys() - vars(SharedEngine).keys():

@@ -69,7 +69,8 @@ Check = Callable[[Any], Any]
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
 _MAX_TERMS_BYTES = 16 << 10  # the longest filter takes 9 KiB
 _UNFENCED = (Operation.RETRY, Operation.CANCEL)
-_FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, Operation.CHECKPOINT)
+_HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
+_FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
 _POLICY_NAMES = {number: name for name, number in POLICIES.items()}
 _NEED_A_SCOPE = ("set_scope_name", "enqueue", "enqueue_many", "get", "dependents", "scope_of")
 

@@ -179,6 +179,7 @@ def transact(machine, draw):
                 ("fail", (lease, "error"), {}),
                 ("release", (lease,), {}),
                 ("checkpoint", (lease, b"here"), {}),
+                ("extend", (lease,), {"lease_ttl_secs": draw.choice((None, 40)), "resets_attempts": draw.flag()}),
                 ("retry", (lease.scope, lease.job_id), {}),
                 ("cancel", (lease.scope, lease.job_id), {}),
             )

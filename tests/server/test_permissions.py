@@ -124,6 +124,7 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "transaction.complete": lambda s, lease: transact(s, "complete", lease),
     "transaction.fail": lambda s, lease: transact(s, "fail", lease, "x"),
     "transaction.release": lambda s, lease: transact(s, "release", lease),
+    "transaction.extend": lambda s, lease: transact(s, "extend", lease),
     "transaction.checkpoint": lambda s, lease: transact(s, "checkpoint", lease, b""),
 }
 ENQUEUE_CALLS: dict[str, Callable[[Session, JobSpec], Any]] = {

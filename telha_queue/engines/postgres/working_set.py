@@ -17,7 +17,7 @@ from telha_queue.engines.rules.store import JobKey, KeyType, ReservedSlot, Store
 from telha_queue.errors import CorruptRecord
 from telha_queue.job import FINISHED_STATES, JobRecord, unpack_ids
 from telha_queue.model.record import RecordFields
-from telha_queue.model.transitions import Command, Policy, Rejection, step
+from telha_queue.model.transitions import Command, Operation, Policy, Rejection, step
 
 if TYPE_CHECKING:
     from telha_queue._internal._codec import RecordSource
@@ -84,6 +84,7 @@ class WorkingSet:
         self._jobs: dict[bytes, StoredJob | None] = {}
         self._keys: dict[JobKey, bytes | None] = {}
         self._written: set[bytes] = set()
+        self._failed: set[bytes] = set()
 
     # Loading
 
@@ -157,7 +158,7 @@ class WorkingSet:
             elif job is None:
                 write.delete(row)
             elif job_id in self._written:
-                write.update(row, self.record(job))
+                write.update(row, self.record(job), job_id in self._failed)
             else:
                 write.check(row)
         for key, owner in self._keys.items():
@@ -186,7 +187,10 @@ class WorkingSet:
 
     def step(self, fields: RecordFields, command: Command, now_us: int) -> RecordFields | Rejection:
         policy = self._context.policy(fields.kind)._replace(generation_floor=self._generation_floor)
-        return step(fields, command, max(now_us, self._moved_at(fields.job_id)), policy)
+        result = step(fields, command, max(now_us, self._moved_at(fields.job_id)), policy)
+        if command.operation == Operation.FAIL and not isinstance(result, Rejection):
+            self._failed.add(fields.job_id)
+        return result
 
     def put(self, job: StoredJob) -> None:
         job_id = job.fields.job_id
