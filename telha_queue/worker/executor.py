@@ -19,10 +19,10 @@ from telha_queue.worker import tracing
 from telha_queue.worker.batch_collector import RunningBatch
 from telha_queue.worker.event_loop import EventLoop
 from telha_queue.worker.hooks import Hooks
-from telha_queue.worker.invoker import Invoker
+from telha_queue.worker.invoker import Invoker, log_ignored_error
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.limited_outcomes import LimitedOutcomes
-from telha_queue.worker.outcome import CANCELLED, DONE, Done, Failed, Outcome, Requeued, format_error, limit_result_size
+from telha_queue.worker.outcome import CANCELLED, DONE, Failed, Outcome, Requeued, format_error, limit_result_size
 from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome
@@ -300,9 +300,8 @@ class Executor:
         self._slots.finished.append(holder)
 
     def _submit_outcome(self, job: RunningJob, outcome: Outcome) -> None:
-        if job.is_completed and not isinstance(outcome, Done):
-            log.error("job %s (%s): handler raised after completing the job: %s",
-                      job.record.job_id, job.task.kind, getattr(outcome, "error", "Released"))  # fmt: skip
+        if job.is_completed or job._released is not None:
+            log_ignored_error(job, outcome)
             outcome = DONE
         if not job.claim_outcome():
             self._limited.submit(job)
@@ -404,6 +403,6 @@ def _should_stop_batch(batch: RunningJob, reason: str) -> bool:
     """Whether the running handler has exceeded a time limit, and none of its unfinished jobs still has a lease."""
     if batch.has_outcome or batch.is_finishing:
         return False
-    reasons = [job.lost.reason for job in batch.jobs if not job.is_completed]
+    reasons = [job.lost.reason for job in batch.jobs if not job.is_completed and job._released is None]
     has_timed_out = reason != "lost" or "stalled" in reasons
     return has_timed_out and all(reasons)

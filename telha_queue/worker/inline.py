@@ -17,7 +17,7 @@ from telha_queue.scope import Scope
 from telha_queue.worker.batch_collector import batch_size
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
-from telha_queue.worker.invoker import Invoker, job_context
+from telha_queue.worker.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.job import Job
 from telha_queue.worker.lease_recovery import LeaseRecovery
 from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, limit_result_size, rejection_failure
@@ -101,13 +101,13 @@ def run_due(
             maybe_crash("leased")
             skips = {record.job_id: scheduler.prepare(record) or exhausted_outcome(task, record) for record in records}
             jobs = [Job(each, queue, task) for each in records if not skips[each.job_id]]
-            outcomes = iter(_run_handler(invoker, loop, task, jobs) if jobs else ())
+            handled = zip(jobs, _run_handler(invoker, loop, task, jobs) if jobs else (), strict=True)
             maybe_crash("handled")
             for record in records:
-                if skips[record.job_id] is HANDOVER:
+                if (skip := skips[record.job_id]) is HANDOVER:
                     cleanup.callback(hand_over, record)
                     continue
-                result = _settle(queue, task, record, skips[record.job_id] or next(outcomes))
+                result = _settle(queue, task, record, skip) if skip else _settle_handled(queue, task, *next(handled))
                 maybe_crash("settled")
                 results.append(result)
     return results
@@ -130,6 +130,13 @@ async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Jo
     if (current := asyncio.current_task()) is not None and current.cancelling():
         raise asyncio.CancelledError
     return outcomes
+
+
+def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
+    if job._released is None:
+        return _settle(queue, task, job.record, outcome)
+    log_ignored_error(job, outcome)
+    return job._released
 
 
 def _settle(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:

@@ -11,6 +11,7 @@ from __future__ import annotations
 import asyncio
 import decimal
 import inspect
+import logging
 from collections.abc import Coroutine, Iterable, Mapping, Sequence, Set, Sized
 from contextlib import AbstractAsyncContextManager, AsyncExitStack
 from contextvars import Context, copy_context
@@ -28,6 +29,8 @@ from telha_queue.worker.retry_classification import ErrorRules, Permanent, Relea
 from telha_queue.worker.task import AnyTask
 
 T = TypeVar("T")
+
+log = logging.getLogger("telha_queue.worker")
 
 _UNSTARTED_TYPES = (CoroutineType, GeneratorType, AsyncGeneratorType)
 
@@ -96,7 +99,7 @@ class Invoker:
                 value = await task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the loop
             return [self._classify(error)]
-        return [_outcome_of_value(task, value) if task.keeps_result else DONE]
+        return [_outcome_of_value(task, job, value) if task.keeps_result else DONE]
 
     def _call_directly(self, task: AnyTask, job: Job) -> Outcome:
         current_job.set(job.record)
@@ -108,7 +111,7 @@ class Invoker:
                 value = task.run(job)
         except BaseException as error:  # noqa: BLE001  # even SystemExit must end only the attempt, not the thread
             return classify_exception(error, self._rules)
-        return _outcome_of_return(task, value)
+        return _outcome_of_return(task, job, value)
 
     async def _call_in_stacks(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         attempts = [_Attempt(job) for job in jobs]
@@ -159,7 +162,7 @@ class Invoker:
         try:
             if error is None:
                 await attempt.stack.aclose()
-                return _outcome_of_return(task, attempt.value)
+                return _outcome_of_return(task, attempt.job, attempt.value)
             if await attempt.stack.__aexit__(type(error), error, error.__traceback__):
                 return DONE
             return self._classify(error)
@@ -173,6 +176,14 @@ class Invoker:
         return CANCELLED if is_cancelled else classify_exception(error, self._rules)
 
 
+def log_ignored_error(job: Job, outcome: Outcome) -> None:
+    """Log the exception, if any, of a handler that has already committed `Job.completing` or `Job.releasing`."""
+    if isinstance(outcome, Done) or (outcome is CANCELLED and not job.is_completed):
+        return
+    action, error = "completing" if job.is_completed else "releasing", getattr(outcome, "error", "Released")
+    log.error("job %s (%s): handler raised after %s the job: %s", job.job_id, job.kind, action, error)
+
+
 def job_context() -> Context:
     """Return a copy of the current context, so that the context variables set by one job do not reach the next."""
     context = copy_context()
@@ -181,18 +192,20 @@ def job_context() -> Context:
     return context
 
 
-def _outcome_of_return(task: AnyTask, value: object) -> Outcome:
+def _outcome_of_return(task: AnyTask, job: Job, value: object) -> Outcome:
     """Build the outcome of a handler that returned, rejecting a value that shows that its body never ran."""
     if not isinstance(value, _UNSTARTED_TYPES):
-        return _outcome_of_value(task, value) if task.keeps_result else DONE
+        return _outcome_of_value(task, job, value) if task.keeps_result else DONE
     if inspect.iscoroutine(value):
         value.close()
         return Failed("the function returned a coroutine: declare the task itself with async def", retryable=False)
     return Failed("the function returned a generator, so its body did not run", retryable=False)
 
 
-def _outcome_of_value(task: AnyTask, value: object) -> Outcome:
+def _outcome_of_value(task: AnyTask, job: Job, value: object) -> Outcome:
     """Build the outcome of a handler that returned, for a task with `keeps_result`."""
+    if job._released is not None:
+        return DONE
     try:
         result = task.encoded(value)
     except Exception as error:  # noqa: BLE001  # the codec and the value are user code

@@ -191,6 +191,26 @@ class Job(JobBase):
             self._flush_progress()  # progress cannot be written after the commit
         self.is_completed = True
 
+    @contextmanager
+    def releasing(self, *, delay_secs: float = 0) -> Generator[Transaction]:
+        """Open a `Transaction` that releases this job atomically with the other operations in the block.
+
+        The release is the last operation, and uses no attempt. This should be the handler's last action: the job may
+        run again at once, the return value is ignored, and a later exception is only logged. If the commit is
+        rejected, nothing is written, and the job is still held unless the error is LeaseConflict. Any one thread may
+        call it. Raises JobError in a task with `process=True`.
+        """
+        ended = threading.Event()
+        try:
+            with self.queue.transaction() as tx:
+                yield tx
+                tx.release(self.record, delay_secs=delay_secs)
+                self._flush_progress()  # progress cannot be written after the commit
+                self._release_ended = ended
+            self._released = tx.jobs[-1]
+        finally:
+            ended.set()
+
     @property
     def durable_continuation(self) -> bytes | None:
         """The last durable checkpoint of an earlier attempt, or None."""

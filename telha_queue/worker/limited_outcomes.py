@@ -72,7 +72,7 @@ class LimitedOutcomes:
 
     def put(self, holder: RunningJob, outcomes: dict[RunningJob, Outcome]) -> None:
         """Submit the claimed outcomes of a holder's jobs, or withhold them if the handler occupies a limit."""
-        running = [job for job in outcomes if job.started_ns and not job.is_starting]
+        running = [job for job in outcomes if job.started_ns and not job.is_starting and job._released is None]
         limited = self._limited(running) if running else []
         for job, outcome in outcomes.items():
             if job not in limited:
@@ -93,7 +93,7 @@ class LimitedOutcomes:
     def give_up(self, job: RunningJob) -> None:
         """Submit a job's withheld outcome, if any, although its handler has not returned."""
         are_limits_unknown = self._is_stopping and self._last_limits is None
-        if self.submit(job) and not are_limits_unknown:
+        if self.submit(job) and not are_limits_unknown and job._released is None:
             log.error(
                 "job %s (%s): freeing its slot under a running or ordered limit, although its handler still runs",
                 job.record.job_id, job.task.kind,

@@ -171,13 +171,18 @@ class OutcomeWriter:
             for job in batch
             if job.write_result is None and type(job.outcome) is not Requeued and not job.is_completed
         ]
-        self._write(unwritten, self._finish, self._maybe_applied)
+        self._write([job for job in unwritten if job._released is None], self._finish, self._maybe_applied)
         for job in batch:
             if job.is_completed and type(job.write_result) is not JobRecord:
                 job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
                 job.write_result = self._read_back(job)
-            elif isinstance(job.outcome, Requeued):
+            elif isinstance(job.outcome, Requeued) and job._released is None:
                 self._write([job], self._release)
+            if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
+                job._release_ended.wait()  # a commit of `Job.releasing` that has yet to return may be the cause
+            if job._released is not None:
+                job.set_outcome(Requeued())
+                job.write_result = job._released
             if isinstance(job.write_result, REJECTIONS):
                 job.set_outcome(rejection_failure(job.outcome, job.write_result))
                 self._write([job], self._finish)
