@@ -8,19 +8,21 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
-from functools import lru_cache, wraps
+from functools import lru_cache, partial, wraps
 from itertools import islice
 from typing import Any
 from uuid import UUID
 
 from telha_queue import Outcomes
 from telha_queue._internal._facade import LeaseToken
-from telha_queue._internal.arguments import integer, worker, worker_schedules
+from telha_queue._internal.arguments import blob, integer, worker, worker_schedules
 from telha_queue._internal.operations import OPERATIONS, Check, Operations
 from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
+from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
 from telha_queue.errors import (
+    InvalidScope,
     JobError,
     JobNotFound,
     LeaseConflict,
@@ -51,7 +53,6 @@ Limits = list[Limit]
 Usages = list[LimitUsage]
 Reasons = list[WaitReason]
 Workers = list[WorkerInfo]
-Rows = list[tuple[bytes, bytes]]
 
 _TICKET_TIME_SHIFT = 64
 """A `Queue` ticket holds its timestamp above this many bits."""
@@ -435,15 +436,9 @@ class Session(Operations):
         self.principal.check(Permission.READ, scope)
         return self._throughput.totals(scope)
 
-    def data_get(self, family: str, key: bytes) -> bytes | None:
-        """Read a row of application data. It belongs to no scope, so this requires all scopes."""
-        self.principal.check(Permission.READ, None)
-        return self._target.data(family).get(key)
-
-    def data_scan(self, family: str, prefix: bytes = b"", **page: Any) -> Rows:
-        """Read application data in key order. Requires all scopes."""
-        self.principal.check(Permission.READ, None)
-        return self._target.data(family).scan(prefix, **page)
+    def data(self, family: str) -> Data:
+        """Return a view of a family of application data, which authorizes each read."""
+        return _SessionData(family, self._target, self.principal)
 
     def xmin_age(self) -> int | None:
         """Return the age in transactions of PostgreSQL's oldest snapshot, or None. Requires all scopes."""
@@ -466,6 +461,34 @@ class Session(Operations):
             with suppress(JobNotFound):
                 return self._target.get(scope, job_id)
         raise JobNotFound(job_id)
+
+
+def _authorize_key(principal: Principal, permission: Permission, family: str, key: bytes) -> bytes:
+    """Authorize access to a key or prefix of application data, and return it as immutable bytes.
+
+    A workflow's row belongs to the scope that its key starts with. Any other key requires all scopes.
+    """
+    principal.require(permission)
+    key, scope = blob("key", key, MAX_KEY_BYTES), None
+    if family == STEPS_FAMILY:
+        with suppress(InvalidScope):
+            scope = Scope(key[:SCOPE_BYTES])
+    principal.require_scope(scope)
+    return key
+
+
+class _SessionData(Data):
+    """A `Data` view for one principal. A scan returns only keys with its prefix, whatever `after` is."""
+
+    def __init__(self, name: str, queue: Queue, principal: Principal) -> None:
+        super().__init__(name, queue._engine)
+        self._authorize = partial(_authorize_key, principal, Permission.READ, name)
+
+    def get(self, key: bytes) -> bytes | None:
+        return super().get(self._authorize(key))
+
+    def scan(self, prefix: bytes = b"", *, after: bytes | None = None, limit: int = 100) -> Rows:
+        return super().scan(self._authorize(prefix), after=after, limit=limit)
 
 
 def _buffered(name: str) -> Callable[..., None]:
@@ -497,6 +520,10 @@ class SessionTransaction:
     retry = _buffered("retry")
     cancel = _buffered("cancel")
 
+    def enqueue(self, scope: Scope, kind: str, payload: bytes = b"", **options: Any) -> None:
+        """Enqueue a job, with the restrictions of `NewJobs`."""
+        self.enqueue_many(scope, [JobSpec(kind, payload, **options)])
+
     def enqueue_many(self, scope: Scope, jobs: Iterable[JobSpec]) -> None:
         """Enqueue jobs, with the restrictions of `NewJobs`."""
         self.principal.require_operation("enqueue_many")
@@ -505,13 +532,13 @@ class SessionTransaction:
         self._target.enqueue_many(scope, batch.specs)
         self._steps.append(batch)
 
-    def put(self, family: str, key: bytes, value: bytes | None) -> None:
-        """Write a row of application data, or delete it if `value` is None. Requires all scopes."""
-        self.principal.check(Permission.WRITE, None)
-        if value is None:
-            self._target.delete(family, key)
-        else:
-            self._target.put(family, key, value)
+    def put(self, family: str, key: bytes, value: bytes) -> None:
+        """Write a row of application data."""
+        self._target.put(family, _authorize_key(self.principal, Permission.WRITE, family, key), value)
+
+    def delete(self, family: str, key: bytes) -> None:
+        """Delete a row of application data."""
+        self._target.delete(family, _authorize_key(self.principal, Permission.WRITE, family, key))
 
     @property
     def jobs(self) -> Jobs:

@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import pytest
 
 from telha_queue import Queue, QueueConfig, Scope
+from telha_queue.data import STEPS_FAMILY
 from telha_queue.engines.memory import MemoryEngine
 from telha_queue.errors import (
     IdempotencyConflict,
@@ -33,6 +34,7 @@ READ, WRITE, ENQUEUE, LEASE, ADMIN = Permission
 ORDINARY = frozenset({READ, WRITE, ENQUEUE, LEASE})
 GRANTS = [*({each} for each in Permission), *(ORDINARY - {each} for each in ORDINARY)]
 """Each permission alone, and all but each."""
+STEP = ACME.key + b"step"
 
 
 class Jobs:
@@ -67,6 +69,7 @@ class Jobs:
         queue.announce_worker(ACME, worker_id="secret-worker", started_at=1)
         with queue.transaction() as transaction:
             transaction.put("notes", b"key", b"secret")
+            transaction.put(STEPS_FAMILY, STEP, b"secret")
 
 
 class Row(NamedTuple):
@@ -93,9 +96,9 @@ def session_of(queue: Queue, scopes: Any, *permissions: Permission) -> Session:
     return Session(queue, Principal("bob", scopes, frozenset(permissions)), ThroughputCounter())
 
 
-def transact(session: Session, name: str, *args: Any) -> list[JobRecord]:
+def transact(session: Session, name: str, *args: Any, **kwargs: Any) -> list[JobRecord]:
     with session.transaction() as transaction:
-        getattr(transaction, name)(*args)
+        getattr(transaction, name)(*args, **kwargs)
     return transaction.jobs
 
 
@@ -130,6 +133,7 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
 ENQUEUE_CALLS: dict[str, Callable[[Session, JobSpec], Any]] = {
     "enqueue": lambda s, spec: s.enqueue(ACME, **spec._asdict()),
     "enqueue_many": lambda s, spec: s.enqueue_many(ACME, [JobSpec("x"), spec]),
+    "transaction.enqueue": lambda s, spec: transact(s, "enqueue", ACME, **spec._asdict()),
     "transaction.enqueue_many": lambda s, spec: transact(s, "enqueue_many", ACME, [JobSpec("x"), spec]),
 }
 NEW_JOBS: dict[str, tuple[Callable[[Jobs], JobSpec], bool, type[JobError] | None]] = {
@@ -172,7 +176,21 @@ ROWS: dict[str, Row] = {
     ),
     "transaction.retry": Row(WRITE, lambda s, j: transact(s, "retry", ACME, j.dead.job_id), True),
     "transaction.cancel": Row(WRITE, lambda s, j: transact(s, "cancel", ACME, j.leased.job_id), True),
-    "transaction.put": Row(WRITE, lambda s, j: transact(s, "put", "notes", b"a", b"b"), reach="all"),
+    **{
+        f"{name}:{case}": Row(needs, lambda s, j, call=call, row=(family, key): call(s, *row), reveals, reach)
+        for case, family, key, reach in (
+            ("step", STEPS_FAMILY, STEP, "scope"),
+            ("short key", STEPS_FAMILY, STEP[:31], "all"),
+            ("invalid scope", STEPS_FAMILY, bytes(31) + b"\1", "all"),
+            ("other family", "notes", STEP, "all"),
+        )
+        for name, needs, call, reveals in (
+            ("transaction.put", WRITE, lambda s, *row: transact(s, "put", *row, b"new"), False),
+            ("transaction.delete", WRITE, lambda s, *row: transact(s, "delete", *row), False),
+            ("data:get", READ, lambda s, family, key: s.data(family).get(key), case == "step"),
+            ("data:scan", READ, lambda s, family, key: s.data(family).scan(key), case in ("step", "short key")),
+        )
+    },
     "lease_next": Row(LEASE, lambda s, j: s.lease_next(ACME, worker_id="w")),
     "lease_many": Row(LEASE, lambda s, j: s.lease_many(ACME, 2, worker_id="w")),
     "finish_many:lease": Row(LEASE, lambda s, j: s.finish_many([], scope=ACME, n=2, worker_id="w")),
@@ -215,8 +233,8 @@ ROWS: dict[str, Row] = {
     "weights": Row(READ, lambda s, j: s.weights(), reach="own"),
     "limits": Row((READ, LEASE), lambda s, j: s.limits(), reach="own"),
     "limit_usage": Row(READ, lambda s, j: s.limit_usage("per-kind"), True, "own"),
-    "data_get": Row(READ, lambda s, j: s.data_get("notes", b"key"), True, "all"),
-    "data_scan": Row(READ, lambda s, j: s.data_scan("notes"), True, "all"),
+    "data:get": Row(READ, lambda s, j: s.data("notes").get(b"key"), True, "all"),
+    "data:scan": Row(READ, lambda s, j: s.data("notes").scan(), True, "all"),
     "archived_estimate": Row(READ, lambda s, j: s.archived_estimate(), reach="all"),
     "xmin_age": Row(READ, lambda s, j: s.xmin_age(), reach="all"),
     "set_limit": Row(ADMIN, lambda s, j: s.set_limit("x", scope=ACME, running=1), reach="all"),
@@ -262,7 +280,8 @@ def outcome_of(row: Row, session: Session, jobs: Jobs) -> Any:
 
 
 def state_of(queue: Queue) -> Any:
-    return queue.list(), queue.paused(), queue.limits(), queue.weights(), queue.workers(), queue.data("notes").scan()
+    rows = [queue.data(family).scan() for family in ("notes", STEPS_FAMILY)]
+    return queue.list(), queue.paused(), queue.limits(), queue.weights(), queue.workers(), rows
 
 
 def new_queue() -> Queue:
@@ -298,6 +317,18 @@ def test_operation_against_every_permission(name: str) -> None:
             outcome = outcome_of(row, session_of(queue, own_scope, *granted), Jobs(queue))
             assert (type(outcome) if isinstance(outcome, JobError) else None) is row.raises, granted
             assert ("secret" in text_of(outcome)) == (row.reveals and not granted.isdisjoint({READ, ADMIN})), granted
+
+
+def test_scan_of_steps_stays_in_its_scope(queue: Queue) -> None:
+    low, own, high = (Scope(bytes([n]) * 32) for n in (1, 2, 3))
+    with queue.transaction() as transaction:
+        for scope in (low, own, high):
+            transaction.put(STEPS_FAMILY, scope.key + b"step", b"")
+    steps = session_of(queue, frozenset({own}), READ).data(STEPS_FAMILY)
+    for after in (None, b"", low.key, own.key):
+        assert steps.scan(own.key, after=after) == [(own.key + b"step", b"")]
+    for after in (own.key + b"step", high.key):
+        assert steps.scan(own.key, after=after) == []
 
 
 def test_finish_many_prefixes_the_worker_id() -> None:

@@ -191,7 +191,10 @@ def _transact(caller: Caller, request: Any) -> Any:
             (scope, jobs), _ = caller.arguments(group, "scope", "jobs")
             transaction.enqueue_many(scope, jobs)
         for put in request.puts:
-            transaction.put(put.family, put.key, put.value if put.HasField("value") else None)
+            if put.HasField("value"):
+                transaction.put(put.family, put.key, put.value)
+            else:
+                transaction.delete(put.family, put.key)
     results = [job_message(job, caller.as_rows) for job in transaction.jobs]
     changed = len(request.changes)
     return messages.Transacted(changed=results[:changed], stored=results[changed:])
@@ -279,12 +282,12 @@ def _changes(caller: Caller, request: Any) -> Any:
 
 
 def _data_get(caller: Caller, request: Any) -> Any:
-    return messages.Blob(value=caller.session.data_get(request.family, request.key))
+    return messages.Blob(value=caller.session.data(request.family).get(request.key))
 
 
 def _data_scan(caller: Caller, request: Any) -> Any:
     (family, prefix), kwargs = caller.arguments(request, "family", "prefix")
-    rows = caller.session.data_scan(family, prefix, **kwargs)
+    rows = caller.session.data(family).scan(prefix, **kwargs)
     return messages.Rows(rows=[messages.Row(family=family, key=key, value=value) for key, value in rows])
 
 
