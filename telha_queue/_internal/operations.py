@@ -110,7 +110,7 @@ class Operations:
     fail_many = Declaration(Queue.fail_many, Permission.LEASE, Check.CUSTOM, "FailMany", ("failures",))
     finish_many = Declaration(Queue.finish_many, Permission.LEASE, Check.CUSTOM, "FinishMany")
     release = Declaration(Queue.release, Permission.LEASE, Check.LEASE, "Release", ("lease",))
-    extend = Declaration(Queue.extend, Permission.LEASE, Check.LEASE, "Extend")
+    extend = Declaration(Queue.extend, Permission.LEASE, Check.LEASE, "Extend", ("lease",))
     extend_any = Declaration(Queue.extend_any, Permission.LEASE, Check.CUSTOM)
     extend_many = Declaration(Queue.extend_many, Permission.LEASE, Check.LEASES, "ExtendMany", ("leases",))
     checkpoint = Declaration(Queue.checkpoint, Permission.LEASE, Check.LEASE, "Checkpoint", ("lease", "continuation"))

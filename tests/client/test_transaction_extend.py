@@ -26,7 +26,7 @@ def test_older_version_rejects_the_transaction(served, connect, monkeypatch, tra
         monkeypatch.setattr(Session, "transaction", reject_unknown_verb)
         monkeypatch.setattr(validation, "_FENCED", (Operation.COMPLETE,))
         monkeypatch.setitem(values._TYPES, "Operation", [*Operation][: Operation.RESET].__getitem__)
-        with pytest.raises(UnsupportedByEngine, match=r"support Transaction\.extend"), client.transaction() as tx:
+        with pytest.raises(UnsupportedByEngine, match=r"support Transaction\.extend"), client.transaction() as tx:  # noqa: PT012
             tx.put("steps", b"key", b"value")
             tx.extend(lease, resets_attempts=resets_attempts)
     assert served.queue.find(lease.job_id) == lease
