@@ -16,6 +16,7 @@ from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import results_of, worker
 from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue._internal.long_filter import bounded_cache, decompress
 from telha_queue._internal.settings import validate as validate_settings
 from telha_queue.config import (
     MAX_BATCH_BYTES,
@@ -67,7 +68,7 @@ from telha_queue.shared.protocol import METHODS, decode
 Check = Callable[[Any], Any]
 
 _MAX_WAIT_US = 60_000_000  # a wait may return early, and this bounds the life of one whose client has gone
-_MAX_TERMS_BYTES = 16 << 10  # the longest filter takes 9 KiB
+_MAX_TERMS_BYTES = 144 << 10  # the longest filter takes 130 KiB, if it does not compress
 _UNFENCED = (Operation.RETRY, Operation.CANCEL)
 _HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
@@ -122,7 +123,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "failure": _failure,
         "failures": _each(_failure),
         "kind": _optional(partial(check.name, "kind", limit_bytes=MAX_KIND_BYTES)),
-        "kinds": _optional(_cached(_kinds)),
+        "kinds": _optional(bounded_cache(_kinds, lambda kinds: kinds)),
         "state": check.state,
         "worker_id": worker,
         "actor": lambda actor: actor if actor == "" else check.name("actor", actor, MAX_ACTOR_BYTES),
@@ -130,7 +131,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         **dict.fromkeys(("stats.detail", "reschedule.detail"), check.detail),
         "result": _optional(partial(check.blob, "result", limit_bytes=limit_bytes)),
         "results": _optional(lambda results: results_of(results, len(results), limit_bytes)),
-        "terms": _optional(_cached(_terms)),
+        "terms": _optional(bounded_cache(_terms, lambda terms: terms[1])),
         "continuation": partial(check.continuation, max_payload_bytes=limit_bytes),
         **dict.fromkeys(("ttl_us", "delay_us"), _duration),
         **{f"{name}.ttl_us": _lease_ttl for name in ("lease_next", "lease_many", "complete_and_lease")},
@@ -207,7 +208,9 @@ def _position(position: bytes) -> bytes:
     return position
 
 
-def _kinds(kinds: tuple[tuple[str, bool], ...]) -> Kinds:
+def _kinds(kinds: tuple[tuple[str, bool], ...] | bytes) -> Kinds:
+    if isinstance(kinds, bytes):
+        return check.kind_filter(decompress(check.blob("kinds", kinds, _MAX_TERMS_BYTES)))
     return check.kind_filter(
         Exact(check.name("kind", text, MAX_KIND_BYTES)) if check.flag("is_exact", is_exact) else text
         for text, is_exact in kinds

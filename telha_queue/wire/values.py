@@ -5,10 +5,14 @@ Decoders check only what is needed to construct a value. `Queue` does the rest o
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
+from telha_queue._internal.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue._internal.text import unprintable
+from telha_queue.config import MAX_FILTER_KINDS, MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.errors import InvalidArgument, InvalidScope
 from telha_queue.job import ID_BYTES, Exact, Lease
 from telha_queue.reports import MAX_ACTOR_BYTES
@@ -58,19 +62,37 @@ def lease_message(token: LeaseToken) -> Any:
     )
 
 
-def kinds_of(message: Any) -> list[str] | None:
+def kinds_of(message: Any) -> Sequence[str] | None:
     """Decode a kind filter into the form that `Queue` accepts."""
+    if MAX_KINDS < len(message.prefixes) + len(message.exact) <= MAX_FILTER_KINDS:
+        encoded = message.SerializeToString()
+        if len(encoded) <= MAX_FILTER_KINDS * (MAX_KIND_BYTES + 3):
+            return _long_kinds_of(encoded)
     return [*message.prefixes, *map(Exact, message.exact)] or None
+
+
+@lru_cache(maxsize=MAX_CACHED_FILTERS)
+def _long_kinds_of(encoded: bytes) -> tuple[str, ...]:
+    """`Queue` validates a tuple only the first time that it gets it."""
+    message = messages.Kinds.FromString(encoded)
+    return (*message.prefixes, *map(Exact, message.exact))
 
 
 def kinds_message(kinds: tuple[tuple[str, bool], ...] | None) -> Any:
     """Encode a kind filter given as (text, is_exact) pairs."""
     if kinds is None:
         return None
+    return _long_kinds_message(kinds) if type(kinds) is LongFilter else _kinds_message(kinds)
+
+
+def _kinds_message(kinds: tuple[tuple[str, bool], ...]) -> Any:
     return messages.Kinds(
         prefixes=[text for text, is_exact in kinds if not is_exact],
         exact=[text for text, is_exact in kinds if is_exact],
     )
+
+
+_long_kinds_message = lru_cache(maxsize=MAX_CACHED_FILTERS)(_kinds_message)
 
 
 def secs_of(duration_us: int) -> float:
