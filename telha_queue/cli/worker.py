@@ -26,6 +26,7 @@ from telha_queue.config import ENV_PREFIX, QueueConfig
 from telha_queue.errors import ConfigError, StoreLocked
 
 if TYPE_CHECKING:
+    from telha_queue.app import App
     from telha_queue.queue import Queue
     from telha_queue.worker import Worker
     from telha_queue.worker.supervisor_link import SupervisorLink
@@ -70,9 +71,10 @@ def worker(
 ) -> None:
     """Run the tasks of a module until SIGTERM, SIGHUP or Ctrl-C.
 
-    Runs every @task function in MODULE. NAME selects one task, a list of tasks, or a factory function that takes the
-    queue and returns a Worker. A second signal ends the grace period early. Exits with 6 if unfinished jobs were
-    released at shutdown, and with 7 after a fatal error.
+    Runs the App and every @task function in MODULE. NAME selects an App, one task, a list of tasks, or a factory
+    function that takes the queue and returns a Worker. An App names its own queue, which only the flags --path and
+    --server override. A second signal ends the grace period early. Exits with 6 if unfinished jobs were released at
+    shutdown, and with 7 after a fatal error.
 
     A REF is MODULE:NAME, or a name in the tasks' module, or the name of a built-in exception.
     """
@@ -89,8 +91,9 @@ def worker(
     settings = worker_arguments(options, target.partition(":")[0])
     enable_loggers()
     with ExitStack() as stack:
-        queue = _open(stack, path, create, target)
-        instance = _build_worker(queue, source, settings, _explicit_flags(options))
+        app, source = _split_app(source)
+        queue = _open(stack, app, path, create, target)
+        instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
         code = instance.run() if link is None else _run_supervised(instance, link)
         instance._prepare_exit()
@@ -118,8 +121,23 @@ def _run_supervised(instance: Worker, link: SupervisorLink) -> int:
     return code
 
 
-def _open(stack: ExitStack, path: str | None, create: bool, target: str) -> Queue:
+def _split_app(source: object) -> tuple[App | None, object]:
+    """Return the target's App, if any, and what else it has."""
+    from telha_queue.app import App, BoundTask
+
+    members = source if isinstance(source, (list, tuple)) else [source]
+    if bound := [member for member in members if isinstance(member, BoundTask)]:
+        raise CommandError(f"task {bound[0].kind} belongs to an App; name the App, as in tasks:app")
+    app = next((member for member in members if isinstance(member, App)), None)
+    return app, source if app is None else [member for member in members if member is not app]
+
+
+def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, target: str) -> Queue:
+    from telha_queue.cli.worker_app import open_app_queue
+
     try:
+        if app is not None:
+            return open_app_queue(stack, app, path, create)
         return stack.enter_context(worker_queue(path, create=create))
     except StoreLocked as error:
         if error.pid != os.getpid():
@@ -130,7 +148,7 @@ def _open(stack: ExitStack, path: str | None, create: bool, target: str) -> Queu
         ) from None
 
 
-def _build_worker(queue: Queue, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
+def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
     from telha_queue.worker import BytesTask, Task, Worker
 
     if isinstance(source, (BytesTask, Task)):
@@ -138,16 +156,14 @@ def _build_worker(queue: Queue, source: object, settings: dict[str, Any], flags:
     if isinstance(source, (list, tuple)):
         if "--lease-ttl-secs" not in flags and settings.get("lease_ttl_secs") is not None:
             queue._set_worker_ttl(settings.pop("lease_ttl_secs"))  # the variable yields to a stored value
-        return Worker(queue, tasks=source, **settings)
+        return Worker(queue, tasks=source, **settings) if app is None else app.worker(tasks=source, **settings)
     if flags:
         raise CommandError(
             f"{', '.join(flags)} cannot be used with a worker factory; configure the Worker in the factory"
         )
     instance = source(queue) if callable(source) else source
     if not isinstance(instance, Worker):
-        raise CommandError(
-            f"expected a task, a list of tasks or a function that returns a Worker, got {type(instance).__name__}"
-        )
+        raise CommandError(f"expected an App, tasks or a function that returns a Worker, got {type(instance).__name__}")
     return instance
 
 

@@ -15,17 +15,20 @@ from telha_queue.errors import JobError
 
 
 def import_target(target: str) -> object:
-    """Import MODULE[:NAME] and return the named object, or all of the module's tasks."""
+    """Import MODULE[:NAME] and return the named object, or a list of the module's tasks and its App, if any."""
+    from telha_queue.app import App
     from telha_queue.worker import BytesTask, Task
 
     module_name, _, name = target.partition(":")
     module = _import_module(module_name)
     if name:
         return _attribute(module, module_name, name)
-    tasks = [value for value in vars(module).values() if isinstance(value, (BytesTask, Task))]
-    if not tasks:
-        raise CommandError(f"module {module_name} has no tasks; decorate a function with @task")
-    return list(dict.fromkeys(tasks))
+    found = {value: name for name, value in vars(module).items() if isinstance(value, (App, BytesTask, Task))}
+    if not found:
+        raise CommandError(f"module {module_name} has no tasks; create an App, or decorate a function with @task")
+    if len(apps := [name for value, name in found.items() if isinstance(value, App)]) > 1:
+        raise CommandError(f"module {module_name} has {len(apps)} apps; name one, as in {module_name}:{apps[0]}")
+    return list(found)
 
 
 def import_reference(reference: str, default_module: str) -> tuple[str, object]:

@@ -37,8 +37,8 @@ SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
 class ChildSettings(NamedTuple):
     """What a child needs to know about its worker. `multiprocessing` passes functions and classes by name."""
 
-    task_paths: dict[str, tuple[str, str]]
-    """The module and qualified name of each kind's task."""
+    task_paths: dict[str, tuple[str, str, object]]
+    """The arguments of `pipe.import_task` for each kind."""
     timed_kinds: frozenset[str]
     """The kinds that have a timeout, which may come from the worker's policy."""
     rules: ErrorRules

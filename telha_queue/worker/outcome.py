@@ -15,7 +15,9 @@ MAX_ERROR_CHARACTERS = 3500
 """Limit on the stored error text. An event in the job's trail holds at most 4 KiB."""
 _SUMMARY_CHARACTERS = 1000
 _MAX_EXCEPTIONS = 8
-_PACKAGE_DIR = os.path.dirname(__file__)
+_RUNTIME_DIRS = tuple(
+    os.path.join(os.path.dirname(os.path.dirname(__file__)), name, "") for name in ("app", "worker", "workflows")
+)
 
 
 class Done(NamedTuple):
@@ -127,7 +129,7 @@ def error_message(error: BaseException) -> str:
 
 
 def _skip_worker_frames(frames: TracebackType) -> TracebackType:
-    """Drop this package's leading frames, so that the traceback starts at the handler."""
-    while frames.tb_next is not None and frames.tb_frame.f_code.co_filename.startswith(_PACKAGE_DIR):
+    """Drop the runtime's leading frames, so that the traceback starts at the handler."""
+    while frames.tb_next is not None and frames.tb_frame.f_code.co_filename.startswith(_RUNTIME_DIRS):
         frames = frames.tb_next
     return frames

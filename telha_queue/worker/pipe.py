@@ -18,7 +18,7 @@ from telha_queue.errors import ConfigError, JobError, StorageError
 from telha_queue.job import JobRecord
 from telha_queue.scope import Scope
 from telha_queue.worker.outcome import Done, Failed, Outcome, Requeued
-from telha_queue.worker.task import AnyTask
+from telha_queue.worker.task import AnyTask, TaskWrapper, unwrap_task
 
 # Worker to child. A batch is sent as BATCHED_JOB messages and a final JOB. CLOSE ends the lifespan and the process.
 JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
@@ -169,17 +169,21 @@ def task_path(task: AnyTask) -> tuple[str, str]:
     if "<" in name:
         raise ConfigError(f"{task!r}: a task with process=True must be defined at module level")
     namespace = getattr(sys.modules.get(module), "__dict__", {})
-    if namespace.get(name) is task.function:  # as in `resize = task("resize", process=True)(resize_image)`
-        for alias, value in namespace.items():
+    named = namespace.get(name, task)
+    # As in `resize = task("resize", process=True)(resize_image)`. An App wraps the function first.
+    if named is task.function or named is getattr(task.function, "__wrapped__", None):
+        for alias, value in zip(namespace, map(unwrap_task, namespace.values()), strict=True):
             if isinstance(value, type(task)) and (value.kind, value.function) == (task.kind, task.function):
                 return module, alias
         raise ConfigError(f"{task!r}: a task with process=True must have a name in the module of its function")
     return module, name
 
 
-def import_task(module: str, name: str) -> AnyTask:
-    """Import the task identified by `task_path`."""
+def import_task(module: str, name: str, state: object = None) -> AnyTask:
+    """Import the task identified by `task_path`. `state` is the `_process_state` of the worker's copy."""
     target: object = import_module(module)
     for part in name.split("."):
         target = getattr(target, part)
-    return target  # type: ignore[return-value]
+    if isinstance(target, TaskWrapper) and state is not None:
+        target._enter_process(state)
+    return unwrap_task(target)  # type: ignore[return-value]

@@ -47,7 +47,9 @@ class ProcessPool:
     """The child processes of one worker, started on demand. `Slots` limits how many run at once. Thread-safe."""
 
     def __init__(self, tasks: Sequence[AnyTask], rules: ErrorRules, hooks: Hooks = NO_HOOKS) -> None:
-        task_paths = {task.kind: pipe.task_path(task) for task in tasks if task.limits.is_process}
+        task_paths = {
+            task.kind: (*pipe.task_path(task), task._process_state) for task in tasks if task.limits.is_process
+        }
         timed_kinds = frozenset(task.kind for task in tasks if task.limits.timeout_secs or task.limits.progress_secs)
         self._settings = ChildSettings(task_paths, timed_kinds, rules, hooks)
         self._lock = threading.Lock()
@@ -56,7 +58,7 @@ class ProcessPool:
         self._is_stopped = False
         self._pid = os.getpid()
         if task_paths:
-            for kind, (module, _) in task_paths.items():
+            for kind, (module, _, _) in task_paths.items():
                 require_importable(f"task {kind!r}", module)
             factories = [*hooks.middleware, *(factory for _, factory in hooks.lifespan)]
             _require_sendable("exception classes in rules", rules, [*rules.permanent, *rules.transient])

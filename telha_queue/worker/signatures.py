@@ -11,14 +11,27 @@ from typing import Any, Union, get_args, get_origin, get_type_hints
 from telha_queue.errors import ConfigError
 
 
-def payload_signature(function: Callable[..., Any], *, is_batch: bool) -> inspect.Signature:
-    """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
+def is_async_handler(function: Callable[..., Any]) -> bool:
+    """Return whether a handler is a coroutine function. Raises ConfigError for an object that cannot be a handler."""
+    if not callable(function):
+        raise ConfigError(f"@task must decorate a callable, not {function!r}")
+    if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
+        raise ConfigError(f"{function!r} is a generator, so its body would never run; remove the yield")
+    return inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(type(function).__call__)
+
+
+def signature_of(function: Callable[..., Any]) -> inspect.Signature:
+    """Return the signature without evaluating its annotations."""
     if sys.version_info >= (3, 14):  # annotations are evaluated on demand, and may use names that are not defined yet
         from annotationlib import Format
 
-        signature = inspect.signature(function, annotation_format=Format.FORWARDREF)
-    else:
-        signature = inspect.signature(function)
+        return inspect.signature(function, annotation_format=Format.FORWARDREF)
+    return inspect.signature(function)
+
+
+def payload_signature(function: Callable[..., Any], *, is_batch: bool) -> inspect.Signature:
+    """Return the signature without the leading job parameter. Payloads pass all other arguments by name."""
+    signature = signature_of(function)
     parameters = list(signature.parameters.values())[1:]
     for parameter in parameters:
         if parameter.kind in (parameter.POSITIONAL_ONLY, parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD):

@@ -14,7 +14,6 @@ A task can still be called like the original function. Type checkers check `enqu
 
 from __future__ import annotations
 
-import inspect
 from collections.abc import Callable, Iterable, Mapping
 from enum import Enum
 from typing import Any, Concatenate, Generic, ParamSpec, Protocol, Self, TypeVar, cast, overload
@@ -28,10 +27,11 @@ from telha_queue.job import JobRecord, JobSpec, Unique
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
+from telha_queue.worker.backoff import Backoff
 from telha_queue.worker.codecs import BadPayload, Codec, CodecFactory, ResultCodec
 from telha_queue.worker.cron import Recurrence
 from telha_queue.worker.job import Job
-from telha_queue.worker.signatures import payload_signature, single_job_function
+from telha_queue.worker.signatures import is_async_handler, payload_signature, single_job_function
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -62,7 +62,7 @@ class Limits:
     """A task's timeouts, concurrency limit and execution mode. A worker uses a copy that includes its `Policy`."""
 
     __slots__ = (
-        "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process", "late",
+        "backoff", "batch", "batch_wait_secs", "concurrency", "default_max_attempts", "is_async", "is_process", "late",
         "progress_secs", "retries_timeout", "timeout_secs",
     )  # fmt: skip
 
@@ -103,6 +103,8 @@ class Limits:
         self.default_max_attempts: int | None = None
         """The attempt limit for jobs that have none."""
         self.late = "refuse"
+        self.backoff: Backoff | None = None
+        """Overrides the queue's backoff."""
 
 
 class _Task(Generic[R]):
@@ -120,6 +122,8 @@ class _Task(Generic[R]):
         """Whether the handler's return value is stored as the job's result."""
         self.recurrence: Recurrence | None = None
         """The schedule set by `@periodic`, if any."""
+        self._process_state: object = None
+        """What a child process passes to `TaskWrapper._enter_process`."""
         self.__name__ = getattr(function, "__name__", kind)
         self.__qualname__ = getattr(function, "__qualname__", kind)
         self.__module__ = getattr(function, "__module__", __name__)
@@ -304,6 +308,21 @@ class BatchTask(Task[P, R]):
 AnyTask = BytesTask[Any] | Task[..., Any]
 
 
+class TaskWrapper:
+    """An object that takes the place of a task in its module, as those of an `App` do."""
+
+    task: Task[..., Any]
+    """The task that a worker runs."""
+
+    def _enter_process(self, state: Any) -> None:
+        """Prepare a child process that has just imported this object, given the state of the worker's task."""
+
+
+def unwrap_task(value: object) -> object:
+    """Return the task of a `TaskWrapper`, or any other value unchanged."""
+    return value.task if isinstance(value, TaskWrapper) else value
+
+
 class _BatchDecorator(Protocol):
     """Type checkers can derive the parameters of `enqueue` only from a handler with one list of values."""
 
@@ -416,17 +435,12 @@ def task(
     """
 
     def decorate(function: Callable[..., Any]) -> Any:
-        if not callable(function):
-            raise ConfigError(f"@task must decorate a callable, not {function!r}")
-        call = type(function).__call__ if not inspect.isroutine(function) else function
-        if inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function):
-            raise ConfigError(f"{function!r} is a generator, so its body would never run; remove the yield")
         limits = Limits(
             timeout_secs=timeout_secs,
             progress_secs=progress_secs,
             retries_timeout=retries_timeout,
             concurrency=concurrency,
-            is_async=inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(call),
+            is_async=is_async_handler(function),
             is_process=process,
             batch=batch,
             batch_wait_secs=batch_wait_secs,

@@ -108,9 +108,9 @@ def test_unknown_setting_is_rejected_with_server(
     [
         ("no_such_module", "telha: module no_such_module not found\n"),
         ("app_tasks:missing", "telha: module app_tasks has no attribute missing\n"),
-        ("app_tasks:number", "telha: expected a task, a list of tasks or a function that returns a Worker, got int\n"),
+        ("app_tasks:number", "telha: expected an App, tasks or a function that returns a Worker, got int\n"),
         ("app_tasks:nothing", "returns a Worker, got NoneType\n"),
-        ("json", "telha: module json has no tasks; decorate a function with @task\n"),
+        ("json", "telha: module json has no tasks; create an App, or decorate a function with @task\n"),
     ],
 )
 def test_invalid_target_exits_2(

@@ -1,0 +1,212 @@
+"""The `App` class."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Callable, Coroutine, Generator
+from contextlib import contextmanager
+from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
+
+from telha_queue.app.handlers import task_handler, workflow_handler
+from telha_queue.app.inline_queue import InlineQueue
+from telha_queue.app.location import Location
+from telha_queue.app.options import TaskOptions, WorkflowOptions
+from telha_queue.app.permissions import is_limited_to_scopes, require_workflow_permissions
+from telha_queue.app.source import QueueSource, as_scope
+from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
+from telha_queue.config import CONTROL_KINDS, QueueConfig
+from telha_queue.errors import ConfigError, InvalidArgument, short_repr
+from telha_queue.job import JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.testing import ManualClock, run_due
+from telha_queue.worker import TYPED, Worker, task
+from telha_queue.worker.backoff import Backoff
+from telha_queue.worker.cron import Recurrence
+from telha_queue.worker.task import AnyTask
+from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class _TaskDecorator(Protocol):
+    @overload
+    def __call__(self, function: Callable[P, Coroutine[Any, Any, R]], /) -> AsyncAppTask[P, R]: ...  # type: ignore[overload-overlap]
+
+    @overload
+    def __call__(self, function: Callable[P, R], /) -> AppTask[P, R]: ...
+
+
+class _WorkflowDecorator(Protocol):
+    @overload
+    def __call__(
+        self, function: Callable[Concatenate[AsyncFlow, P], Coroutine[Any, Any, R]], /
+    ) -> AsyncWorkflow[P, R]: ...
+
+    @overload
+    def __call__(self, function: Callable[Concatenate[Flow, P], R], /) -> Workflow[P, R]: ...
+
+
+class App:
+    """An application's tasks and workflows, and the queue that holds their jobs. Needs the `typed` extra.
+
+    location: a directory, which is opened in shared mode; a server address, "unix:PATH" or "HOST:PORT"; or a
+        PostgreSQL URL. A relative path is resolved now, and the queue is opened, or created, on first use.
+    scope: the default scope, or its name. With None, every job needs `options(scope=...)` or a running job's scope.
+    token, tls: for a server; see `connect`.
+    config: for a directory or PostgreSQL; see `Queue.open`.
+
+    Thread-safe, and usable after a fork. Raises ConfigError for invalid settings.
+    """
+
+    def __init__(
+        self,
+        location: str | os.PathLike[str],
+        *,
+        scope: Scope | str | None = "app",
+        token: str | None = None,
+        tls: bool | str = False,
+        config: QueueConfig | None = None,
+    ) -> None:
+        try:
+            default_scope = None if scope is None else as_scope(scope)
+        except InvalidArgument as error:
+            raise ConfigError(str(error)) from None
+        self._source = QueueSource(Location.parse(location, token, tls, config), default_scope)
+        self._declared: dict[str, BoundTask[..., Any, Any]] = {}
+
+    @property
+    def scope(self) -> Scope | None:
+        """The default scope."""
+        return self._source.scope
+
+    @property
+    def queue(self) -> Queue:
+        """This process's queue. The first use blocks while it is opened. Close it only with `close`."""
+        return self._source.queue()
+
+    def close(self) -> None:
+        """Close this process's queue, which stops its workers. The next use opens it again."""
+        self._source.close()
+
+    @overload
+    def task(self, kind: str | None = None, **options: Unpack[TaskOptions]) -> _TaskDecorator: ...
+
+    @overload
+    def task(
+        self,
+        kind: str | None = None,
+        *,
+        batch: int,
+        batch_wait_secs: float | None = None,
+        **options: Unpack[TaskOptions],
+    ) -> Callable[[Callable[..., Any]], AppTask[..., Any]]: ...
+
+    def task(self, kind: str | None = None, **options: Any) -> Any:
+        """Declare a function as a task. `kind` defaults to the function's name; `TaskOptions` lists the options.
+
+        The function takes no job; it can call `current_job`. Its annotations describe the stored arguments and result.
+        With `batch`, each parameter receives a list with one value per job, as in `telha_queue.worker.task`.
+        Raises ConfigError for invalid options, and for a kind that is taken.
+        """
+        return self._decorator("task", kind, options, task_handler, (AppTask, AsyncAppTask))
+
+    def workflow(self, kind: str | None = None, **options: Unpack[WorkflowOptions]) -> _WorkflowDecorator:
+        """Declare a durable workflow: a function whose first parameter is a `Flow`, or an `AsyncFlow` if it is async.
+
+        It is otherwise like `task`. Attempts and backoff count from the last stored step, and `timeout_secs` applies
+        to each run between two waits.
+        """
+        if unknown := sorted(options.keys() - WorkflowOptions.__optional_keys__):
+            raise ConfigError(f"a workflow has no option {unknown[0]}; for a process or a batch, gather a task")
+        decorator: _WorkflowDecorator
+        decorator = self._decorator("workflow", kind, {**options}, workflow_handler, (Workflow, AsyncWorkflow))
+        return decorator
+
+    @property
+    def tasks(self) -> list[AnyTask]:
+        """The tasks for a `Worker`: those declared so far, and the control tasks if there is a workflow."""
+        return [*(each.task for each in self._declared.values()), *(CONTROL_TASKS if self._has_workflows else ())]
+
+    def worker(self, *, scope: Scope | str | None = None, **options: Any) -> Worker:
+        """Create a worker for the app's queue, tasks and stored schedules. `options` are those of `Worker`.
+
+        Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
+        were declared with `@task`. Raises ConfigError if the token lacks a permission that workflows need.
+        """
+        queue, leased = self.queue, None if scope is None else as_scope(scope)
+        if self._source.location.is_server:
+            if leased is None and is_limited_to_scopes(queue):
+                leased = self.scope
+            if self._has_workflows:
+                require_workflow_permissions(queue, leased)
+        return Worker(queue, scope=leased, **self._worker_options(leased, options))
+
+    @contextmanager
+    def testing(
+        self, *, clock: ManualClock | None = None, config: QueueConfig | None = None, **options: Any
+    ) -> Generator[InlineQueue]:
+        """Replace the app's queue, in every thread, with an empty one in memory, and yield it.
+
+        `Handle.result` then runs the due jobs itself, and moves a manual clock by up to its timeout instead of
+        waiting. `clock` defaults to one that starts at the current time, and `config` to the app's. `options` are
+        those of `run_due`, which enforces no timeouts and starts no processes.
+        """
+
+        def run(queue: Queue) -> list[JobRecord]:
+            return run_due(queue, **self._worker_options(options.get("scope"), options))
+
+        source, previous = self._source, self._source.inline
+        config = config or source.location.config or QueueConfig()
+        with InlineQueue(config, clock or ManualClock(time.time_ns() // 1000), run) as source.inline:
+            try:
+                yield source.inline
+            finally:
+                source.inline = previous
+
+    @property
+    def _has_workflows(self) -> bool:
+        return any(isinstance(each, (Workflow, AsyncWorkflow)) for each in self._declared.values())
+
+    def _worker_options(self, scope: Scope | None, options: dict[str, Any]) -> dict[str, Any]:
+        """Add the app's tasks. Their copies tell child processes the location, and put ticks in the app's scope."""
+        tasks = [each.options() for each in self.tasks]
+        for each in tasks:
+            each._process_state = self._source.location
+            if (recurrence := each.recurrence) and not (recurrence.scope or scope):
+                each.recurrence = Recurrence(recurrence.schedule, recurrence.misfire, self.scope)
+        return {**options, "tasks": [*tasks, *options.get("tasks", ())]}
+
+    def _decorator(
+        self,
+        name: str,
+        kind: str | None,
+        options: dict[str, Any],
+        adapt: Callable[[Callable[..., Any]], Callable[..., Any]],
+        classes: tuple[type[BoundTask[..., Any, Any]], type[BoundTask[..., Any, Any]]],
+    ) -> Any:
+        """Return a decorator that declares a task. `classes` are those for a sync and an async function."""
+        if kind is not None and not isinstance(kind, str):
+            raise ConfigError(f"a kind must be a string, not {short_repr(kind)}; write @app.{name}() with parentheses")
+        overrides = [options.pop(f"backoff_{field}", None) for field in ("base_secs", "factor", "cap_secs")]
+        backoff = Backoff(*overrides) if overrides != [None] * 3 else None
+        options = {"codec": TYPED, "keeps_result": True, **options}
+        if options["codec"] is None:
+            raise ConfigError("an App's task needs a codec; for raw payloads, use telha_queue.worker.task")
+
+        def decorate(function: Callable[..., Any]) -> BoundTask[..., Any, Any]:
+            handler = adapt(function)
+            chosen = getattr(function, "__name__", None) if kind is None else kind
+            if chosen is None:
+                raise ConfigError(f"{short_repr(function)} has no name; give it a kind, as in app.{name}('resize')")
+            if chosen in CONTROL_KINDS or chosen in self._declared:
+                holder = self._declared.get(chosen, "the queue itself")
+                raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
+            declared = task(chosen, **options)(handler)
+            declared.limits.backoff = backoff
+            bound = self._declared[chosen] = classes[declared.limits.is_async](self._source, declared, function)
+            return bound
+
+        return decorate

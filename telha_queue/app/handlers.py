@@ -1,0 +1,69 @@
+"""Adapts an application's function to a task handler, whose first argument is the job."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from contextvars import ContextVar
+from functools import update_wrapper
+from inspect import Parameter
+from typing import Any
+
+from telha_queue.errors import ConfigError, JobError
+from telha_queue.worker.job import Job
+from telha_queue.worker.signatures import is_async_handler, signature_of
+from telha_queue.workflows import run_workflow, run_workflow_async
+
+_JOB = Parameter("__job", Parameter.POSITIONAL_ONLY)
+
+_running: ContextVar[Job | list[Job]] = ContextVar("telha_app_job")
+"""Never reset, because the worker runs each handler in a context of its own."""
+
+
+def current_job() -> Job:
+    """Return the job that an `App`'s task or workflow is running in this thread or asyncio task.
+
+    Raises JobError outside a job, as when the function is called directly, and in a batch task.
+    """
+    job = _running.get(None)
+    if not isinstance(job, Job):
+        raise JobError(
+            "current_job() is not available in a batch task; declare it with @task to receive its jobs"
+            if job
+            else "no job of an App is running here; enqueue the task instead of calling it"
+        )
+    return job
+
+
+def task_handler(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Return a handler that has the function's parameters after the job."""
+
+    def call(job: Job, /, **arguments: Any) -> Any:
+        _running.set(job)
+        return function(**arguments)
+
+    async def call_async(job: Job, /, **arguments: Any) -> Any:
+        _running.set(job)
+        return await function(**arguments)
+
+    handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
+    signature = signature_of(function)
+    vars(handler)["__signature__"] = signature.replace(parameters=[_JOB, *signature.parameters.values()])
+    return handler
+
+
+def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Return a handler that takes the job in place of the function's flow."""
+
+    def call(job: Job, /, **arguments: Any) -> Any:
+        _running.set(job)
+        return run_workflow(job, function, arguments)
+
+    async def call_async(job: Job, /, **arguments: Any) -> Any:
+        _running.set(job)
+        return await run_workflow_async(job, function, arguments)
+
+    handler = update_wrapper(call_async if is_async_handler(function) else call, function, updated=())
+    first = next(iter(signature_of(function).parameters.values()), None)
+    if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):
+        raise ConfigError(f"workflow {handler.__qualname__} must take its flow first, as in def run(flow: Flow)")
+    return handler

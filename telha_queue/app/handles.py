@@ -1,0 +1,117 @@
+"""Handles, which refer to one enqueued job."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from typing import Any, Generic, TypeVar
+from uuid import UUID
+
+from telha_queue._internal import arguments as check
+from telha_queue.app.source import QueueSource
+from telha_queue.errors import InvalidType, JobFailed
+from telha_queue.job import JobRecord, JobState, shown_error
+from telha_queue.scope import Scope
+from telha_queue.worker.task import Task
+from telha_queue.workflows import Step, read_steps, retry_from, send_signal
+
+R_co = TypeVar("R_co", covariant=True)
+
+
+class Handle(Generic[R_co]):
+    """A job and the type of its result. It caches nothing; every method calls the app's queue.
+
+    Methods raise JobNotFound once the job is purged. Those that end in `_async` do not block the event loop.
+    """
+
+    __slots__ = ("_enqueued", "_source", "_task")
+
+    def __init__(self, source: QueueSource, task: Task[..., Any], record: JobRecord) -> None:
+        self._source = source
+        self._task = task
+        self._enqueued = record
+
+    @property
+    def job_id(self) -> UUID:
+        """The id that `BoundTask.handle` takes, in any process."""
+        return self._enqueued.job_id
+
+    @property
+    def scope(self) -> Scope:
+        """The job's scope."""
+        return self._enqueued.scope
+
+    def result(self, timeout_secs: float) -> R_co:
+        """Wait for the job and return its function's return value. A timeout of 0 checks once.
+
+        Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
+        InvalidArgument if it completed without a result, unless the function may return None.
+        """
+        record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
+        if record.state is JobState.DEAD:
+            raise JobFailed(
+                record.job_id, kind=record.kind, dead_reason=record.dead_reason or "", error=shown_error(record)
+            )
+        if record.result is None and self._may_return_none():
+            return None  # type: ignore[return-value]
+        result: R_co = self._task.result_of(record)
+        return result
+
+    async def result_async(self, timeout_secs: float) -> R_co:
+        """Like `result`. Any number of calls may wait at once. Cancelling one ends its wait, and not the job."""
+        check.duration_us("timeout_secs", timeout_secs)
+        if self._source.inline is not None:
+            return await asyncio.to_thread(self.result, timeout_secs)
+        return await self._source.waiters.wait(self.result, timeout_secs)
+
+    def record(self) -> JobRecord:
+        """Return the job's current record, with its state, attempts, progress and events."""
+        return self._source.queue().get(self.scope, self.job_id)
+
+    async def record_async(self) -> JobRecord:
+        """Like `record`."""
+        return await asyncio.to_thread(self.record)
+
+    def cancel(self, reason: str = "") -> JobRecord:
+        """Make the job dead, as `Queue.cancel` does. Raises InvalidTransition if it has finished."""
+        return self._source.queue().cancel(self.scope, self.job_id, reason)
+
+    async def cancel_async(self, reason: str = "") -> JobRecord:
+        """Like `cancel`."""
+        return await asyncio.to_thread(self.cancel, reason)
+
+    def _may_return_none(self) -> bool:
+        with suppress(InvalidType, AttributeError):  # the annotation excludes None, or the codec has no results
+            self._task.encoded(None)
+            return True
+        return False
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {self.job_id} ({self._task.kind})>"
+
+
+class WorkflowHandle(Handle[R_co]):
+    """The handle of a workflow."""
+
+    __slots__ = ()
+
+    def signal(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
+        """Send a value other than None to the workflow's next `wait` for this name, which need not have begun."""
+        send_signal(self._source.queue(), self.scope, self.job_id, name, value, idempotency_key=idempotency_key)
+
+    async def signal_async(self, name: str, value: object = True, *, idempotency_key: str | None = None) -> None:
+        """Like `signal`."""
+        await asyncio.to_thread(self.signal, name, value, idempotency_key=idempotency_key)
+
+    def steps(self) -> list[Step]:
+        """Return the stored steps in order. The last may be waiting or have failed."""
+        return [*read_steps(self._source.queue(), self.scope, self.job_id)]
+
+    def retry(self, from_step: int | str | None = None) -> JobRecord:
+        """Resume a dead workflow at the step that failed, or run it again from the step with this number or name.
+
+        Raises InvalidTransition unless it is dead.
+        """
+        if from_step is None:
+            return self._source.queue().retry(self.scope, self.job_id)
+        return retry_from(self._source.queue(), self.scope, self.job_id, from_step)

@@ -1,0 +1,70 @@
+"""The queue of `App.testing`, which runs jobs on request and has a manual clock."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import nullcontext
+from contextvars import copy_context
+from uuid import UUID
+
+from telha_queue._internal import arguments as check
+from telha_queue.config import QueueConfig
+from telha_queue.engines.memory import MemoryEngine
+from telha_queue.errors import NotEnded
+from telha_queue.job import FINISHED_STATES, JobRecord
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.testing import ManualClock
+from telha_queue.worker.logs import current_job
+
+
+class InlineQueue(Queue):
+    """A memory queue that runs an app's jobs itself, one at a time. Its time moves only on request."""
+
+    def __init__(self, config: QueueConfig, clock: ManualClock, run: Callable[[Queue], list[JobRecord]]) -> None:
+        super().__init__(MemoryEngine(config), config, clock)
+        self.clock = clock
+        """Moves time without running jobs."""
+        self._run = run
+        self._run_lock = threading.Lock()
+
+    def run_due(self) -> list[JobRecord]:
+        """Run the due jobs, including those that they enqueue, and return their records in order."""
+        return self.advance(0)
+
+    def advance(self, secs: float) -> list[JobRecord]:
+        """Let `secs` seconds pass, running each job at its due time. Returns their records in order."""
+        return self._run_until(check.duration_us("secs", secs), lambda: False)
+
+    def wait(self, scope: Scope, job_id: UUID, timeout_secs: float) -> JobRecord:
+        """Like `advance`, but stop once the job is completed or dead, and return it. Raises NotEnded otherwise."""
+        timeout_us = check.duration_us("timeout_secs", timeout_secs)
+        self._run_until(timeout_us, lambda: self.get(scope, job_id).state in FINISHED_STATES)
+        record = self.get(scope, job_id)
+        if record.state not in FINISHED_STATES:
+            raise NotEnded(job_id, state=record.state, waited_secs=timeout_secs)
+        return record
+
+    def _run_until(self, duration_us: int, is_done: Callable[[], bool]) -> list[JobRecord]:
+        try:
+            asyncio.get_running_loop()
+        except RuntimeError:
+            pass
+        else:  # an async handler needs its own event loop, and a thread can run only one
+            with ThreadPoolExecutor(1) as thread:
+                return thread.submit(copy_context().run, self._run_until, duration_us, is_done).result()
+        is_in_handler = current_job.get() is not None
+        deadline_us, records = self.now_us() + duration_us, []
+        with nullcontext() if is_in_handler else self._run_lock:
+            while True:
+                ticket = self.ready_ticket(None)
+                if not is_in_handler:  # nothing renews the handler's own lease
+                    self.reap_expired()
+                records += self._run(self)
+                if is_done() or self.now_us() >= deadline_us:
+                    return records
+                due_us = self.next_due(None, None, ticket)
+                self.clock.set_us(deadline_us if due_us is None else min(due_us, deadline_us))

@@ -1,0 +1,69 @@
+"""Where an `App`'s queue is, and how to open it."""
+
+from __future__ import annotations
+
+import os
+import re
+from dataclasses import dataclass
+from typing import Self
+
+from telha_queue._internal.connecting import connect
+from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
+from telha_queue.config import QueueConfig
+from telha_queue.errors import ConfigError, short_repr
+from telha_queue.queue import Queue
+
+_ADDRESS = re.compile(r"unix:.*|[^/]+:[0-9]+|\s*[a-z][a-z0-9+]*://.*", re.ASCII | re.DOTALL | re.IGNORECASE)
+"""Matches any URL, so that `connect` rejects a mistyped one and no directory is named after it."""
+
+
+@dataclass(frozen=True, repr=False)  # the address and the token may be secret
+class Location:
+    """The absolute path of a directory, a server's address or a PostgreSQL URL, with the options that apply to it."""
+
+    address: str
+    token: str | None = None
+    tls: bool | str = False
+    config: QueueConfig | None = None
+
+    @classmethod
+    def parse(
+        cls, location: str | os.PathLike[str], token: str | None, tls: bool | str, config: QueueConfig | None
+    ) -> Self:
+        """Make relative paths absolute. Raises ConfigError for an option that does not apply."""
+        if not isinstance(location, (str, os.PathLike)) or not location:
+            given = type(location).__name__ if location else short_repr(location)  # never quote a password
+            raise ConfigError(f"an App needs a directory, a server address or a PostgreSQL URL, not {given}")
+        address = os.fsdecode(location)
+        if not isinstance(location, str) or not (_ADDRESS.fullmatch(address) or _is_connection_string(address)):
+            address = os.path.join(os.getcwd(), address) if not os.path.isabs(address) else address
+        elif address.startswith("unix:") and address != "unix:":
+            address = f"unix:{os.path.abspath(address.removeprefix('unix:'))}"
+        parsed = cls(address, token, os.path.abspath(tls) if tls and isinstance(tls, str) else tls, config)
+        if not parsed.is_server and (token is not None or tls is not False):
+            raise ConfigError("token and tls apply only to a server address; omit them for a directory or PostgreSQL")
+        if parsed.is_server and config is not None:
+            raise ConfigError("config does not apply to a server address, since a server has its own settings")
+        return parsed
+
+    @property
+    def is_directory(self) -> bool:
+        """Whether the queue is a directory in shared mode."""
+        return self.address.startswith("/")
+
+    @property
+    def is_server(self) -> bool:
+        """Whether the queue is behind `telha serve`."""
+        return not self.is_directory and not is_postgres_url(self.address)
+
+    def open(self, *, create: bool = True) -> Queue:
+        """Open the queue. `create` does not apply to a server."""
+        if self.is_directory:
+            return Queue.open(self.address, self.config, create=create, shared=True)
+        return connect(
+            self.address, token=self.token, tls=self.tls, config=self.config, create=create or self.is_server
+        )
+
+
+def _is_connection_string(address: str) -> bool:
+    return not address.startswith(("/", ".")) and may_contain_password(address)

@@ -1,0 +1,57 @@
+"""The keyword arguments of `App.task`, `App.workflow` and `BoundTask.options`."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any, TypedDict
+from uuid import UUID
+
+from telha_queue.app.handles import Handle
+from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.scope import Scope
+from telha_queue.worker.codecs import Codec, CodecFactory
+
+
+class WorkflowOptions(TypedDict, total=False):
+    """The options of `App.workflow`. All but the backoff are those of `telha_queue.worker.task`."""
+
+    codec: Codec | CodecFactory
+    """`TYPED` by default."""
+    keeps_result: bool
+    """True by default."""
+    timeout_secs: float | None
+    progress_secs: float | None
+    retries_timeout: bool
+    concurrency: int | None
+    priority: int
+    max_attempts: int | None
+    backoff_base_secs: float | None
+    """The delay before the second attempt. This and the next two default to the queue's settings."""
+    backoff_factor: float | None
+    """Multiplies the delay after each further attempt."""
+    backoff_cap_secs: float | None
+    """The longest delay."""
+
+
+class TaskOptions(WorkflowOptions, total=False):
+    """The options of `App.task`."""
+
+    process: bool
+
+
+class JobOptions(TypedDict, total=False):
+    """The arguments of `Queue.enqueue` that `BoundTask.options` can set."""
+
+    scope: Scope | str
+    priority: int
+    not_before: int | None
+    delay_secs: float | None
+    idempotency_key: str | None
+    max_attempts: int | None
+    headers: Mapping[str, str] | None
+    expires_at: int | None
+    expires_secs: float | None
+    unique: Unique | None
+    depends_on: Iterable[Handle[Any] | UUID | JobRecord | JobSpec] | None
+    dependency_policy: str
+    group: str | None

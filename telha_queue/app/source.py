@@ -1,0 +1,53 @@
+"""The queue and default scope that an `App` shares with its tasks and their handles."""
+
+from __future__ import annotations
+
+from telha_queue._internal.queue_cache import QueueCache
+from telha_queue.app.inline_queue import InlineQueue
+from telha_queue.app.location import Location
+from telha_queue.app.waiting import Waiters
+from telha_queue.errors import InvalidArgument, InvalidType
+from telha_queue.queue import Queue
+from telha_queue.scope import Scope
+from telha_queue.worker.logs import current_job
+
+
+class QueueSource:
+    """Opens a queue on first use in each process. Thread-safe."""
+
+    def __init__(self, location: Location, scope: Scope | None) -> None:
+        self.location = location
+        self.scope = scope
+        self.inline: InlineQueue | None = None
+        """Replaces the queue during `App.testing`."""
+        self.waiters = Waiters()
+        self._queues = QueueCache()
+
+    def queue(self) -> Queue:
+        """Return this process's queue."""
+        return self.inline or self._queues.get(None, self.location.open, self.location)
+
+    def adopt(self, location: Location, queue: Queue) -> None:
+        """Replace the location, and use a queue that the caller has opened there."""
+        self.close()
+        self.location = location
+        self._queues.get(None, lambda: queue, location)
+
+    def close(self) -> None:
+        """Close this process's queue, if it is open."""
+        self._queues.close()
+
+    def default_scope(self, kind: str) -> Scope:
+        """Return the running job's scope, or else the app's. Raises InvalidArgument if there is neither."""
+        record = current_job.get()
+        scope = self.scope if record is None else record.scope
+        if scope is None:
+            raise InvalidArgument(f"the app has no default scope, so task {kind!r} needs options(scope=...)")
+        return scope
+
+
+def as_scope(scope: Scope | str) -> Scope:
+    """Convert a name to a scope. Raises InvalidArgument."""
+    if not isinstance(scope, (Scope, str)):
+        raise InvalidType(f"scope must be a name or a Scope, not {type(scope).__name__}")
+    return Scope.named(scope) if isinstance(scope, str) else scope

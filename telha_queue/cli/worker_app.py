@@ -1,0 +1,69 @@
+"""Opens the queue of an `App` for `telha worker`."""
+
+from __future__ import annotations
+
+import logging
+import os
+import time
+from contextlib import ExitStack
+
+import click
+
+from telha_queue._internal.postgres_url import is_postgres_url
+from telha_queue._internal.text import environment_value, unquote
+from telha_queue.app import App
+from telha_queue.app.location import Location
+from telha_queue.cli import connection, sharing
+from telha_queue.cli.connection import PATH_VARIABLE, SERVER_VARIABLE, TLS_CA_VARIABLE, TOKEN_VARIABLE
+from telha_queue.errors import ServerUnreachable
+from telha_queue.queue import Queue
+
+log = logging.getLogger("telha_queue.cli")
+
+
+def open_app_queue(stack: ExitStack, app: App, path: str | None, create: bool) -> Queue:
+    """Open the queue that --path or --server names, or else the app's, and make the app's handlers use it.
+
+    The variables of those flags do not apply, because the processes that enqueue through the app ignore them too.
+    """
+    context, location = click.get_current_context(), app._source.location
+    sources = {name: context.get_parameter_source(name) for name in ("path", "server")}
+    if click.core.ParameterSource.COMMANDLINE in sources.values():
+        server = connection.required_server(path)
+        config = None if server and not is_postgres_url(server) else location.config
+        location = Location.parse(server or os.path.join(os.curdir, connection.require_path(path)), None, False, config)
+    else:
+        create = True
+        for variable, value in (PATH_VARIABLE, path), (SERVER_VARIABLE, environment_value(SERVER_VARIABLE)):
+            if value and location.address not in (value, os.path.abspath(value)):
+                log.warning("%s does not apply, because the app names its queue; pass it as a flag to use it", variable)
+        if location.is_directory and (
+            server := connection.required_server(connection.positional_path(location.address))
+        ):
+            location = Location(server)
+    if location.is_server:
+        ca_file = unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
+        token = location.token or environment_value(TOKEN_VARIABLE)
+        location = Location.parse(location.address, token, location.tls or ca_file, None)
+    queue = _open(stack, location, create)
+    app._source.adopt(location, queue)
+    stack.callback(app.close)
+    return queue
+
+
+def _open(stack: ExitStack, location: Location, create: bool) -> Queue:
+    """Open the queue, waiting for a server or a database without a time limit."""
+    if location.is_directory:
+        with connection.explain_open_errors(location.address):
+            if location.config is None:
+                return sharing.open_for_work(stack, location.address, create)
+            return location.open(create=create)
+    while True:
+        deadline = time.monotonic() + connection.SERVER_TIMEOUT_SECS
+        try:
+            return location.open(create=create)
+        except ServerUnreachable as error:
+            if location.is_server and time.monotonic() < deadline:  # it gives up early if waiting cannot help
+                raise
+            log.warning("waiting for the queue: %s", error)
+            time.sleep(1)
