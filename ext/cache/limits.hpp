@@ -58,6 +58,11 @@ struct JobTraits {
   static JobTraits of(const char* key, const record::RecordView& job) noexcept {
     return {{key, kScopeBytes}, view_of(job.kind), view_of(job.group)};
   }
+
+  // Whether the kind is one of CONTROL_KINDS in config.py.
+  bool is_control() const noexcept {
+    return kind == "telha.schedule" || kind == "telha.signal" || kind == "telha.wake";
+  }
 };
 
 // The stored definition of a limit. In numbers, -1 means no bound.
@@ -103,6 +108,8 @@ struct LimitRule {
   bool matches(const JobTraits& job) const noexcept {
     return (by != By::kGroup || !job.group.empty()) && (scope.empty() || scope == job.scope) && matches_kind(job.kind);
   }
+  // Whether the rules other than `waiting` apply to a job.
+  bool governs(const JobTraits& job) const noexcept { return matches(job) && !job.is_control(); }
   bool keeps_starts_of(const LimitRule& old) const noexcept {
     return has_rate() && scope == old.scope && kinds == old.kinds && by == old.by;
   }

@@ -175,7 +175,7 @@ class Scheduler {
     add_running(*job.lane, key_of(job).bytes, true);
     const JobTraits traits = job.lane->traits();
     for (Limit& limit : limits.all) {
-      if (!limit.has_rate() || !limit.matches(traits)) continue;
+      if (!limit.has_rate() || !limit.governs(traits)) continue;
       limit.add_start(limit.key_of(traits), now_us, nonce);
       save(limit.start_row(now_us, nonce), limit.key_of(traits));
       if (limit.is_at_rate(limit.usage_of(traits))) refresh_key(limit, traits);
@@ -195,7 +195,7 @@ class Scheduler {
 
   // Counts a cancelled lease as running until `until_us`, if a `running` limit applies to it.
   void reserve_slot(const std::string& lease, const JobTraits& job, int64_t until_us) noexcept {
-    const auto applies = [&](const Limit& limit) { return limit.running >= 0 && limit.matches(job); };
+    const auto applies = [&](const Limit& limit) { return limit.running >= 0 && limit.governs(job); };
     if (std::ranges::none_of(limits.all, applies) || !reserved_.add(lease, job, until_us)) return;
     count_running(lane_of(job), 1);
     waiters_->wake_scope(nullptr);  // they may need to shorten their sleep
@@ -427,7 +427,7 @@ class Scheduler {
   Job admit(const Job& first, Level level) noexcept {
     if (first.lane == nullptr) return {};
     for (Limit& limit : limits.all) {
-      if (level_of(limit) != level || !limit.matches(first.lane->traits())) continue;
+      if (level_of(limit) != level || !limit.governs(first.lane->traits())) continue;
       const KeyUsage& usage = limit.usage_of(first.lane->traits());
       if (limit.room(usage) <= 0) return {};
       if (usage.retried.empty()) continue;
@@ -444,7 +444,7 @@ class Scheduler {
   bool is_eligible(const Job& job, Level level) noexcept {
     if (!job.lane->due.find(job.order) || (level != Level::kLane && is_paused(*job.lane->flow))) return false;
     return std::ranges::all_of(limits.all, [&](Limit& limit) {
-      if (level_of(limit) > level || !limit.matches(job.lane->traits())) return true;
+      if (level_of(limit) > level || !limit.governs(job.lane->traits())) return true;
       const KeyUsage& usage = limit.usage_of(job.lane->traits());
       return limit.room(usage) > 0 && (usage.retried.empty() || *usage.retried.begin() == job.order);
     });
@@ -607,7 +607,7 @@ class Scheduler {
   void change_usage(Lane& lane, bool may_unblock, auto change) noexcept {
     const JobTraits traits = lane.traits();
     for (Limit& limit : limits.all) {
-      if (!limit.matches(traits)) continue;
+      if (!limit.governs(traits)) continue;
       auto& [key, usage] = entry_of(limit.keys, limit.key_of(traits));
       const bool affects_jobs = change(limit, usage);
       if (usage.is_unused()) limit.keys.erase(limit.keys.find(key));

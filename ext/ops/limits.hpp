@@ -143,7 +143,7 @@ struct LimitBlock {
   const JobTraits traits = JobTraits::of(row.key(), job);
   return read_scheduler(store, now_us, [&](Scheduler& scheduler) {
     for (Limit& limit : scheduler.limits.all) {
-      if (!limit.matches(traits)) continue;
+      if (!limit.governs(traits)) continue;
       const KeyUsage& usage = limit.usage_of(traits);
       if (limit.is_at_running(usage)) *out->add() = {limit.name, "running", -1, {}};
       if (limit.is_at_rate(usage)) *out->add() = {limit.name, "rate", limit.next_start_us(usage), {}};

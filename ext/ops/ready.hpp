@@ -66,7 +66,7 @@ class TrialLease {
   void add_rooms(Head* head) noexcept {
     const JobTraits traits = head->job.lane->traits();
     for (Limit& limit : scheduler_->limits.all) {
-      if (!limit.restricts_leases() || !limit.matches(traits)) continue;
+      if (!limit.restricts_leases() || !limit.governs(traits)) continue;
       const int64_t room = limit.room(limit.usage_of(traits));
       if (limit.is_within_scope() && scheduler_->pending_count(limit, traits) == head->job.lane->pending) {
         head->own_room = std::min(head->own_room, room);
@@ -92,12 +92,12 @@ struct ReadySet {
   int64_t now_us = 0;
   Pauses pauses;
   std::vector<LimitRule> rules;
-  std::vector<JobOrder> admitted;  // the ready jobs among those that `rules` match, sorted
+  std::vector<JobOrder> admitted;  // the ready jobs among those that `rules` govern, sorted
 
   bool contains(const char* key, const record::RecordView& job) const noexcept {
     if (job.state != Scheduler::kPending || job.not_before > now_us || !is_nil(job.waits_for)) return false;
     if ((0 <= job.expires_at && job.expires_at <= now_us) || pauses.is_paused(key, job.kind)) return false;
-    return std::ranges::none_of(rules, [&](const LimitRule& rule) { return rule.matches(JobTraits::of(key, job)); }) ||
+    return std::ranges::none_of(rules, [&](const LimitRule& rule) { return rule.governs(JobTraits::of(key, job)); }) ||
            std::ranges::binary_search(admitted, JobOrder(key + JobKey::kOrderAt));
   }
 };

@@ -12,6 +12,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
 from telha_queue.job import JobRecord
 from telha_queue.limits import Limit
@@ -122,7 +123,8 @@ class LimitedOutcomes:
 
 def _applies(limit: Limit, job: JobRecord) -> bool:
     return (
-        limit.scope in (None, job.scope)
+        job.kind not in CONTROL_KINDS
+        and limit.scope in (None, job.scope)
         and (limit.kinds is None or matches_any(job.kind, limit.kinds))
         and (limit.by != "group" or job.group is not None)
     )

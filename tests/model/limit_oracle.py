@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from telha_queue import JobRecord
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.engines.rules.store import ReservedSlot
 from telha_queue.limits import Limit
 from tests.model.invariants import LEASED, PENDING, matches_kind
@@ -63,6 +64,6 @@ def _selector(limit: Limit) -> tuple[object, ...]:
 
 
 def _key(limit: Limit, job: JobRecord) -> object:
-    if limit.scope not in (None, job.scope) or not matches_kind(job.kind, limit.kinds):
+    if job.kind in CONTROL_KINDS or limit.scope not in (None, job.scope) or not matches_kind(job.kind, limit.kinds):
         return None
     return {"group": job.group and (job.scope, job.group), "scope": job.scope, "kind": job.kind, "all": "all"}[limit.by]

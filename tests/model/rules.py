@@ -13,6 +13,7 @@ from uuid import UUID
 
 from telha_queue import Exact, JobRecord, JobSpec, JobState, Lease, Queue, Scope, Unique
 from telha_queue.bulk import JobFilter
+from telha_queue.config import WAKE_KIND
 from telha_queue.job import Failure
 from telha_queue.limits import Limit
 from tests.model.machine import FAMILIES, SCOPES, Machine
@@ -610,7 +611,8 @@ def configure(machine, draw):
 @rule(24, "limits", max_transitions=None)
 def enqueue_groups(machine, draw):
     def spec():
-        return JobSpec(draw.choice(("a", "ab", "b")), priority=draw.choice(PRIORITIES), group=draw.choice(GROUPS))
+        kind = draw.choice(("a", "ab", "b") * 2 + (WAKE_KIND,))
+        return JobSpec(kind, priority=draw.choice(PRIORITIES), group=draw.choice(GROUPS))
 
     machine.call("enqueue_many", draw.choice((ACME, *SCOPES)), draw.several(spec, 5, least=2), atomic=draw.flag(0.2))
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitSpec
 from telha_queue.engines.memory.job_table import JobTable
-from telha_queue.engines.rules.limits import Backlog, LimitKey, job_limit_key, keeps_starts, limit_key
+from telha_queue.engines.rules.limits import Backlog, LimitKey, job_backlog_key, job_limit_key, keeps_starts, limit_key
 from telha_queue.engines.rules.store import LeaseId, ReservedSlot, StoredJob
 from telha_queue.job import JobState
 from telha_queue.limits import MAX_LIMITS
@@ -74,7 +74,7 @@ class Limits:
 
     def _pending_count(self, spec: LimitSpec, key: LimitKey) -> int:
         pending = map(self._rows.at, self._rows.live.keys(key[0] or spec.scope, JobState.PENDING))
-        return sum(job_limit_key(spec, job) == key for job in pending)
+        return sum(job_backlog_key(spec, job) == key for job in pending)
 
 
 class Usage:

@@ -9,7 +9,7 @@ from telha_queue.engines.interface import JobGroup, LimitSpec
 from telha_queue.engines.postgres.arrays import BYTEA, pack_rows
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import read_key, read_limit
-from telha_queue.engines.rules.limits import Backlog, LimitKey, job_limit_key
+from telha_queue.engines.rules.limits import Backlog, LimitKey, job_backlog_key
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.job import JobState
 
@@ -35,4 +35,4 @@ class LockedBacklogs:
         """Count a job that the transaction creates or updates."""
         was_pending = before is not None and before.fields.state == JobState.PENDING
         for limit, counts in self._counts.items():
-            counts[job_limit_key(limit, after)] += (after.fields.state == JobState.PENDING) - was_pending
+            counts[job_backlog_key(limit, after)] += (after.fields.state == JobState.PENDING) - was_pending

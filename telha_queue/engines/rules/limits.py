@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.engines.interface import Kinds, LimitSpec, NewJob
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.errors import BacklogFull
@@ -20,7 +21,12 @@ def matches_kind(kind: str, kinds: Kinds) -> bool:
 
 
 def limit_key(limit: LimitSpec, scope: bytes, kind: str, group: str | None) -> LimitKey | None:
-    """Return the key under which a limit counts a job, or None if the limit does not apply to it."""
+    """Return a job's key for the rules `running`, `rate` and `ordered`, or None if they do not apply to it."""
+    return None if kind in CONTROL_KINDS else backlog_key(limit, scope, kind, group)
+
+
+def backlog_key(limit: LimitSpec, scope: bytes, kind: str, group: str | None) -> LimitKey | None:
+    """Return a job's key for the rule `waiting`, or None if the limit does not match it."""
     if limit.scope not in (None, scope) or not matches_kind(kind, limit.kinds):
         return None
     if limit.by == "group":
@@ -31,6 +37,11 @@ def limit_key(limit: LimitSpec, scope: bytes, kind: str, group: str | None) -> L
 def job_limit_key(limit: LimitSpec, job: StoredJob) -> LimitKey | None:
     """Like `limit_key`, for a stored job."""
     return limit_key(limit, job.scope, job.fields.kind, job.fields.group)
+
+
+def job_backlog_key(limit: LimitSpec, job: StoredJob) -> LimitKey | None:
+    """Like `backlog_key`, for a stored job."""
+    return backlog_key(limit, job.scope, job.fields.kind, job.fields.group)
 
 
 def keeps_starts(old: LimitSpec, new: LimitSpec) -> bool:
@@ -49,10 +60,10 @@ class Backlog(NamedTuple):
     def require_room(self, scope: bytes, job: NewJob, replaced: StoredJob | None) -> None:
         """Raise BacklogFull unless a new job fits once the job that it replaces is cancelled."""
         for limit in self.limits:
-            if limit.waiting is None or (key := limit_key(limit, scope, job.kind, job.group)) is None:
+            if limit.waiting is None or (key := backlog_key(limit, scope, job.kind, job.group)) is None:
                 continue
             count = self.pending_count(limit, key)
-            if replaced and replaced.fields.state == JobState.PENDING and job_limit_key(limit, replaced) == key:
+            if replaced and replaced.fields.state == JobState.PENDING and job_backlog_key(limit, replaced) == key:
                 count -= 1
             if count >= limit.waiting:
                 raise BacklogFull(limit.name, waiting=limit.waiting)

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from telha_queue import Exact, JobRecord, JobState, Queue, Scope
+from telha_queue.config import CONTROL_KINDS
 from telha_queue.scope import SCOPE_BYTES
 
 
@@ -27,7 +28,11 @@ class Limit(NamedTuple):
     waiting: int | None = None
 
     def key(self, job: JobRecord) -> object:
-        """Return what the job counts against, or None if it is exempt."""
+        """Return what the job counts against when it runs, or None if it is exempt."""
+        return None if job.kind in CONTROL_KINDS else self.backlog_key(job)
+
+    def backlog_key(self, job: JobRecord) -> object:
+        """Return what the job counts against while it waits, or None if it is exempt."""
         if not matches(job, self.scope, self.kinds):
             return None
         scope = job.key[:SCOPE_BYTES]  # much faster than `job.scope`
@@ -91,8 +96,8 @@ class Oracle:
 
     def is_full(self, job: JobRecord, pending: list[JobRecord]) -> bool:
         """Return whether a backlog limit forbids adding the job to `pending`."""
-        limits = (limit for limit in self.limits.values() if limit.waiting and limit.key(job))
-        return any(len(limit.peers(job, pending)) >= limit.waiting for limit in limits)
+        keys = ((limit, key) for limit in self.limits.values() if limit.waiting and (key := limit.backlog_key(job)))
+        return any(sum(limit.backlog_key(other) == key for other in pending) >= limit.waiting for limit, key in keys)
 
     def is_due(self, job: JobRecord) -> bool:
         """Return whether the job could be leased if there were no limits."""

@@ -14,7 +14,7 @@ from telha_queue.testing import ManualClock
 from tests.torture.limits.oracle import Limit, Oracle, describe, matches
 
 SCOPES = sorted((Scope.named(name) for name in "abc"), key=lambda scope: scope.key)
-KINDS = ("sync:a", "sync:b", "mail")
+KINDS = ("sync:a", "sync:b", "mail", "telha.wake")
 FILTERS = (None, None, None, "sync:", Exact("mail"))
 GROUPS = (None, "g", "g", "g1", "é")
 WINDOW_SECS = {"first": None, "second": None, "short": 2, "long": 7}

@@ -36,10 +36,12 @@ BEGIN
             (
                 SELECT FROM {schema}.job
                 WHERE state = 1 AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                    AND NOT {schema}.is_control_v1(kind)
                 ORDER BY scope || job_group
             ) UNION ALL (
                 SELECT FROM {schema}.reserved_slot
                 WHERE scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+                    AND NOT {schema}.is_control_v1(kind)
                     AND (ends_at > p_now) IS TRUE  -- hidden from the index on ends_at
             ) LIMIT l.running
         ) taken;
@@ -49,10 +51,13 @@ BEGIN
     END IF;
     IF l.ordered AND l.per = 'group' THEN
         SELECT place INTO u.holder FROM {schema}.job
-        WHERE requeued AND scope || job_group = p_key AND width_bucket(kind, v_kinds) % 2 = 1 ORDER BY place LIMIT 1;
+        WHERE requeued AND scope || job_group = p_key AND width_bucket(kind, v_kinds) % 2 = 1
+            AND NOT {schema}.is_control_v1(kind)
+        ORDER BY place LIMIT 1;
     ELSIF l.ordered THEN
         SELECT place INTO u.holder FROM {schema}.job
         WHERE requeued AND scope || job_group BETWEEN v_low AND v_high AND width_bucket(kind, v_kinds) % 2 = 1
+            AND NOT {schema}.is_control_v1(kind)
         ORDER BY place LIMIT 1;
     END IF;
     RETURN u;
