@@ -1045,9 +1045,9 @@ class Queue(QueueBase):
     def purge(self, scope: Scope, job_ids: Iterable[UUID]) -> Outcomes:
         """Permanently delete up to 1,000 finished jobs, archived or not, in one write.
 
-        This also deletes their payloads and results and frees their idempotency keys. The outcomes are as for
-        `archive`, plus JobAwaited for a dead job that blocks others. A returned record shows the job before deletion,
-        but a payload or result that was stored in a separate row can no longer be read from it.
+        This also deletes their payloads, results and workflow steps, and frees their idempotency keys. The outcomes are
+        as for `archive`, plus JobAwaited for a dead job that blocks others. A returned record shows the job before
+        deletion, but a payload or result that was stored in a separate row can no longer be read from it.
         """
         return self._engine.purge_many(scope_key(scope), check.job_ids(job_ids))
 

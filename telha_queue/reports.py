@@ -96,6 +96,8 @@ class FindingKind(StrEnum):
     """A row that stores a limit, a weight or a rate limit's start is malformed, and so has no effect."""
     SETTING_WRONG = "setting_wrong"
     """The value of a stored setting is damaged. Set it again, or unset it."""
+    STEPS_ORPHAN = "steps_orphan"
+    """Rows of the family `telha.steps` belong to a job that does not exist. Reported once per job."""
 
 
 class Finding(NamedTuple):

@@ -48,6 +48,7 @@ enum class FindingCode : int {
   kCountWrong,
   kLimitWrong,
   kSettingWrong,
+  kStepsOrphan,
   kCount
 };
 

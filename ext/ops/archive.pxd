@@ -66,6 +66,10 @@ cdef extern from "ops/archive.hpp" namespace "telha" nogil:
 
     int64_t add_saturating(int64_t at_us, int64_t duration_us) noexcept
 
+cdef extern from "ops/owned_rows.hpp" namespace "telha" nogil:
+    cdef cppclass OwnedRows:
+        Status stage_deletion(Store* store, WriteBatch* batch, const Row& job) noexcept
+
 cdef enum:
     # Limits per write.
     RETENTION_BATCH_JOBS = 256
@@ -300,6 +304,7 @@ cdef inline Status _process_locked(
 ) noexcept nogil:
     """Reread and stage the jobs. Most are adjacent, so one cursor is much cheaper than a lookup for each."""
     cdef Cursor cursor
+    cdef OwnedRows owned
     cdef size_t i
     cdef Status status
     cursor.set_source(run.family, NULL)
@@ -310,14 +315,15 @@ cdef inline Status _process_locked(
         if cursor.valid() and cursor.key().compare(slice_of(due.at(i).key)) < 0:
             cursor.seek(due.at(i).key.data(), KEY_BYTES)
         if cursor.valid() and cursor.key().compare(slice_of(due.at(i).key)) == 0:  # else moved or deleted meanwhile
-            status = _process_one(store, run, due.at(i), bytes_of(cursor.value()), batch, batch_counts)
+            status = _process_one(store, run, due.at(i), bytes_of(cursor.value()), batch, &owned, batch_counts)
             if not status.ok():
                 return status
     return cursor.status()
 
 
 cdef inline Status _process_one(
-    Store* store, RetentionPass* run, const DueJob* due, Bytes value, WriteBatch* batch, RetentionCounts* batch_counts
+    Store* store, RetentionPass* run, const DueJob* due, Bytes value, WriteBatch* batch, OwnedRows* owned,
+    RetentionCounts* batch_counts
 ) noexcept nogil:
     cdef RecordView job
     cdef Row row
@@ -331,7 +337,7 @@ cdef inline Status _process_one(
         if due.idempotency_row.size() == 0 and not is_nil(job.idempotency_key):
             return Status()  # not purgeable when scanned, so its idempotency key is not locked
         batch_counts.purged += 1
-        return _delete_job(store, batch, row, &job, &due.idempotency_row)
+        return _delete_job(store, batch, owned, row, &job, &due.idempotency_row)
     batch_counts.archived += 1
     _put_archived(store, batch, row, &job)
     return Status()
@@ -365,6 +371,7 @@ cdef inline Status archive_or_purge(
     cdef List[JobId] ids
     cdef List[Outcome] no_outcomes
     cdef List[string] idempotency_rows
+    cdef OwnedRows owned
     cdef MutexLock lock
     cdef size_t i
     cdef bint has_duplicates
@@ -391,7 +398,9 @@ cdef inline Status archive_or_purge(
         if has_duplicates and _copy_duplicate_outcome(jobs, i, out):
             continue
         if status.ok():
-            status = _archive_or_purge_one(store, scope, &jobs[i], request, idempotency_rows.at(i), batch, out.at(i))
+            status = _archive_or_purge_one(
+                store, scope, &jobs[i], request, idempotency_rows.at(i), batch, &owned, out.at(i)
+            )
     if request.is_purge and batch.Count() > 0:
         put_clock(store, batch)
     if status.ok() and batch.Count() > 0:
@@ -431,7 +440,7 @@ cdef inline Status _find_idempotency_row(
 
 cdef inline Status _archive_or_purge_one(
     Store* store, const char* scope, const JobRef* job_ref, const ArchiveRequest* request, const string* row_key,
-    WriteBatch* batch, Outcome* out
+    WriteBatch* batch, OwnedRows* owned, Outcome* out
 ) noexcept nogil:
     """Archive or purge one locked job. Per-job errors go in `out.status`; only storage errors are returned."""
     cdef RecordView job
@@ -450,7 +459,7 @@ cdef inline Status _archive_or_purge_one(
         out.status = status_of(CODE_AWAITED)
         return Status()
     if request.is_purge:
-        return _delete_job(store, batch, out.row, &job, row_key)
+        return _delete_job(store, batch, owned, out.row, &job, row_key)
     if not out.row.is_archived():
         row = out.row  # `job` points into out.row
         if not is_nil(request.detail):
@@ -500,7 +509,7 @@ cdef inline void _put_archived(Store* store, WriteBatch* batch, const Row& row, 
 
 
 cdef inline Status _delete_job(
-    Store* store, WriteBatch* batch, const Row& row, const RecordView* job, const string* row_key
+    Store* store, WriteBatch* batch, OwnedRows* owned, const Row& row, const RecordView* job, const string* row_key
 ) noexcept nogil:
     """Stage the deletion of a job and all its rows. A non-empty `row_key` is its idempotency row and must be locked.
 
@@ -508,7 +517,9 @@ cdef inline Status _delete_job(
     """
     cdef PinnableSlice owner
     cdef Slice job_id = Slice(row.job_id(), JOB_ID_BYTES)
-    cdef Status status
+    cdef Status status = owned.stage_deletion(store, batch, row)
+    if not status.ok():
+        return status
     batch.Delete(store.database.family(ARCHIVE if row.is_archived() else JOBS), Slice(row.key(), KEY_BYTES))
     if not row.is_archived():
         thread_count_deltas().decrement(row.key(), job.kind, key_state(row.key()))

@@ -90,6 +90,14 @@ class Cursor {
     return iterator_->Valid();
   }
 
+  // The smallest string greater than every key with the prefix, or empty if there is none.
+  static std::string successor(std::string_view prefix) noexcept {
+    std::string next_prefix(prefix);
+    while (!next_prefix.empty() && static_cast<unsigned char>(next_prefix.back()) == 0xFF) next_prefix.pop_back();
+    if (!next_prefix.empty()) next_prefix.back() = static_cast<char>(next_prefix.back() + 1);
+    return next_prefix;
+  }
+
  private:
   static constexpr uint64_t kTombstonesPerStep = 128;
   static constexpr size_t kMinStepsToRecord = 8;
@@ -150,14 +158,6 @@ class Cursor {
     if (valid()) return key().ToString();
     if (!iterator_->status().ok()) return {};
     return bound_.empty() ? std::string(kKeyBytes, '\xFF') : bound_;
-  }
-
-  // The smallest string greater than every key with the prefix, or empty if there is none.
-  static std::string successor(std::string_view prefix) noexcept {
-    std::string next_prefix(prefix);
-    while (!next_prefix.empty() && static_cast<unsigned char>(next_prefix.back()) == 0xFF) next_prefix.pop_back();
-    if (!next_prefix.empty()) next_prefix.back() = static_cast<char>(next_prefix.back() + 1);
-    return next_prefix;
   }
 
   Store* store_ = nullptr;

@@ -38,6 +38,7 @@ def test_every_finding_kind_is_reported() -> None:
     sources = "".join((ROOT / "ext" / "fsck" / name).read_text() for name in files)
     sources += "".join(path.read_text() for path in (ROOT / "telha_queue" / "engines" / "rocks").glob("*.py"))
     sources += (ROOT / "telha_queue" / "_internal" / "settings.py").read_text()
+    sources += (ROOT / "telha_queue" / "engines" / "rules" / "owned_rows.py").read_text()
     assert [kind for kind in KINDS if not re.search(rf"\b{kind.upper()}\b", sources)] == ["count_wrong"]  # PostgreSQL
 
 
@@ -48,5 +49,5 @@ def test_bold_findings_are_the_repairable_ones() -> None:
     removed = set(re.findall(r"(?:_report_orphan\(\s*audit, |add_orphan_with_value\(|add_orphan\()([A-Z_]+),", sources))
     counted = set(re.findall(r"findings\.count_repaired\(([A-Z_]+)\)", sources))
     rebuilt = {"ID_MISSING", "ID_WRONG", "KEY_MISSING", "KEY_WRONG", "EXPIRY_MISSING", "NAME_WRONG"}
-    rebuilt |= {"UNIQUE_MISSING", "UNIQUE_WRONG", "COUNT_WRONG", "LIMIT_WRONG"}
+    rebuilt |= {"UNIQUE_MISSING", "UNIQUE_WRONG", "COUNT_WRONG", "LIMIT_WRONG", "STEPS_ORPHAN"}
     assert bold == {name.lower() for name in removed | counted | rebuilt}

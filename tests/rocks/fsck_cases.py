@@ -277,6 +277,11 @@ CASES = {
         ["name_wrong"],
     ),
     "setting out of range": (lambda ldb, j: ldb.put("default", b"setting:max_attempts", b"0"), ["setting_wrong"], []),
+    "steps of unknown job": (
+        lambda ldb, j: ldb.put("data", b"\x0btelha.steps" + ACME.key + UNKNOWN_ID + b"1", b"step"),
+        ["steps_orphan"],
+        ["steps_orphan"],
+    ),
     "scope name with malformed key": (
         lambda ldb, j: ldb.put("default", b"scope:x", b"acme"),
         ["name_wrong"],

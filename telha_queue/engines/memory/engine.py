@@ -42,7 +42,7 @@ from telha_queue.engines.interface import (
 from telha_queue.engines.memory.fairness import RoundRobin
 from telha_queue.engines.memory.monitor import Monitor
 from telha_queue.engines.memory.store import MemoryStore
-from telha_queue.engines.rules import enqueue, retention, updates
+from telha_queue.engines.rules import enqueue, owned_rows, retention, updates
 from telha_queue.engines.rules.limits import matches_kind
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.engines.rules.workers import WorkerRegistry
@@ -478,7 +478,8 @@ class MemoryEngine:
         self.flush()
 
     def fsck(self, repair: bool) -> FsckReport:
-        return FsckReport(sum(self.counts(None, None).values()) + self.archived_estimate(), {}, {})
+        jobs = sum(self.counts(None, None).values()) + self.archived_estimate()
+        return owned_rows.check(self, repair, FsckReport(jobs, {}, {}))
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
         raise UnsupportedByEngine("snapshots require a queue in a directory")

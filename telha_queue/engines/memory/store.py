@@ -15,7 +15,7 @@ from telha_queue.engines.memory.change_feed import ChangeFeed
 from telha_queue.engines.memory.job_table import JobTable
 from telha_queue.engines.memory.limits import Limits
 from telha_queue.engines.memory.monitor import Monitor
-from telha_queue.engines.rules import updates
+from telha_queue.engines.rules import owned_rows, updates
 from telha_queue.engines.rules.store import JobKey, ReservedSlot, Store, StoredJob, get
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord, JobState, unpack_ids
@@ -42,6 +42,8 @@ class MemoryStore:
         self._last_created_us = 0
         self._payloads: dict[bytes, bytes] = {}
         self._results: dict[bytes, bytes] = {}
+        self._owned_keys: dict[bytes, set[bytes]] = {}
+        """The keys of `data` that each job may own, by their common prefix."""
         self._key_owners: dict[JobKey, bytes] = {}
         self._dependents: dict[bytes, set[bytes]] = {}
         self._pending_releases: dict[bytes, int] = {}
@@ -82,6 +84,7 @@ class MemoryStore:
 
     def clear(self) -> None:
         self.rows.clear()
+        self._owned_keys.clear()
         for table in (self.data, self.scope_names, self._payloads, self._results, self._key_owners, self._dependents):
             table.clear()
 
@@ -121,6 +124,11 @@ class MemoryStore:
         self._undo.append(partial(self._replace, job_id, self._replace(job_id, None)))
         self._set(self._payloads, job_id, None)
         self._set(self._results, job_id, None)
+        prefix = owned_rows.FAMILY_PREFIX + job.scope + job_id
+        if keys := self._owned_keys.pop(prefix, None):
+            self._undo.append(partial(self._owned_keys.update, {prefix: keys}))
+            for key in keys:
+                self._set(self.data, key, None)
 
     def record(self, job: StoredJob, is_new: bool = False) -> JobRecord:
         return JobRecord(job.key, encode_record(job.fields), self, job.is_archived, is_new)
@@ -154,6 +162,8 @@ class MemoryStore:
         self._set(self._results, job_id, result)
 
     def put_data(self, key: bytes, value: bytes | None) -> None:
+        if key.startswith(owned_rows.FAMILY_PREFIX):
+            self._owned_keys.setdefault(key[: owned_rows.OWNER_END], set()).add(key)
         self._set(self.data, key, value)
 
     def pending_dependents(self, job: StoredJob) -> Iterable[RecordFields]:

@@ -19,6 +19,7 @@ from telha_queue.engines.postgres.scope_names import Scopes
 from telha_queue.engines.postgres.statistics import Statistics
 from telha_queue.engines.postgres.waits import Waits
 from telha_queue.engines.postgres.workers import Workers
+from telha_queue.engines.rules import owned_rows
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.reports import FsckReport, Setting
 
@@ -41,7 +42,7 @@ class PostgresEngine(HotPaths, Reads, Statistics, Scopes, Pauses, Workers, Chang
 
     def fsck(self, repair: bool) -> FsckReport:
         self._settings.reload_if_stale()
-        return setting_rules.check(self._settings.stored_rows(), super().fsck(repair))
+        return owned_rows.check(self, repair, setting_rules.check(self._settings.stored_rows(), super().fsck(repair)))
 
     def flush(self) -> None:
         self.database.require_open()  # a write is acknowledged only after it has committed

@@ -19,6 +19,7 @@ from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache
 from telha_queue.engines.rocks.snapshots import take_snapshot
+from telha_queue.engines.rules import owned_rows
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.job import JobRecords, id_range
 from telha_queue.reports import FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
@@ -144,7 +145,7 @@ class RocksEngine(Store):
 
     def fsck(self, repair: bool) -> FsckReport:
         report = check_meta_rows(self, repair, self.check_rows(repair))
-        return setting_rules.check(self._setting_rows(), report)
+        return owned_rows.check(self, repair, setting_rules.check(self._setting_rows(), report))
 
     def snapshot(self, directory: str | os.PathLike[str]) -> SnapshotReport:
         return take_snapshot(self, validate_path(directory))

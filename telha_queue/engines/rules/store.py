@@ -72,7 +72,7 @@ class Store(Protocol):
         """Insert or replace a job. Inserting also registers it as a dependent of the jobs in its `depends_on`."""
 
     def remove(self, job: StoredJob) -> None:
-        """Delete a job with its external payload and result, and unregister it as a dependent."""
+        """Delete a job with its external payload, its result and the rows it owns, and unregister it as a dependent."""
 
     def record(self, job: StoredJob, is_new: bool = False) -> JobRecord:
         """Encode a job for the caller."""

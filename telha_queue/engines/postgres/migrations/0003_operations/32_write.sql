@@ -1,4 +1,4 @@
--- Writes record the arrival of ready and delayed jobs.
+-- Writes record the arrival of ready and delayed jobs, and delete the application data that a purged job owns.
 
 -- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies
 -- nothing, and returns 0 if a version or key has changed, or -1 if the new jobs may exceed a `waiting` limit.
@@ -30,6 +30,7 @@ DECLARE
     v_meta {schema}.meta;
     v_jobs {schema}.job_v1[] := p_updated || p_inserted;
     w {schema}.job_v1 := v_jobs[1];
+    v_owned record;
 BEGIN
     IF p_call IS NOT NULL THEN
         -- This waits for an earlier attempt that is still running.
@@ -98,7 +99,16 @@ BEGIN
         VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
     END IF;
     IF p_deleted IS NOT NULL THEN
-        DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+        FOR v_owned IN
+            WITH purged AS (
+                DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d))
+                RETURNING decode('0b', 'hex') || 'telha.steps'::bytea || scope || id AS low  -- see rules/owned_rows.py
+            )
+            SELECT low, high FROM purged, LATERAL (SELECT low || decode(repeat('ff', 1024), 'hex')) bound (high)
+            WHERE (SELECT true FROM {schema}.data WHERE key BETWEEN low AND high ORDER BY key LIMIT 1)
+        LOOP
+            DELETE FROM {schema}.data WHERE key BETWEEN v_owned.low AND v_owned.high;
+        END LOOP;
         DELETE FROM {schema}.blob WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
     END IF;
     IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
