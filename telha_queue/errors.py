@@ -64,6 +64,14 @@ class JobNotFound(JobError, LookupError):
         self.job_id = job_id
 
 
+class ScheduleNotFound(JobError, LookupError):
+    """The scope has no stored schedule with this name."""
+
+
+class ScheduleExists(JobError):
+    """The scope already has a stored schedule with this name. Nothing was changed."""
+
+
 class LeaseConflict(JobError):
     """The lease is no longer valid. Nothing was changed.
 

@@ -29,9 +29,10 @@ class LastRun(NamedTuple):
 
     job: JobRecord
     at: int
-    """When its latest attempt started or, if it never ran, when it ended. In microseconds since the Unix epoch."""
+    """When its latest attempt started or, if it has not run, when it ended or was enqueued. In microseconds."""
     outcome: str
-    """One of "running", "retrying", "completed", "failed", "skipped", "cancelled" and "expired"."""
+    """One of "running", "retrying", "completed", "failed", "skipped", "cancelled" and "expired". The run of a stored
+    schedule can also be "waiting"."""
 
 
 class ScheduleStatus(NamedTuple):
@@ -126,14 +127,19 @@ def _next_run(ticks: _Ticks, announced_us: set[int], now_us: int) -> tuple[int |
 def _last_run(ticks: _Ticks, now_us: int) -> LastRun | None:
     """Return the latest run. A tick that was cancelled in advance counts only once its time has come."""
     for tick_us, job in sorted(ticks.items(), reverse=True):
-        if job.lease_generation:
-            return LastRun(job, leased_at(job), _outcome(job))
-        if job.ended_at is not None and tick_us <= now_us:
-            return LastRun(job, job.ended_at, _outcome(job))
+        if job.lease_generation or (job.ended_at is not None and tick_us <= now_us):
+            return run_of(job)
     return None
 
 
+def run_of(job: JobRecord) -> LastRun:
+    """Describe the run that a job stands for."""
+    return LastRun(job, leased_at(job) if job.lease_generation else job.ended_at or job.created_at, _outcome(job))
+
+
 def _outcome(job: JobRecord) -> str:
+    if _is_waiting(job):
+        return "waiting"
     if job.state is not JobState.DEAD:
         return {JobState.PENDING: "retrying", JobState.LEASED: "running"}.get(job.state, "completed")
     if job.dead_reason in ("cancelled", "expired"):
@@ -158,7 +164,6 @@ def last_label(status: ScheduleStatus, now_us: int) -> str:
 
 def as_json(status: ScheduleStatus) -> dict[str, Any]:
     """Return a schedule as a JSON object, with timestamps in microseconds since the epoch."""
-    last = status.last
     return {
         "kind": status.kind,
         **scopes.as_json(status.scope),
@@ -166,6 +171,10 @@ def as_json(status: ScheduleStatus) -> dict[str, Any]:
         "workers": status.workers,
         "next_at": status.next_at,
         "next_job_id": None if status.next_job is None else str(status.next_job.job_id),
-        "last_run": last
-        and {"job_id": str(last.job.job_id), "at": last.at, "outcome": last.outcome, "error": shown_error(last.job)},
+        "last_run": status.last and run_json(status.last),
     }
+
+
+def run_json(run: LastRun) -> dict[str, Any]:
+    """Return a run as a JSON object."""
+    return {"job_id": str(run.job.job_id), "at": run.at, "outcome": run.outcome, "error": shown_error(run.job)}

@@ -1,4 +1,4 @@
-"""Schedules for periodic tasks: cron expressions (parsed with `cronsim`) and fixed intervals."""
+"""The timing of periodic tasks and stored schedules: cron expressions (parsed with `cronsim`), intervals, misfires."""
 
 from __future__ import annotations
 
@@ -10,9 +10,16 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from telha_queue._internal.extras import import_extra
 from telha_queue.errors import ConfigError
+from telha_queue.render.text import duration
 from telha_queue.scope import Scope
 
 MISFIRE_POLICIES = ("one", "all", "none")
+LATE_US = 60_000_000
+"""A tick is missed if it first starts more than this late, or after the next tick is due."""
+MAX_MISSED = 1000
+"""misfire="all" catches up on at most this many of the most recent ticks."""
+MAX_MISSED_US = 31 * 86_400 * 1_000_000
+"""misfire="all" does not catch up on ticks older than this."""
 _NICKNAMES = {
     "@yearly": "0 0 1 1 *",
     "@annually": "0 0 1 1 *",
@@ -100,14 +107,37 @@ def ticks_around(schedule: Schedule, at_us: int) -> tuple[int, int, int]:
     return previous_us, next(following), next(following)
 
 
+def check_misfire(misfire: str) -> None:
+    """Raise ConfigError unless `misfire` names a policy."""
+    if misfire not in MISFIRE_POLICIES:
+        raise ConfigError(f"misfire must be one of {', '.join(MISFIRE_POLICIES)}, not {misfire!r}")
+
+
+def missed_ticks(schedule: Schedule, since_us: int, now_us: int) -> list[int]:
+    """Return the ticks after `since_us` and up to `now_us` that misfire="all" catches up on."""
+    since_us, span_us = max(since_us, now_us - MAX_MISSED_US), MAX_MISSED * 1_000_000
+    while True:  # widen the search, since a month can have millions of ticks
+        start_us = max(since_us, now_us - span_us)
+        ticks_us = [*takewhile(lambda tick_us: tick_us <= now_us, schedule.after(start_us))]
+        if start_us == since_us or len(ticks_us) >= MAX_MISSED:
+            return ticks_us[-MAX_MISSED:]
+        span_us *= 4
+
+
+def lateness(schedule: Schedule, tick_us: int, started_us: int) -> str | None:
+    """Return why misfire="none" skips a tick that starts at `started_us`, or None if it is on time."""
+    if started_us < min(tick_us + LATE_US + 1, next(schedule.after(tick_us))):
+        return None
+    return f"it is {duration(started_us - tick_us)} late and misfire is 'none'"
+
+
 class Recurrence:
     """The settings that `@periodic` attaches to a task."""
 
     __slots__ = ("misfire", "schedule", "scope")
 
     def __init__(self, schedule: Schedule, misfire: str, scope: Scope | None) -> None:
-        if misfire not in MISFIRE_POLICIES:
-            raise ConfigError(f"misfire must be one of {', '.join(MISFIRE_POLICIES)}, not {misfire!r}")
+        check_misfire(misfire)
         self.schedule = schedule
         self.misfire = misfire
         self.scope = scope

@@ -10,6 +10,7 @@ import asyncio
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 
+from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import ConfigError, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
@@ -24,6 +25,7 @@ from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeu
 from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.retry_classification import ErrorRules
+from telha_queue.worker.stored_schedules import schedule_task
 from telha_queue.worker.task import AnyTask
 
 CRASH_POINTS = ("leased", "handled", "settled")
@@ -49,6 +51,7 @@ def run_due(
     lease_grace_secs: float | None = None,
     late: str | None = None,
     preset: str | None = None,
+    stored_schedules: bool = False,
 ) -> list[JobRecord]:
     """Run all due jobs of `tasks`, including jobs that the handlers enqueue, until none is left.
 
@@ -65,6 +68,8 @@ def run_due(
         preset, rules=rules, applies_max_attempts=applies_max_attempts, lease_grace_secs=lease_grace_secs, late=late
     )
     by_kind = {task.kind: policy.apply(task) for task in tasks}
+    if stored_schedules:
+        by_kind[SCHEDULE_KIND] = schedule_task()
     loop = LoopThread()
     invoker = Invoker(validate_hooks(middleware, lifespan), policy.rules, worker_id, loop)
     scheduler = PeriodicScheduler(queue, list(by_kind.values()), scope)

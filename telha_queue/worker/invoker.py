@@ -18,7 +18,7 @@ from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, SupportsIndex, TypeVar
 
-from telha_queue.config import HARD_PAYLOAD_BYTES
+from telha_queue.config import HARD_PAYLOAD_BYTES, SCHEDULE_KIND
 from telha_queue.worker import tracing
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
@@ -139,7 +139,7 @@ class Invoker:
         current_job.set(job.record)
         try:
             attempt.stack.enter_context(tracing.span(job.record, self._worker_id))
-            for middleware in self._middleware:
+            for middleware in () if task.kind == SCHEDULE_KIND else self._middleware:  # its error could end a schedule
                 await self._push(attempt.stack, create_manager(middleware, job), task.limits.is_async)
             if task.limits.batch is not None:
                 _ = job.payload  # a large payload is loaded lazily, which can fail

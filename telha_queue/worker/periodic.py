@@ -13,20 +13,17 @@ A tick that a full backlog refuses is kept in memory and enqueued later, when th
 from __future__ import annotations
 
 import logging
-from collections import deque
 from collections.abc import Callable
-from itertools import takewhile
 from typing import TypeVar
 
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, IdempotencyConflict, JobError
 from telha_queue.job import JobRecord, Unique
 from telha_queue.queue import Queue
-from telha_queue.render.text import duration
 from telha_queue.reports import MAX_SCHEDULE_BYTES, WorkerSchedule
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
-from telha_queue.worker.cron import Cron, Interval, Recurrence, Schedule, ticks_around
+from telha_queue.worker.cron import LATE_US, Cron, Interval, Recurrence, Schedule, lateness, missed_ticks, ticks_around
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
@@ -34,12 +31,6 @@ T = TypeVar("T")
 
 log = logging.getLogger("telha_queue.worker")
 
-LATE_US = 60_000_000
-"""A tick is missed if it first starts more than this late, or after the next tick is due."""
-MAX_MISSED = 1000
-"""misfire="all" catches up on at most this many of the most recent ticks."""
-MAX_MISSED_US = 31 * 86_400 * 1_000_000
-"""misfire="all" does not catch up on ticks older than this."""
 HANDOVER = Requeued(delay_secs=2)
 """Offers a tick to the workers that have its schedule. It is skipped if none has appeared within LATE_US."""
 _SCHEDULING_FAILED = "cannot enqueue the following ticks: "
@@ -174,14 +165,14 @@ class PeriodicScheduler:
         is_rescheduled = any(event.transition == "rescheduled" for event in record.events)
         leased_at = [event.at for event in record.events if event.transition == "leased"]
         is_resumed = len(leased_at) > 1
-        missed: deque[int] = deque(maxlen=MAX_MISSED)
+        missed: list[int] = []
         if recurrence.misfire == "all":
             # An interrupted attempt may have enqueued some ticks, so omit those that can have been purged since.
-            since_us = max(tick_us, now_us - MAX_MISSED_US)
+            since_us = tick_us
             retention_us = round(self._queue.config.purge_after_secs * 1_000_000)
             if is_resumed and 0 < retention_us < now_us - leased_at[0]:
                 since_us = max(since_us, now_us - retention_us)
-            missed.extend(takewhile(lambda at_us: at_us <= now_us, schedule.after(since_us)))
+            missed = missed_ticks(schedule, since_us, now_us)
         # A client's clock can trail the server's, and would then take this tick for the next one.
         self._enqueue(task, recurrence, [*missed, next(schedule.after(max(now_us, tick_us)))])
         self._last_ticks_us[task.kind] = tick_us
@@ -190,8 +181,8 @@ class PeriodicScheduler:
             return None
 
         started_us = leased_at[0] if is_resumed else now_us
-        if recurrence.misfire == "none" and started_us >= min(tick_us + LATE_US + 1, next(schedule.after(tick_us))):
-            return _skipped(f"it is {duration(started_us - tick_us)} late and misfire is 'none'")
+        if recurrence.misfire == "none" and (reason := lateness(schedule, tick_us, started_us)):
+            return _skipped(reason)
         if record.unique_key is None and not is_resumed and self._key_can_expire(schedule, tick_us):
             # An earlier release enqueued this tick, perhaps several times. All copies yield to the unique job.
             job = _tick_task(task, schedule, tick_us).options(idempotency_key=None).enqueue(self._queue, record.scope)

@@ -64,6 +64,7 @@ from telha_queue.worker.signals import ShutdownSignals
 from telha_queue.worker.slots import Load, Slots
 from telha_queue.worker.status import StatusLine, build_status
 from telha_queue.worker.stop_deadline import StopDeadline
+from telha_queue.worker.stored_schedules import schedule_task
 from telha_queue.worker.supervisor_link import current_link
 from telha_queue.worker.task import AnyTask, BytesTask, Task
 
@@ -104,6 +105,8 @@ class Worker:
     preset: "fail-fast" changes the defaults to `rules=ErrorRules(unknown="dead")`, `retries_timeout=False`,
         `lease_grace_secs=60` and `late="accept_if_unclaimed"`. The worker then also reclaims expired leases before it
         polls, and their jobs skip the backoff.
+    stored_schedules: also enqueue the jobs of the stored schedules in `scope`, whatever their kinds. `tasks` may then
+        be empty. A token needs the permission `enqueue`.
 
     Raises ConfigError for invalid settings. All methods may be called from any thread.
     """
@@ -133,6 +136,7 @@ class Worker:
         applies_max_attempts: bool = False,
         lease_grace_secs: float | None = None,
         preset: str | None = None,
+        stored_schedules: bool = False,
     ) -> None:
         policy = resolve_policy(
             preset,
@@ -143,7 +147,8 @@ class Worker:
             lease_grace_secs=lease_grace_secs,
             late=late,
         )
-        tasks = [policy.apply(task) for task in _validate_tasks(tasks)]
+        internal = [schedule_task()] if stored_schedules else []
+        tasks = [task if task in internal else policy.apply(task) for task in _validate_tasks([*tasks, *internal])]
         hooks = validate_hooks(middleware, lifespan)
         check_green_threads(tasks)
         self._link = link = current_link.get()

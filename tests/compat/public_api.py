@@ -23,7 +23,7 @@ from tests.compat.http_api import http_facts
 RELEASED = Path(__file__).with_suffix(".txt")
 MODULES = (
     *("", ".bulk", ".causes", ".client", ".errors", ".limits"),
-    *(".postgres", ".search", ".server", ".testing", ".worker"),
+    *(".postgres", ".schedules", ".search", ".server", ".testing", ".worker"),
 )
 OTHER_NAMES = {
     "arguments": "MAX_ATTEMPTS MAX_KINDS",

@@ -1,0 +1,157 @@
+"""Finds stored schedules and describes their state."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import NamedTuple
+
+from telha_queue._internal.operations import Operations
+from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
+from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
+from telha_queue.job import Exact, JobRecord, JobState, shown_error
+from telha_queue.queue import Queue
+from telha_queue.render import scopes
+from telha_queue.render.schedules import LastRun, run_of
+from telha_queue.scope import Scope
+from telha_queue.worker.schedule_record import Definition, ScheduleRecord, key_of, name_of, read_record
+
+Source = Queue | Operations
+"""A queue or a server session."""
+SUPERSEDED = "the schedule was changed or removed"
+"""The reason with which a change cancels a schedule's job. A job that died otherwise is listed as stopped."""
+_KIND = Exact(SCHEDULE_KIND)
+_SCANNED_JOBS_PER_CALL = 200
+"""Roughly how many jobs a listing passes over in the time that one more call takes."""
+_MAX_READS = 5
+
+
+class StoredSchedule(NamedTuple):
+    """A stored schedule and its state. Timestamps are microseconds since the Unix epoch."""
+
+    scope: Scope
+    name: str
+    state: str
+    """One of "active", "paused", "stopped" (its job was cancelled, as by a bulk action) and "invalid"."""
+    job: JobRecord
+    """The `telha.schedule` job that stores it. Every tick and every change replaces this job."""
+    definition: Definition | None = None
+    """None if the schedule is invalid."""
+    next_at: int | None = None
+    """The next tick of an active schedule. A time in the past means that it is overdue."""
+    last: LastRun | None = None
+    """The latest run, or None if there was none or its job has been purged."""
+    skipped_at: int | None = None
+    """The latest tick that was skipped since that run."""
+    skip_reason: str | None = None
+    problem: str | None = None
+    """Why the schedule is stopped or invalid, or why its due tick could not be enqueued yet."""
+
+
+def list_schedules(queue: Source, scope: Scope | None = None) -> list[StoredSchedule]:
+    """Return the stored schedules of a scope, or of all scopes, sorted by scope and name.
+
+    The cost grows with the number of schedules and scopes, and with the older jobs of priority 0, but not with other
+    jobs.
+    """
+    jobs = {**_stopped_jobs(queue, scope), **_live_jobs(queue, scope)}
+    schedules = []
+    for (its_scope, name), job in jobs.items():
+        try:
+            schedules.append(describe(queue, job))
+        except JobNotFound:  # replaced and purged before its large payload was read
+            with suppress(ScheduleNotFound):
+                schedules.append(get_schedule(queue, its_scope, name))
+    return sorted(schedules, key=lambda schedule: (scopes.label(schedule.scope), schedule.name))
+
+
+def get_schedule(queue: Source, scope: Scope, name: str) -> StoredSchedule:
+    """Return one stored schedule. Raises ScheduleNotFound."""
+    key_of(name)
+    for _ in range(_MAX_READS):
+        if job := _live_jobs(queue, scope).get((scope, name)) or stopped_job(queue, scope, name):
+            with suppress(JobNotFound):
+                return describe(queue, job)
+        else:
+            break
+    raise not_found(scope, name)
+
+
+def not_found(scope: Scope, name: str) -> ScheduleNotFound:
+    """Return the error for a missing schedule."""
+    return ScheduleNotFound(f"scope {scopes.label(scope)} has no stored schedule named {name!r}")
+
+
+def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None) -> StoredSchedule:
+    """Describe the schedule that a job stores. Passing its record saves reading the payload."""
+    name, is_dead = name_of(job) or "", job.state is JobState.DEAD
+    try:
+        record = record or read_record(job)
+    except (InvalidArgument, CorruptRecord) as error:
+        return StoredSchedule(job.scope, name, "invalid", job, problem=str(error))
+    run = None if record.run_key is None else queue.get_by_idempotency_key(job.scope, record.run_key)
+    problem = (shown_error(job) or "").partition("\n")[0].rpartition("Retry: ")[2] or None
+    if is_dead:
+        problem = f"its job is dead, {job.dead_reason}" + (f": {problem}" if problem else "")
+    return StoredSchedule(
+        job.scope,
+        name,
+        "stopped" if is_dead else "paused" if record.next_at is None else "active",
+        job,
+        record.definition,
+        None if is_dead else record.next_at,
+        run and run_of(run),
+        record.skipped_at,
+        record.skip_reason,
+        problem if is_dead or record.next_at is not None else None,
+    )
+
+
+def stopped_job(queue: Source, scope: Scope, name: str) -> JobRecord | None:
+    """Return the newest job of a schedule that died other than by a change to the schedule."""
+    return _stopped_jobs(queue, scope).get((scope, name))
+
+
+def _stopped_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], JobRecord]:
+    jobs = sorted(_jobs(queue, scope, JobState.DEAD), key=lambda job: job.created_at)
+    return {
+        (job.scope, name): job
+        for job in jobs
+        if (name := name_of(job)) and not (shown_error(job) or "").endswith(SUPERSEDED)
+    }
+
+
+def _live_jobs(queue: Source, scope: Scope | None) -> dict[tuple[Scope, str], JobRecord]:
+    """A tick can move a schedule between the reads of the two states, so read until the count is reached."""
+    found: dict[tuple[Scope, str], JobRecord] = {}
+    nameless = set()
+    for _ in range(_MAX_READS):
+        for state in (JobState.PENDING, JobState.LEASED):
+            for job in _jobs(queue, scope, state):
+                if name := name_of(job):
+                    found[job.scope, name] = job
+                else:
+                    nameless.add(job.job_id)
+        counts = queue.counts(scope, _KIND)
+        if len(found) + len(nameless) >= counts[JobState.PENDING] + counts[JobState.LEASED]:
+            break
+    return found
+
+
+def _jobs(queue: Source, scope: Scope | None, state: JobState) -> Iterator[JobRecord]:
+    """Yield the schedule jobs in a state. They come first in their scope, so an exact limit ends the scan early."""
+    left = queue.counts(scope, _KIND)[state]
+    if left and scope is None:
+        every_scope = queue.scopes()
+        if queue.counts(None)[state] > _SCANNED_JOBS_PER_CALL * len(every_scope):
+            for each in every_scope:
+                yield from _jobs(queue, each, state)
+            return
+    after = None
+    while left > 0:
+        limit = min(left, MAX_BATCH_JOBS)
+        page = queue.list(scope, state=state, kinds=_KIND, limit=limit, after=after)
+        yield from page
+        if len(page) < limit:
+            return
+        left, after = left - limit, page[-1]
