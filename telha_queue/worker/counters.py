@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from telha_queue._internal._worker import Histogram, count_jobs
-from telha_queue.errors import LeaseConflict
+from telha_queue.errors import JobNotFound, LeaseConflict
 from telha_queue.job import JobRecord, JobState
 from telha_queue.worker.outcome import Done, Failed
 from telha_queue.worker.running_job import RunningJob
@@ -52,7 +52,7 @@ class Counters:
     def add_ending(self, job: RunningJob) -> None:
         """Count a job that was not completed."""
         endings, outcome = self.kinds[job.task.kind].endings, job.outcome
-        if isinstance(job.write_result, LeaseConflict):
+        if isinstance(job.write_result, (LeaseConflict, JobNotFound)):
             endings["cancelled" if job.lost.reason == "cancelled" else "lost"] += 1
         elif not isinstance(job.write_result, JobRecord):
             endings["unwritten"] += 1

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack
 
 from telha_queue.config import SCHEDULE_KIND
-from telha_queue.errors import ConfigError, LeaseConflict
+from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
@@ -161,3 +161,5 @@ def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outc
         return queue.release(record, delay_secs=outcome.delay_secs)
     except LeaseConflict:
         return queue.get(record.scope, record.job_id)
+    except JobNotFound:  # cancelled and purged, as by a change to a stored schedule
+        return record

@@ -25,7 +25,7 @@ from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
 from telha_queue.worker.cron import LATE_US, Cron, Interval, Recurrence, Schedule, lateness, missed_ticks, ticks_around
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, format_error
-from telha_queue.worker.task import AnyTask, BytesTask, Task
+from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 T = TypeVar("T")
 
@@ -56,7 +56,8 @@ def periodic(
     schedule = Cron(cron, zone) if cron is not None else Interval(every_secs)  # type: ignore[arg-type]
     recurrence = Recurrence(schedule, misfire, scope)
 
-    def decorate(task: T) -> T:
+    def decorate(decorated: T) -> T:
+        task = unwrap_task(decorated)
         if not isinstance(task, (BytesTask, Task)):
             raise ConfigError("@periodic must be placed above @task")
         try:
@@ -64,7 +65,7 @@ def periodic(
         except TypeError as error:
             raise ConfigError(f"{task!r} is periodic, so its parameters must have defaults: {error}") from None
         task.recurrence = recurrence
-        return task
+        return decorated
 
     return decorate
 

@@ -24,7 +24,7 @@ import threading
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import ExitStack, closing
-from typing import Any, Self
+from typing import Any, Self, cast
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
@@ -66,7 +66,7 @@ from telha_queue.worker.status import StatusLine, build_status
 from telha_queue.worker.stop_deadline import StopDeadline
 from telha_queue.worker.stored_schedules import schedule_task
 from telha_queue.worker.supervisor_link import current_link
-from telha_queue.worker.task import AnyTask, BytesTask, Task
+from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 log = logging.getLogger("telha_queue.worker")
 
@@ -563,7 +563,7 @@ def _stop_all() -> None:
 
 
 def _validate_tasks(tasks: Iterable[AnyTask]) -> list[AnyTask]:
-    tasks = list(tasks)
+    tasks = [cast("AnyTask", unwrap_task(task)) for task in tasks]
     for task in tasks:
         if not isinstance(task, (BytesTask, Task)):
             raise ConfigError(f"tasks must be functions decorated with @task, not {task!r}")

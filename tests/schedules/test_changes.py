@@ -22,6 +22,8 @@ from telha_queue.schedules import (
 from telha_queue.search import JobFilter
 from telha_queue.testing import memory_queue
 from telha_queue.transaction import Transaction
+from telha_queue.worker import Worker
+from tests.polling import TIMEOUT_SECS
 from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, secs
 
 CHANGES = {
@@ -97,6 +99,16 @@ def test_a_change_fences_a_running_tick(queue, tick, before_commit, change, repo
     before_commit(lambda: CHANGES[change](queue))
     tick(queue, 60)
     assert (runs(queue), runs(queue, "edited")) == (reports, edited)
+
+
+def test_a_worker_whose_tick_was_fenced_stops_cleanly(queue, clock, before_commit):
+    set_schedule(queue, ACME, "often", REPORT, every_secs=60)
+    before_commit(lambda: CHANGES["remove"](queue))
+    clock.advance(60)
+    with Worker(queue, tasks=[], stored_schedules=True) as worker:
+        assert worker.wait_idle(TIMEOUT_SECS)
+        assert worker.stop()
+    assert (worker.counters.total("lost"), queue.list()) == (1, [])
 
 
 def test_an_edit_does_not_repeat_a_tick_that_overtakes_it(queue, tick, before_commit):
