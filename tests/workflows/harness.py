@@ -1,0 +1,74 @@
+"""Runs workflow functions on any queue, in the calling thread."""
+
+import inspect
+import json
+
+from telha_queue import JobState, Scope
+from telha_queue.testing import run_due
+from telha_queue.worker import JSON, task
+from telha_queue.workflows import CONTROL_TASKS, TaskSpec, read_steps, run_workflow, run_workflow_async, send_signal
+
+ACME = Scope.named("acme")
+
+
+def workflow_task(function, kind="flow"):
+    def handler(job):
+        return run_workflow(job, function, {})
+
+    async def async_handler(job):
+        return await run_workflow_async(job, function, {})
+
+    return task(kind, codec=JSON, keeps_result=True)(
+        async_handler if inspect.iscoroutinefunction(function) else handler
+    )
+
+
+def child(child_task, *args):
+    return TaskSpec.of(child_task.spec(*args), json.loads)
+
+
+class Run:
+    """One enqueued workflow. Assign `function` to deploy other code."""
+
+    def __init__(self, queue, function, *tasks, **options):
+        self.queue, self.function, self.tasks = queue, function, tasks
+        self.job_id = workflow_task(function).options(**options).enqueue(queue, ACME).job_id
+
+    def run(self, *, tasks=None, **options):
+        """Run what is due, and return the workflow's record."""
+        tasks = [*self.tasks, *CONTROL_TASKS] if tasks is None else tasks
+        run_due(self.queue, [workflow_task(self.function), *tasks], scope=ACME, **options)
+        return self.record
+
+    def result(self):
+        record = self.run()
+        assert record.state is JobState.COMPLETED, record.last_error
+        return json.loads(record.result)
+
+    def signal(self, name, *value, **options):
+        return send_signal(self.queue, ACME, self.job_id, name, *value, **options)
+
+    def retry(self):
+        self.queue.retry(ACME, self.job_id)
+
+    @property
+    def record(self):
+        return self.queue.get(ACME, self.job_id)
+
+    @property
+    def steps(self):
+        return [*read_steps(self.queue, ACME, self.job_id)]
+
+
+class Calls(list):
+    """A step function that records its argument, and raises the errors that are queued for it."""
+
+    def __init__(self, **errors):
+        super().__init__()
+        self.errors = errors
+
+    def __call__(self, name):
+        self.append(name)
+        if self.errors.get(name):
+            raise self.errors[name].pop(0)
+        return name

@@ -1,0 +1,172 @@
+"""Children: results, failures, cancellation, retention and full backlogs."""
+
+import pytest
+
+from telha_queue import JobSpec, JobState, Scope
+from telha_queue.config import WAKE_KIND
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.testing import run_due
+from telha_queue.worker import JSON, Permanent, task
+from telha_queue.workflows import CONTROL_TASKS, ChildFailed, TaskSpec, child_of, parent_id, retry_from
+from tests.workflows.harness import ACME, Calls, Run, child, workflow_task
+
+
+@pytest.fixture
+def calls():
+    return Calls()
+
+
+@pytest.fixture
+def echo(calls):
+    return task("echo", codec=JSON, keeps_result=True)(lambda job, name: calls(name))
+
+
+def gathers(echo, names):
+    return lambda flow: flow.gather("all", (child(echo, name) for name in names))
+
+
+def states(queue, kind):
+    return sorted(job.dead_reason or str(job.state) for job in queue.list(ACME, kinds=kind, limit=1000))
+
+
+def test_results_are_in_order_and_replayed(queue, clock, calls, echo):
+    def flow_function(flow):
+        results = gathers(echo, "abc")(flow)
+        flow.sleep("pause", 1)
+        return results
+
+    run = Run(queue, flow_function, echo)
+    calls.errors["a"] = [OSError()]
+    assert run.run().attempts == 0
+    [step] = run.steps
+    assert (step.children, step.ended_at) == (3, None)
+    assert parent_id(child_of(queue, run.record, step, 2)) == run.job_id
+    clock.advance(10)
+    run.run()
+    queue.purge(ACME, [job.job_id for job in queue.list(ACME, kinds="echo")])
+    clock.advance(1)
+    assert (run.result(), calls) == (["a", "b", "c"], ["a", "b", "c", "a"])
+    assert set(states(queue, WAKE_KIND)) == {"completed"}
+
+
+@pytest.mark.matrix(keep=["rocks"])
+def test_more_children_than_fit_in_a_transaction(queue, calls, echo):
+    names = [str(number) for number in range(2100)]
+    run = Run(queue, gathers(echo, names), echo)
+    assert (run.result(), calls) == (names, names)
+    assert run.record.lease_generation == 2
+    queue.purge(ACME, [run.job_id])
+    assert queue.data(STEPS_FAMILY).scan() == []
+
+
+@pytest.mark.matrix
+def test_large_payloads_and_results(queue, echo):
+    names = [f"{number:900000}" for number in range(20)]
+    assert Run(queue, lambda flow: gathers(echo, names)(flow) == names, echo).result()
+
+
+def test_plain_specs_return_bytes(queue):
+    raw = task("raw", keeps_result=True)(lambda job: job.payload or None)
+    run = Run(queue, lambda flow: repr(flow.gather("all", [JobSpec("raw", b"x"), raw.spec()])), raw)
+    assert run.result() == "[b'x', b'']"
+
+
+def test_dead_child_ends_the_workflow_and_a_retry_runs_only_that_child(queue, calls, echo):
+    calls.errors["b"] = [Permanent("unreadable"), Permanent("still unreadable")]
+    run = Run(queue, gathers(echo, "abc"), echo)
+    for message in "unreadable", "still unreadable":
+        record = run.run()
+        assert record.dead_reason == "not_retryable"
+        assert f"(echo) is dead, not_retryable: Permanent: {message}\n1 of 3 children are dead" in record.last_error
+        run.retry()
+    assert (run.result(), calls) == (["a", "b", "c"], ["a", "b", "c", "b", "b"])
+
+
+def test_handled_failure_is_replayed(queue, clock, calls, echo):
+    def flow_function(flow):
+        try:
+            return gathers(echo, "a")(flow)
+        except ChildFailed:
+            flow.sleep("pause", 1)
+            return "handled"
+
+    calls.errors["a"] = [Permanent()]
+    run = Run(queue, flow_function, echo)
+    run.run()
+    clock.advance(1)
+    assert (run.result(), calls) == ("handled", ["a"])
+
+
+def test_cancelling_cancels_all_descendants_and_a_retry_resumes_them(queue, calls, echo):
+    inner = workflow_task(gathers(echo, "ab"), "inner")
+    run = Run(queue, lambda flow: flow.gather("all", [child(inner), child(inner)]), inner, echo)
+    run.run(tasks=[inner, *CONTROL_TASKS])
+    queue.complete(queue.lease_next(ACME, "echo", worker_id="w"), result=b'"a"')
+    queue.lease_next(ACME, "echo", worker_id="w")
+    queue.cancel(ACME, run.job_id)
+    run_due(queue, CONTROL_TASKS, scope=ACME)
+    assert states(queue, ["inner", "echo"]) == ["cancelled"] * 5 + ["completed"]
+    assert queue.counts(ACME)[JobState.PENDING] == 0
+    run.retry()
+    assert (run.result(), sorted(calls)) == ([["a", "b"]] * 2, ["a", "b", "b"])
+
+
+def test_retry_from_the_gather_replaces_its_children(queue, calls, echo):
+    run = Run(queue, gathers(echo, "ab"), echo)
+    run.run(tasks=[])
+    queue.cancel(ACME, run.job_id)
+    retry_from(queue, ACME, run.job_id, "all")
+    run.run(tasks=[])
+    assert states(queue, "echo") == ["cancelled", "cancelled", "pending", "pending"]
+    assert (run.result(), calls) == (["a", "b"], ["a", "b"])
+
+
+def test_results_are_stored_before_retention_purges_them(make_queue, clock, calls, echo):
+    queue = make_queue(purge_after_secs=100)
+    slow = echo.options(delay_secs=1000)
+    run = Run(queue, lambda flow: flow.gather("all", [child(echo, "fast"), child(slow, "slow")]), echo)
+    for _ in range(20):
+        run.run()
+        clock.advance(50)
+        queue.reap_expired()
+    assert states(queue, "echo") == ["pending"]
+    assert (run.result(), calls) == (["fast", "slow"], ["fast", "slow"])
+
+
+def test_child_that_was_purged_too_early_runs_again_on_request(queue, calls, echo):
+    run = Run(queue, gathers(echo, "a"), echo)
+    run.run(tasks=[])
+    queue.purge(ACME, [job.job_id for job in run_due(queue, [echo], scope=ACME)])
+    assert "child 0 of gather 'all' was purged" in run.run().last_error
+    run.retry()
+    assert (run.result(), calls) == (["a"], ["a", "a"])
+
+
+def test_children_are_enqueued_as_a_backlog_has_room(queue, clock, calls, echo):
+    queue.set_limit("few", kinds="echo", waiting=3)
+    run = Run(queue, gathers(echo, "abcdefgh"), echo)
+    for count in 3, 6:
+        assert (run.run().attempts, len(calls)) == (0, count)
+        clock.advance(10)
+    assert (run.result(), calls) == ([*"abcdefgh"], [*"abcdefgh"])
+
+
+def test_changed_number_of_children_is_a_mismatch(queue, echo):
+    run = Run(queue, gathers(echo, "ab"), echo)
+    run.run(tasks=[])
+    run.function = gathers(echo, "abc")
+    assert "StepMismatch: gather 'all' has 3 children, but was stored with 2" in run.run().last_error
+
+
+@pytest.mark.parametrize(
+    ("spec", "reason"),
+    [
+        ("echo", "must be a task's spec"),
+        (JobSpec("echo", idempotency_key="k"), "idempotency or unique key"),
+        (JobSpec("echo", priority=-1), "priority"),
+        (TaskSpec.of(JobSpec("echo"), bytes, Scope.named("other")), "has scope other"),
+    ],
+)
+def test_invalid_child_is_not_retried(queue, spec, reason):
+    record = Run(queue, lambda flow: flow.gather("all", [JobSpec("echo"), spec])).run()
+    assert (record.dead_reason, reason in record.last_error, states(queue, "echo")) == ("not_retryable", True, [])

@@ -1,0 +1,223 @@
+"""Sleeps and signals."""
+
+import logging
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from uuid import uuid4
+
+import pytest
+
+from telha_queue import JobState
+from telha_queue.config import SIGNAL_KIND, WAKE_KIND
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import InvalidArgument, InvalidTransition, JobNotFound
+from telha_queue.testing import WorkerLost, run_due
+from telha_queue.worker import Worker
+from telha_queue.workflows import CONTROL_TASKS, send_signal, waits
+from telha_queue.workflows.control import deliver
+from tests.polling import wait_until
+from tests.workflows.harness import ACME, Calls, Run, workflow_task
+
+DAY_SECS = 86_400
+
+
+@dataclass
+class Review:
+    by: str
+    day: date
+
+
+def waits_for_go(flow):
+    return flow.wait("go")
+
+
+def test_signal_wakes_a_workflow_that_holds_no_lease(queue):
+    run = Run(queue, waits_for_go)
+    record = run.run()
+    assert (record.state, record.attempts) == (JobState.PENDING, 0)
+    assert [(step.type, step.signals, step.ended_at) for step in run.steps] == [("wait", ("go",), None)]
+    run.signal("other")
+    assert run.run().lease_generation == record.lease_generation
+    run.signal("go", {"n": [1]})
+    assert run.result() == {"n": [1]}
+
+
+def test_worker_counts_a_wait_as_a_release(queue, caplog):
+    run = Run(queue, waits_for_go)
+    with Worker(queue, tasks=[workflow_task(waits_for_go), *CONTROL_TASKS], scope=ACME) as worker:
+        wait_until(lambda: worker.counters.total("released"))
+        run.signal("go")
+        assert queue.wait(ACME, run.job_id, 20).result == b"true"
+    assert worker.counters.total("lost") == 0
+    assert [record.message for record in caplog.records if record.levelno > logging.INFO] == []
+
+
+def test_sleep_keeps_its_deadline_and_needs_no_other_job(queue, clock):
+    run = Run(queue, lambda flow: flow.sleep("embargo", 30 * DAY_SECS))
+    until = clock() + 30 * DAY_SECS * 1_000_000
+    assert run.run().not_before == until
+    clock.advance(DAY_SECS)
+    queue.reschedule(ACME, run.job_id, delay_secs=0)
+    assert run.run().not_before == until
+    clock.set_us(until)
+    run.result()
+    assert len(queue.list(ACME)) == 1
+
+
+def test_signal_before_the_first_run(queue):
+    run = Run(queue, waits_for_go)
+    run.signal("go", 1)
+    assert run.result() == 1
+
+
+def test_signal_between_the_last_look_and_the_release(queue, monkeypatch):
+    run, look = Run(queue, waits_for_go), waits.oldest_signal
+
+    def look_and_miss(*args):
+        monkeypatch.undo()
+        missed = look(*args)
+        run.signal("go", 1)
+        run_due(queue, [deliver], scope=ACME)
+        return missed
+
+    monkeypatch.setattr(waits, "oldest_signal", look_and_miss)
+    assert run.result() == 1
+
+
+def test_signal_is_delivered_once_although_its_job_runs_twice(queue, clock):
+    run = Run(queue, lambda flow: [flow.wait("go"), flow.wait("go")])
+    run.run()
+    run.signal("go", 1)
+    with pytest.raises(WorkerLost):
+        run_due(queue, [deliver], scope=ACME, lost_at="handled")
+    run.run()
+    clock.advance(3600)
+    queue.reap_expired()
+    clock.advance(3600)
+    assert run.run().state is JobState.PENDING
+    run.signal("go", 2)
+    assert run.result() == [1, 2]
+
+
+def test_each_wait_consumes_the_oldest_signal(queue, clock):
+    run = Run(queue, lambda flow: [flow.wait_any("review", ["yes", "no"], timeout_secs=0) for _ in range(4)])
+    for name, value, key in ("no", 1, None), ("yes", 2, "k"), ("yes", 2, "k"), ("no", 3, None):
+        run.signal(name, value, idempotency_key=key)
+        clock.advance(1)
+    assert run.result() == [["no", 1], ["yes", 2], ["no", 3], None]
+    assert not run.signal("yes", 2, idempotency_key="k").is_new
+
+
+def test_timeout_leaves_a_late_signal_for_the_next_wait(queue, clock):
+    run = Run(queue, lambda flow: [flow.wait("go", timeout_secs=3 * DAY_SECS), flow.wait("go")])
+    for _ in range(3):
+        assert run.run().not_before == clock() + DAY_SECS * 1_000_000
+        clock.advance(DAY_SECS)
+    clock.advance(1)
+    run.signal("go", "late")
+    assert run.result() == [None, "late"]
+
+
+@pytest.mark.parametrize("is_leased", [False, True])
+def test_signal_sent_in_time_counts_although_it_is_delivered_late(queue, clock, is_leased):
+    run = Run(queue, lambda flow: flow.wait("go", timeout_secs=60))
+    run.run()
+    run.signal("go", "in time")
+    lease = queue.lease_next(ACME, SIGNAL_KIND, worker_id="slow") if is_leased else None
+    clock.advance(61)
+    assert run.run(tasks=[]).state is JobState.PENDING
+    if lease is not None:
+        queue.release(lease)
+    assert run.result() == "in time"
+
+
+def test_signal_for_another_workflow_only_postpones_a_timeout(queue, clock):
+    run, other = Run(queue, lambda flow: flow.wait("go", timeout_secs=60)), Run(queue, waits_for_go, delay_secs=999)
+    run.run()
+    other.signal("go")
+    clock.advance(60)
+    assert run.run(tasks=[]).state is JobState.PENDING
+    assert run.result() is None
+
+
+@pytest.mark.parametrize("invalid", [{"by": 1}, {"by": "x" * 1900, "day": "2026-01-02"}])
+def test_invalid_signal_is_discarded_and_can_be_replaced(make_queue, invalid):
+    run = Run(make_queue(max_payload_bytes=2020), lambda flow: flow.wait("review", Review).day.year)
+    run.signal("review", invalid)
+    record = run.run()
+    assert (record.dead_reason, "signal 'review' is invalid" in record.last_error) == ("not_retryable", True)
+    run.retry()
+    assert run.run().state is JobState.PENDING
+    run.signal("review", Review("ops", date(2026, 1, 2)))
+    assert run.result() == 2026
+
+
+def test_rejected_signals(queue):
+    run = Run(queue, lambda flow: None)
+    for name, value in ("", 1), ("a\0", 1), ("go", None), ("go", object()):
+        with pytest.raises(InvalidArgument):
+            run.signal(name, value)
+    with pytest.raises(JobNotFound):
+        send_signal(queue, ACME, uuid4(), "go")
+    run.result()
+    with pytest.raises(InvalidTransition, match="completed"):
+        run.signal("go")
+    assert len(queue.list(ACME)) == 1
+
+
+def test_signal_that_cannot_be_delivered_is_dead_and_leaves_no_row(queue):
+    run = Run(queue, lambda flow: None)
+    run.result()
+    for job_id, name in (run.job_id, "go"), (uuid4(), "go"), ("no id", "go"), (run.job_id, 7):
+        deliver.enqueue(queue, ACME, str(job_id), name, True)
+    assert [job.dead_reason for job in run_due(queue, CONTROL_TASKS, scope=ACME)] == ["not_retryable"] * 4
+    assert queue.data(STEPS_FAMILY).scan() == []
+
+
+def test_dead_workflow_keeps_a_signal_for_its_retry(queue):
+    run = Run(queue, waits_for_go)
+    run.run()
+    queue.cancel(ACME, run.job_id)
+    run.signal("go", 1)
+    run.run()
+    run.retry()
+    assert run.result() == 1
+
+
+def test_swallowed_suspension_runs_no_step(queue):
+    calls = Calls()
+
+    def flow_function(flow):
+        with suppress(BaseException):
+            flow.wait("go")
+        with suppress(BaseException):
+            flow.step("a", calls, "a")
+        return "too early"
+
+    assert (Run(queue, flow_function).run().state, calls) == (JobState.PENDING, [])
+
+
+def test_wait_does_not_expire_the_job_early(queue, clock):
+    run, forgotten = (Run(queue, waits_for_go, expires_secs=600) for _ in range(2))
+    run.run()
+    clock.advance(500)
+    run.signal("go", 1)
+    assert run.result() == 1
+    clock.advance(99)
+    assert forgotten.run().dead_reason == "expired"
+
+
+@pytest.mark.parametrize("limit", [{"running": 1, "ordered": True}, {"rate": (2, DAY_SECS)}])
+def test_limit_on_the_scope_does_not_block_a_signal(queue, limit):
+    queue.set_limit("tenant", by="scope", **limit)
+    run = Run(queue, waits_for_go)
+    run.run()
+    run.signal("go", 1)
+    assert run.result() == 1
+
+
+def test_wait_polls_while_the_backlog_is_full(queue, clock):
+    queue.set_limit("wakes", kinds=WAKE_KIND, waiting=1)
+    queue.enqueue(ACME, WAKE_KIND, delay_secs=DAY_SECS)
+    assert Run(queue, waits_for_go).run().not_before == clock() + 10_000_000
