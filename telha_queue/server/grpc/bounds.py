@@ -5,20 +5,23 @@ Two bytes on the wire can become a message of over a hundred bytes, and several 
 
 from __future__ import annotations
 
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
 from google.protobuf.descriptor import FieldDescriptor
 from google.protobuf.message import DecodeError
 
-from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
+from telha_queue.config import MAX_BATCH_JOBS, MAX_FILTER_KINDS, MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import ID_BYTES
 
 MAX_ITEMS = 25 * MAX_BATCH_JOBS
 """Messages, unknown fields and list items shorter than an id. A job with 16 headers and a unique key has 18."""
 MAX_LIST_ITEMS = MAX_BATCH_JOBS + 1
-"""One more than any list may have, so that `Queue` reports its own limit for a list that is cut to this length."""
+"""One more than a batch may have, so that `Queue` reports its own limit for a list that is cut to this length."""
+_KIND_LISTS = ("prefixes", "exact", "schedules")
+_MAX_FILTER_BYTES = MAX_FILTER_KINDS * (MAX_KIND_BYTES + 3)
 _UNCHECKED_BYTES = 2 * MAX_BATCH_JOBS
 """A message of this size cannot exceed a limit."""
 _VARINT, _LENGTH_DELIMITED = 0, 2
@@ -32,6 +35,7 @@ class _Field(NamedTuple):
     message_type: Any
     is_repeated: bool
     is_text: bool
+    max_items: int
 
 
 def check_bounds(descriptor: Any, data: bytes) -> None:
@@ -58,6 +62,8 @@ def _scan(descriptor: Any, data: bytes, at: int, end: int, remaining: int) -> in
             raise DecodeError
         if field is None or (wire_type == _LENGTH_DELIMITED) != (field.is_text or field.message_type is not None):
             remaining -= max(size, 1) if field is not None and field.is_repeated else 1  # packed numbers, or unknown
+        elif field.name == "kinds" and field.message_type is not None and _UNCHECKED_BYTES < size <= _MAX_FILTER_BYTES:
+            remaining -= 1 + _filter_items(field.message_type, data[at : at + size])
         elif field.message_type is not None:
             remaining = _scan(field.message_type, data, at, at + size, remaining - 1)
         elif field.is_repeated and size < ID_BYTES:
@@ -66,16 +72,28 @@ def _scan(descriptor: Any, data: bytes, at: int, end: int, remaining: int) -> in
             raise InvalidArgument(f"{descriptor.name} has more items than any valid request")
         if field is not None and field.is_repeated:
             lengths[tag >> 3] = length = lengths.get(tag >> 3, 0) + 1
-            if length > MAX_LIST_ITEMS:
-                raise InvalidArgument(f"{descriptor.name}.{field.name} has more than {MAX_BATCH_JOBS} items")
+            if length > field.max_items + 1:
+                raise InvalidArgument(f"{descriptor.name}.{field.name} has more than {field.max_items} items")
         at += size
     return remaining
+
+
+@lru_cache(maxsize=MAX_CACHED_FILTERS)
+def _filter_items(descriptor: Any, data: bytes) -> int:
+    """Count the items of a long kind filter, which a worker repeats in every lease."""
+    return MAX_ITEMS - _scan(descriptor, data, 0, len(data), MAX_ITEMS)
 
 
 @cache
 def _fields_of(descriptor: Any) -> dict[int, _Field]:
     return {
-        field.number: _Field(field.name, field.message_type, field.is_repeated, field.type in _TEXT_TYPES)
+        field.number: _Field(
+            field.name,
+            field.message_type,
+            field.is_repeated,
+            field.type in _TEXT_TYPES,
+            MAX_FILTER_KINDS if field.name in _KIND_LISTS else MAX_BATCH_JOBS,
+        )
         for field in descriptor.fields
     }
 
