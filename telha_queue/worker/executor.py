@@ -13,9 +13,9 @@ import threading
 from collections.abc import Callable, Sequence
 from contextlib import ExitStack
 
-from telha_queue.model.transitions import backoff_us, policy_for
 from telha_queue.queue import Queue
 from telha_queue.worker import tracing
+from telha_queue.worker.backoff import with_backoff
 from telha_queue.worker.batch_collector import RunningBatch
 from telha_queue.worker.event_loop import EventLoop
 from telha_queue.worker.hooks import Hooks
@@ -163,7 +163,7 @@ class Executor:
         else:
             detail = f"made no progress for {limits.progress_secs} s"
         retryable = limits.retries_timeout or is_shared
-        return self._add_jitter(job, Failed(f"timeout: the handler {detail}", retryable, cause="timeout"))
+        return self._add_backoff(job, Failed(f"timeout: the handler {detail}", retryable, cause="timeout"))
 
     def requeue(self, holder: RunningJob) -> None:
         """Release the unfinished jobs of a holder during shutdown, then stop its handler if possible."""
@@ -308,7 +308,7 @@ class Executor:
             return
         job._flush_progress()
         if outcome is not DONE:
-            outcome = self._add_jitter(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
+            outcome = self._add_backoff(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))
         job.set_outcome(outcome)
         self._slots.outcomes.append(job)
 
@@ -344,14 +344,11 @@ class Executor:
         self.start(next_jobs)
         self._on_capacity()
 
-    def _add_jitter(self, job: RunningJob, outcome: Outcome) -> Outcome:
-        """Lengthen the backoff of a retryable failure by a random fraction of at most `jitter`."""
-        has_backoff = isinstance(outcome, Failed) and outcome.retryable and outcome.delay_secs is None
-        if not self._jitter or not isinstance(outcome, Failed) or not has_backoff:
+    def _add_backoff(self, job: RunningJob, outcome: Outcome) -> Outcome:
+        """Apply the task's backoff to a retryable failure, lengthened by a random fraction of at most `jitter`."""
+        if not isinstance(outcome, Failed):
             return outcome
-        policy = policy_for(self._queue.config, job.record.kind)
-        backoff_secs = backoff_us(policy, job.record.attempts + 1) / 1_000_000
-        return outcome._replace(delay_secs=backoff_secs * (1 + self._random.uniform(0, self._jitter)))
+        return with_backoff(outcome, job, self._random.uniform(0, self._jitter))
 
     def _abandon_coroutine(self, job: RunningJob) -> None:
         """Reassign the slot of a coroutine that ignored cancellation."""

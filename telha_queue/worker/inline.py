@@ -15,6 +15,7 @@ from telha_queue.errors import ConfigError, JobNotFound, LeaseConflict
 from telha_queue.job import Exact, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
+from telha_queue.worker.backoff import with_backoff
 from telha_queue.worker.batch_collector import batch_size
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
@@ -139,7 +140,7 @@ async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Jo
 
 def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
     if job._released is None:
-        return _settle(queue, task, job.record, outcome)
+        return _settle(queue, task, job.record, with_backoff(outcome, job))
     log_ignored_error(job, outcome)
     return job._released
 
