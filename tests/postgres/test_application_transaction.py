@@ -55,6 +55,17 @@ def test_jobs_appear_only_on_commit(queue, connection):
     assert first.payload == bytes(5000)
 
 
+@pytest.mark.parametrize("commits", [False, True])
+def test_reset_of_attempts_follows_the_transaction(queue, connection, commits):
+    queue.enqueue(SCOPE, "k")
+    queue.fail(queue.lease_next(SCOPE, worker_id="w"), "error", delay_secs=0)
+    lease = queue.lease_next(SCOPE, worker_id="w")
+    with queue.using(connection).transaction() as tx:
+        tx.extend(lease, resets_attempts=True)
+    (connection.commit if commits else connection.rollback)()
+    assert queue.fail(lease, "error").attempts == (1 if commits else 2)  # not computed from a stale cached row
+
+
 def test_completion_follows_the_transaction(queue, connection):
     first = queue.enqueue(SCOPE, "k")
     dependent = queue.enqueue(SCOPE, "k", depends_on=[first.job_id])
