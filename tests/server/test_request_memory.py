@@ -145,7 +145,8 @@ def test_every_repeated_field_is_refused_before_parsing():
     def repeat(field):
         if field.type == FieldDescriptor.TYPE_INT64:
             return field.is_repeated and field_bytes(field.number, bytes(30_000))
-        return field.is_repeated and field_bytes(field.number, b"") * 1002
+        limit = 1024 if field.name in ("prefixes", "exact", "schedules") else 1000
+        return field.is_repeated and field_bytes(field.number, b"") * (limit + 2)
 
     descriptors = {messages.LocalCall.DESCRIPTOR, *(call.request_descriptor for call in CALLS.values())}
     cases = [(descriptor, data) for descriptor in descriptors for _, data in encodings(descriptor, repeat)]
