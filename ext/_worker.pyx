@@ -20,6 +20,7 @@ cdef class JobBase:
     """The job's record at the time of the lease."""
     cdef public bint is_completed
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    cdef public JobRecord _completed
     cdef public JobRecord _released
     cdef public object _release_ended
     cdef public object _queue

@@ -17,6 +17,8 @@ class JobBase:
     """The job's record at the time of the lease."""
     is_completed: bool
     """True after `completing` has committed. The handler's return value or exception then has no effect."""
+    _completed: JobRecord | None
+    """The record that `completing` has committed."""
     _released: JobRecord | None
     """The record that `releasing` has committed."""
     _release_ended: Event | None

@@ -139,10 +139,10 @@ async def _call_interruptibly(invoker: Invoker, task: AnyTask, jobs: Sequence[Jo
 
 
 def _settle_handled(queue: Queue, task: AnyTask, job: Job, outcome: Outcome) -> JobRecord:
-    if job._released is None:
+    if (committed := job._completed or job._released) is None:
         return _settle(queue, task, job.record, with_backoff(outcome, job))
     log_ignored_error(job, outcome)
-    return job._released
+    return committed
 
 
 def _settle(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outcome) -> JobRecord:

@@ -189,6 +189,7 @@ class Job(JobBase):
             tx.complete(self.record, result=result, late=self._task.limits.late)
             yield tx
             self._flush_progress()  # progress cannot be written after the commit
+        self._completed = tx.jobs[0]
         self.is_completed = True
 
     @contextmanager

@@ -175,7 +175,7 @@ class OutcomeWriter:
         for job in batch:
             if job.is_completed and type(job.write_result) is not JobRecord:
                 job.set_outcome(DONE)  # `Job.completing` has committed; ignore any later error or timeout
-                job.write_result = self._read_back(job)
+                job.write_result = job._completed or self._read_back(job)
             elif isinstance(job.outcome, Requeued) and job._released is None:
                 self._write([job], self._release)
             if job._release_ended is not None and isinstance(job.write_result, LeaseConflict):
