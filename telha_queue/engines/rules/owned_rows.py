@@ -12,7 +12,7 @@ from telha_queue.reports import MAX_FINDINGS, Finding, FindingKind, FsckReport
 from telha_queue.scope import SCOPE_BYTES
 
 FAMILY_PREFIX = b"\x0btelha.steps"
-"""The stored form of `data.STEPS_FAMILY`. ext/ops/owned_rows.hpp and the SQL function `write_v1` also have it."""
+"""The stored form of `data.STEPS_FAMILY`. ext/ops/owned_rows.hpp and the SQL function `purge_v1` also have it."""
 OWNER_END = len(FAMILY_PREFIX) + SCOPE_BYTES + 16
 """The length of the part of a stored key that names the owner: the family, the scope and the job id."""
 

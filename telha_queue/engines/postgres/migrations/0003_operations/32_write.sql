@@ -1,5 +1,29 @@
 -- Writes record the arrival of ready and delayed jobs, and delete the application data that a purged job owns.
 
+-- Deletes jobs with their blobs and the application data that they own. Requires the settings of write_v1.
+CREATE FUNCTION {schema}.purge_v1(p_ids bytea[]) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    v_steps CONSTANT bytea := decode('0b', 'hex') || 'telha.steps';  -- see rules/owned_rows.py
+    v_last CONSTANT bytea := decode(repeat('ff', 1024), 'hex');
+    v_prefix bytea;
+    v_ids bytea[];
+    v_id bytea;
+BEGIN
+    FOR v_prefix, v_ids IN  -- the scopes that have owned rows in the range of their purged jobs
+        WITH purged AS (DELETE FROM {schema}.job WHERE id = ANY (p_ids) RETURNING scope, id)
+        SELECT * FROM (SELECT v_steps || scope AS prefix, array_agg(id ORDER BY id) AS ids FROM purged GROUP BY 1) s
+        WHERE (
+            SELECT true FROM {schema}.data
+            WHERE key BETWEEN prefix || ids[1] AND prefix || ids[cardinality(ids)] || v_last ORDER BY key LIMIT 1
+        )
+    LOOP
+        FOREACH v_id IN ARRAY v_ids LOOP
+            DELETE FROM {schema}.data WHERE key BETWEEN v_prefix || v_id AND v_prefix || v_id || v_last;
+        END LOOP;
+    END LOOP;
+    DELETE FROM {schema}.blob WHERE id = ANY (p_ids);
+END $$;
+
 -- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies
 -- nothing, and returns 0 if a version or key has changed, or -1 if the new jobs may exceed a `waiting` limit.
 -- An empty array is passed as NULL.
@@ -30,7 +54,6 @@ DECLARE
     v_meta {schema}.meta;
     v_jobs {schema}.job_v1[] := p_updated || p_inserted;
     w {schema}.job_v1 := v_jobs[1];
-    v_owned record;
 BEGIN
     IF p_call IS NOT NULL THEN
         -- This waits for an earlier attempt that is still running.
@@ -99,17 +122,7 @@ BEGIN
         VALUES (w.scope, w.kind, CASE WHEN w.ready THEN w.place END, CASE WHEN NOT w.ready THEN w.not_before END);
     END IF;
     IF p_deleted IS NOT NULL THEN
-        FOR v_owned IN
-            WITH purged AS (
-                DELETE FROM {schema}.job WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d))
-                RETURNING decode('0b', 'hex') || 'telha.steps'::bytea || scope || id AS low  -- see rules/owned_rows.py
-            )
-            SELECT low, high FROM purged, LATERAL (SELECT low || decode(repeat('ff', 1024), 'hex')) bound (high)
-            WHERE (SELECT true FROM {schema}.data WHERE key BETWEEN low AND high ORDER BY key LIMIT 1)
-        LOOP
-            DELETE FROM {schema}.data WHERE key BETWEEN v_owned.low AND v_owned.high;
-        END LOOP;
-        DELETE FROM {schema}.blob WHERE id = ANY (ARRAY(SELECT d.id FROM unnest(p_deleted) d));
+        PERFORM {schema}.purge_v1(ARRAY(SELECT d.id FROM unnest(p_deleted) d));
     END IF;
     IF num_nonnulls(p_blobs, p_links, p_releases, p_data) > 0 THEN
         PERFORM {schema}.write_related_v1(p_blobs, p_links, p_releases, p_data);
