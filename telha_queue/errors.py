@@ -174,7 +174,7 @@ class JobFailed(JobError):
     """The job whose result was requested is dead. `dead_reason` is its record's, and `error` its last error, if any."""
 
     def __init__(self, job_id: UUID, *, kind: str, dead_reason: str, error: str | None) -> None:
-        summary = ": " + error.partition("\n")[0] if error else ""
+        summary = ": " + str(error).partition("\n")[0] if error else ""
         super().__init__(f"job {job_id} ({kind}) is dead, {dead_reason}{summary}")
         self.job_id = job_id
         self.dead_reason = dead_reason

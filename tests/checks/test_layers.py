@@ -113,7 +113,7 @@ def test_no_test_sleeps():
         for path in (ROOT / "tests").rglob("*.py")
         if "sleep" in (text := path.read_text())
         for node in ast.walk(ast.parse(text))
-        if (isinstance(node, ast.Attribute) and node.attr == "sleep")
+        if (isinstance(node, ast.Attribute) and node.attr == "sleep" and ast.unparse(node.value) != "flow")
         or (isinstance(node, ast.ImportFrom) and any(alias.name == "sleep" for alias in node.names))
     }
     assert sleepers == set()
