@@ -27,7 +27,7 @@ cd "$work/source"
 export PATH=$work/venv/bin:$PATH
 python scripts/lowest_versions.py >"$work/constraints.txt"
 pip install -qq --constraint "$work/constraints.txt" setuptools Cython
-TELHA_COMPILE=0 pip install -qq --constraint "$work/constraints.txt" --no-build-isolation --editable ".[test]"
+TELHA_COMPILE=0 pip install -qq --constraint "$work/constraints.txt" --no-build-isolation --editable ".[test,typecheck]"
 python setup.py --quiet build_ext --inplace
 
 # kombu's transport tests are only in its source distribution. See tests/contrib/celery/test_kombu_suite.py.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import time
-from collections.abc import Callable, Coroutine, Generator
+from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 
@@ -12,13 +12,14 @@ from telha_queue.app.handlers import task_handler, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkflowOptions
-from telha_queue.app.permissions import is_limited_to_scopes, require_workflow_permissions
+from telha_queue.app.permissions import require_workflow_permissions, scope_for_token
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
 from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument, short_repr
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
+from telha_queue.schedules import may_run_schedules
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
@@ -70,11 +71,7 @@ class App:
         tls: bool | str = False,
         config: QueueConfig | None = None,
     ) -> None:
-        try:
-            default_scope = None if scope is None else as_scope(scope)
-        except InvalidArgument as error:
-            raise ConfigError(str(error)) from None
-        self._source = QueueSource(Location.parse(location, token, tls, config), default_scope)
+        self._source = QueueSource(Location.parse(location, token, tls, config), _optional_scope(scope))
         self._declared: dict[str, BoundTask[..., Any, Any]] = {}
 
     @property
@@ -134,15 +131,19 @@ class App:
         """Create a worker for the app's queue, tasks and stored schedules. `options` are those of `Worker`.
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
-        were declared with `@task`. Raises ConfigError if the token lacks a permission that workflows need.
+        were declared with `@task`. It runs stored schedules unless the token cannot enqueue. Raises ConfigError if the
+        token lacks a permission that workflows need.
         """
-        queue, leased = self.queue, None if scope is None else as_scope(scope)
+        if not self._declared and not options.get("tasks"):
+            raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
+        queue, scope = self.queue, _optional_scope(scope)
         if self._source.location.is_server:
-            if leased is None and is_limited_to_scopes(queue):
-                leased = self.scope
+            scope = scope or scope_for_token(queue, self.scope)
             if self._has_workflows:
-                require_workflow_permissions(queue, leased)
-        return Worker(queue, scope=leased, **self._worker_options(leased, options))
+                require_workflow_permissions(queue, scope)
+            if "stored_schedules" not in options:
+                options["stored_schedules"] = may_run_schedules(queue, scope)
+        return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager
     def testing(
@@ -156,7 +157,7 @@ class App:
         """
 
         def run(queue: Queue) -> list[JobRecord]:
-            return run_due(queue, **self._worker_options(options.get("scope"), options))
+            return run_due(queue, **self._worker_options(**options))
 
         source, previous = self._source, self._source.inline
         config = config or source.location.config or QueueConfig()
@@ -170,14 +171,16 @@ class App:
     def _has_workflows(self) -> bool:
         return any(isinstance(each, (Workflow, AsyncWorkflow)) for each in self._declared.values())
 
-    def _worker_options(self, scope: Scope | None, options: dict[str, Any]) -> dict[str, Any]:
+    def _worker_options(
+        self, scope: Scope | str | None = None, tasks: Iterable[AnyTask] = (), **options: Any
+    ) -> dict[str, Any]:
         """Add the app's tasks. Their copies tell child processes the location, and put ticks in the app's scope."""
-        tasks = [each.options() for each in self.tasks]
-        for each in tasks:
+        copies = [each.options() for each in self.tasks]
+        for each in copies:
             each._process_state = self._source.location
             if (recurrence := each.recurrence) and not (recurrence.scope or scope):
                 each.recurrence = Recurrence(recurrence.schedule, recurrence.misfire, self.scope)
-        return {**options, "tasks": [*tasks, *options.get("tasks", ())]}
+        return {"stored_schedules": True, **options, "scope": _optional_scope(scope), "tasks": [*copies, *tasks]}
 
     def _decorator(
         self,
@@ -210,3 +213,10 @@ class App:
             return bound
 
         return decorate
+
+
+def _optional_scope(scope: Scope | str | None) -> Scope | None:
+    try:
+        return None if scope is None else as_scope(scope)
+    except InvalidArgument as error:
+        raise ConfigError(str(error)) from None

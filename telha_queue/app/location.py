@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Self
 
 from telha_queue._internal.connecting import connect
@@ -22,6 +23,7 @@ class Location:
     """The absolute path of a directory, a server's address or a PostgreSQL URL, with the options that apply to it."""
 
     address: str
+    is_directory: bool = False
     token: str | None = None
     tls: bool | str = False
     config: QueueConfig | None = None
@@ -35,21 +37,17 @@ class Location:
             given = type(location).__name__ if location else short_repr(location)  # never quote a password
             raise ConfigError(f"an App needs a directory, a server address or a PostgreSQL URL, not {given}")
         address = os.fsdecode(location)
-        if not isinstance(location, str) or not (_ADDRESS.fullmatch(address) or _is_connection_string(address)):
-            address = os.path.join(os.getcwd(), address) if not os.path.isabs(address) else address
-        elif address.startswith("unix:") and address != "unix:":
-            address = f"unix:{os.path.abspath(address.removeprefix('unix:'))}"
-        parsed = cls(address, token, os.path.abspath(tls) if tls and isinstance(tls, str) else tls, config)
+        is_directory = not isinstance(location, str) or not _is_address(address)
+        if is_directory:
+            address = str(Path(address).absolute())
+        elif socket := re.fullmatch("unix:(.+)", address):
+            address = f"unix:{Path(socket[1]).absolute()}"
+        parsed = cls(address, is_directory, token, os.path.abspath(tls) if tls and type(tls) is str else tls, config)
         if not parsed.is_server and (token is not None or tls is not False):
             raise ConfigError("token and tls apply only to a server address; omit them for a directory or PostgreSQL")
         if parsed.is_server and config is not None:
             raise ConfigError("config does not apply to a server address, since a server has its own settings")
         return parsed
-
-    @property
-    def is_directory(self) -> bool:
-        """Whether the queue is a directory in shared mode."""
-        return self.address.startswith("/")
 
     @property
     def is_server(self) -> bool:
@@ -65,5 +63,5 @@ class Location:
         )
 
 
-def _is_connection_string(address: str) -> bool:
-    return not address.startswith(("/", ".")) and may_contain_password(address)
+def _is_address(text: str) -> bool:
+    return bool(_ADDRESS.fullmatch(text)) or (not text.startswith(("/", ".")) and may_contain_password(text))

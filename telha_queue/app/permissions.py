@@ -3,43 +3,51 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from contextlib import suppress
 from uuid import UUID
 
+from telha_queue._internal.operations import Permission
 from telha_queue.config import SIGNAL_KIND
 from telha_queue.errors import ConfigError, JobError, PermissionDenied
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
 _NO_JOB = UUID(int=0)
+_NO_TENANT = Scope.named("telha.permission-check")
+"""Only a token for all scopes can access it. A server would replace None with a token's only scope."""
 
 
-def is_limited_to_scopes(queue: Queue) -> bool:
-    """Return whether the server refuses to lease from all scopes at once."""
-    return _is_denied(lambda: queue.ready_ticket(None))
+def scope_for_token(queue: Queue, default: Scope | None) -> Scope | None:
+    """Return None if the token may lease from all scopes, and otherwise `default`. Raises ConfigError without one."""
+    if _denial(lambda: queue.ready_ticket(_NO_TENANT)) is None:
+        return None
+    if default is None:
+        raise ConfigError(
+            "the token cannot lease from all scopes, and the app has no default scope; "
+            "give the worker a scope (--scope) in which the token has the permission lease"
+        )
+    return default
 
 
 def require_workflow_permissions(queue: Queue, scope: Scope | None) -> None:
-    """Raise ConfigError unless the token may store steps and enqueue children. `Worker.start` checks leasing."""
-    if _is_denied(lambda: queue.ready_ticket(scope)):
-        return  # the scope may be at fault, which would make every probe fail
-    scope = scope or Scope.SYSTEM
-    probes: dict[str, Callable[[], object]] = {
-        "read": lambda: queue.get(scope, _NO_JOB),
-        "write": lambda: queue.retry(scope, _NO_JOB),
-        "enqueue": lambda: queue.enqueue(Scope(scope.key), SIGNAL_KIND, depends_on=[_NO_JOB]),
+    """Raise ConfigError unless the token may lease jobs, store steps and enqueue children."""
+    if denial := _denial(lambda: queue.ready_ticket(scope)):  # first, since the scope may be at fault
+        raise ConfigError(str(denial))
+    probed = Scope((scope or Scope.SYSTEM).key)  # without its name, which an enqueue would store
+    probes: dict[Permission, Callable[[], object]] = {
+        Permission.READ: lambda: queue.get(probed, _NO_JOB),
+        Permission.WRITE: lambda: queue.retry(probed, _NO_JOB),
+        Permission.ENQUEUE: lambda: queue.enqueue(probed, SIGNAL_KIND, depends_on=[_NO_JOB]),
     }
-    if missing := [permission for permission, probe in probes.items() if _is_denied(probe)]:
+    if missing := [permission for permission, probe in probes.items() if _denial(probe)]:
         raise ConfigError(
-            f"the token lacks {' and '.join(missing)}, but a worker with workflows needs read, write, enqueue and "
-            "lease; create one that has all four with telha token create"
+            f"the token lacks {' and '.join(missing)}, but a worker with workflows needs {', '.join(probes)} and "
+            f"{Permission.LEASE}; create one that has all four with telha token create"
         )
 
 
-def _is_denied(call: Callable[[], object]) -> bool:
-    with suppress(JobError):  # the job does not exist, or the server is unavailable, which the worker handles
-        try:
-            call()
-        except PermissionDenied:
-            return True
-    return False
+def _denial(call: Callable[[], object]) -> PermissionDenied | None:
+    try:
+        call()
+    except JobError as error:  # others mean that the job does not exist, or that the server is unavailable
+        return error if isinstance(error, PermissionDenied) else None
+    return None

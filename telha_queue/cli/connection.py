@@ -217,13 +217,17 @@ def directory_required(source: str) -> CommandError:
     return CommandError(f"{command} needs the queue directory; pass --path DIR instead of {source}")
 
 
+def configured_tls() -> str | bool:
+    """Return the `tls` argument of `connect` that the environment sets."""
+    return unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
+
+
 def _connect(server: str) -> Queue:
     from telha_queue import connect
 
-    tls = unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
     token = environment_value(TOKEN_VARIABLE)
     try:
-        return connect(server, token=token, tls=tls, patience_secs=SERVER_TIMEOUT_SECS)
+        return connect(server, token=token, tls=configured_tls(), patience_secs=SERVER_TIMEOUT_SECS)
     except Unauthenticated as error:
         message = f"{error}; check {TOKEN_VARIABLE}"
         if not token:

@@ -6,15 +6,18 @@ import logging
 import os
 import time
 from contextlib import ExitStack
+from dataclasses import replace
+from pathlib import Path
 
 import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
-from telha_queue._internal.text import environment_value, unquote
+from telha_queue._internal.text import environment_value
 from telha_queue.app import App
 from telha_queue.app.location import Location
 from telha_queue.cli import connection, sharing
-from telha_queue.cli.connection import PATH_VARIABLE, SERVER_VARIABLE, TLS_CA_VARIABLE, TOKEN_VARIABLE
+from telha_queue.cli.connection import PATH_VARIABLE, SERVER_VARIABLE, TOKEN_VARIABLE
+from telha_queue.config import QueueConfig
 from telha_queue.errors import ServerUnreachable
 from telha_queue.queue import Queue
 
@@ -27,28 +30,29 @@ def open_app_queue(stack: ExitStack, app: App, path: str | None, create: bool) -
     The variables of those flags do not apply, because the processes that enqueue through the app ignore them too.
     """
     context, location = click.get_current_context(), app._source.location
-    sources = {name: context.get_parameter_source(name) for name in ("path", "server")}
-    if click.core.ParameterSource.COMMANDLINE in sources.values():
-        server = connection.required_server(path)
-        config = None if server and not is_postgres_url(server) else location.config
-        location = Location.parse(server or os.path.join(os.curdir, connection.require_path(path)), None, False, config)
+    if click.core.ParameterSource.COMMANDLINE in map(context.get_parameter_source, ("path", "server")):
+        location = _flag_location(path, location.config)
     else:
         create = True
         for variable, value in (PATH_VARIABLE, path), (SERVER_VARIABLE, environment_value(SERVER_VARIABLE)):
             if value and location.address not in (value, os.path.abspath(value)):
                 log.warning("%s does not apply, because the app names its queue; pass it as a flag to use it", variable)
-        if location.is_directory and (
-            server := connection.required_server(connection.positional_path(location.address))
-        ):
-            location = Location(server)
+        if location.is_directory:
+            location = _flag_location(connection.positional_path(location.address), location.config)
     if location.is_server:
-        ca_file = unquote(os.environ[TLS_CA_VARIABLE]) if TLS_CA_VARIABLE in os.environ else False
         token = location.token or environment_value(TOKEN_VARIABLE)
-        location = Location.parse(location.address, token, location.tls or ca_file, None)
+        location = replace(location, token=token, tls=location.tls or connection.configured_tls())
     queue = _open(stack, location, create)
     app._source.adopt(location, queue)
     stack.callback(app.close)
     return queue
+
+
+def _flag_location(path: str | None, config: QueueConfig | None) -> Location:
+    """Return the queue that the flags select. A directory's server is used if it has to check a token."""
+    if (server := connection.required_server(path)) is not None:
+        return Location(server, config=config if is_postgres_url(server) else None)
+    return Location.parse(Path(connection.require_path(path)), None, False, config)
 
 
 def _open(stack: ExitStack, location: Location, create: bool) -> Queue:

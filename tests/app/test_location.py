@@ -1,0 +1,133 @@
+"""Where an App finds its queue, when it opens it, and what its worker's token must allow."""
+
+from __future__ import annotations
+
+import os
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+
+from telha_queue import App, Flow, QueueConfig, Scope
+from telha_queue.errors import ConfigError
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
+from tests.owners import end_owners
+from tests.polling import TIMEOUT_SECS
+
+WORKFLOW_PERMISSIONS = {Permission.READ, Permission.WRITE, Permission.ENQUEUE, Permission.LEASE}
+
+
+def add(a: int, b: int) -> int:
+    return a + b
+
+
+def total(flow: Flow) -> int:
+    return flow.step("add", add, 2, 3)
+
+
+def test_relative_path_is_fixed_at_creation_and_opened_on_use(tmpfs_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmpfs_path)
+    app = App("jobs", config=QueueConfig(durability="os", max_attempts=9))
+    task = app.task()(add)
+    monkeypatch.chdir("/")
+    assert os.listdir(tmpfs_path) == []
+    try:
+        handle, queue = task.enqueue(2, 3), app.queue
+        assert (os.listdir(tmpfs_path), queue.config.max_attempts) == (["jobs"], 9)
+        assert app.queue is queue
+        app.close()
+        assert handle.record().kind == "add"
+        assert app.queue is not queue
+    finally:
+        app.close()
+        end_owners(tmpfs_path)
+
+
+@pytest.mark.matrix
+@pytest.mark.filterwarnings("ignore:.*fork.*:DeprecationWarning")
+def test_forked_child_opens_its_own_queue(live_app: App) -> None:
+    task = live_app.task()(add)
+    task.enqueue(1, 1)
+    inherited = live_app.queue
+    if (pid := os.fork()) == 0:
+        try:
+            task.enqueue(2, 2)
+            is_own = live_app.queue is not inherited
+            live_app.close()
+            os._exit(0 if is_own else 1)
+        finally:
+            os._exit(2)
+    assert os.waitpid(pid, 0)[1] == 0
+    assert live_app.queue is inherited
+    assert len(inherited.list()) == 2
+
+
+@pytest.mark.parametrize(
+    ("location", "options", "message"),
+    [
+        ("", {}, "needs a directory, a server address or a PostgreSQL URL, not ''"),
+        (None, {}, "not None"),
+        (b"postgresql://u:secret@h/d", {}, "not bytes"),
+        ("jobs", {"token": "t"}, "token and tls apply only to a server"),
+        (Path("name:80"), {"tls": True}, "token and tls apply only to a server"),
+        ("./name:80", {"tls": True}, "token and tls apply only to a server"),
+        ("postgresql:///db", {"tls": True}, "token and tls apply only to a server"),
+        ("localhost:8641", {"config": QueueConfig()}, "config does not apply to a server"),
+        ("jobs", {"scope": ""}, "name"),
+        ("jobs", {"scope": 7}, "scope must be a name or a Scope, not int"),
+    ],
+)
+def test_invalid_settings_are_rejected(location, options, message: str) -> None:
+    with pytest.raises(ConfigError, match=message):
+        App(location, **options)
+
+
+@pytest.mark.parametrize("location", ["redis://localhost", "postgres:/u:secret@h/d", "host=h password=secret", "unix:"])
+def test_mistyped_address_creates_no_directory(location: str, tmpfs_path: Path, monkeypatch) -> None:
+    monkeypatch.chdir(tmpfs_path)
+    with pytest.raises(ConfigError, match="an address must be") as failure:
+        App(location).queue  # noqa: B018
+    assert "secret" not in str(failure.value)
+    assert os.listdir(tmpfs_path) == []
+
+
+def tenant_app(directory: Path, permissions: set[Permission], scope: str | None = "acme") -> closing[App]:
+    token = Tokens(directory).create("worker", [Scope.named("acme")], permissions)
+    return closing(App(f"unix:{directory}/telha.sock", token=token, scope=scope))
+
+
+def test_tenants_token_runs_workflows_in_the_apps_scope(served_directory: Path) -> None:
+    with tenant_app(served_directory, WORKFLOW_PERMISSIONS) as app:
+        run = app.workflow()(total).enqueue()
+        with app.worker():
+            assert run.result(TIMEOUT_SECS) == 5
+        assert [job.kind for job in app.queue.list(app.scope)] == ["total"]  # the probes left no job
+
+
+def test_tenants_token_needs_a_scope_if_the_app_has_none(served_directory: Path) -> None:
+    with tenant_app(served_directory, WORKFLOW_PERMISSIONS, scope=None) as app:
+        run = app.workflow()(total).options(scope="acme").enqueue()
+        with pytest.raises(ConfigError, match="cannot lease from all scopes, and the app has no default scope"):
+            app.worker()
+        with pytest.raises(ConfigError, match="does not grant access to scope"):
+            app.worker(scope="globex")
+        with app.worker(scope="acme"):
+            assert run.result(TIMEOUT_SECS) == 5
+
+
+@pytest.mark.parametrize("missing", [Permission.READ, Permission.WRITE, Permission.ENQUEUE])
+def test_only_workflows_need_more_permissions(served_directory: Path, missing: Permission) -> None:
+    with tenant_app(served_directory, WORKFLOW_PERMISSIONS - {missing}) as app:
+        app.task()(add)
+        with app.worker() as worker:
+            assert ("telha.schedule" in worker.counters.kinds) == (missing is not Permission.ENQUEUE)
+        app.workflow()(total)
+        with pytest.raises(ConfigError, match=f"the token lacks {missing.value}, but a worker with workflows needs"):
+            app.worker()
+
+
+def test_worker_serves_all_scopes_by_default(live_app: App) -> None:
+    handle = live_app.task()(add).options(scope="globex").enqueue(2, 3)
+    with live_app.worker():
+        assert handle.result(TIMEOUT_SECS) == 5
