@@ -63,9 +63,9 @@ def main() -> None:
         install = [arguments.python, "-m", "pip", "--python", str(python), "install", "--no-compile"]
         run(directory, arguments.python, "-m", "venv", "--without-pip", "venv")
         run(directory, *install, "--no-index", arguments.wheel)
-        check_examples(directory, python)
         check_exchange(directory, python)
-        run(directory, *install, f"{arguments.wheel}[cli]")
+        run(directory, *install, f"{arguments.wheel}[cli,typed]")
+        check_examples(directory, python)
         run(directory, python.with_name("telha"), "--help")
 
 
