@@ -1,27 +1,26 @@
 """An HTTP API that counts words in the background. See docs/guides/fastapi.md.
 
-Set TELHA_QUEUE_PATH to a directory, or TELHA_SERVER to a server's address or a PostgreSQL URL. Then run both:
+Run both commands. JOBS may name another directory, a server's address or a PostgreSQL URL.
 
     uvicorn fastapi_app:app
-    telha worker --create fastapi_app
+    telha worker fastapi_app:jobs
 """
 
-import asyncio
 import os
 from collections import Counter
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from typing import Annotated
 from uuid import UUID
 
-from fastapi import Depends, FastAPI, Header, Request, Response
+from fastapi import FastAPI, Header, Request, Response
 from fastapi.responses import JSONResponse
 from pydantic import BaseModel
 
-from telha_queue import JobRecord, JobState, Queue, Scope, connect, errors
-from telha_queue.worker import JSON, Job, task
+from telha_queue import App, JobState, current_job, errors
+from telha_queue.app import Handle
 
-SCOPE = Scope.named("word-counts")  # with several tenants, derive the scope from the authenticated user
+app = FastAPI()
+jobs = App(os.environ.get("JOBS", "jobs"))
+
 STATUS_CODES = {
     errors.JobNotFound: 404,
     errors.IdempotencyConflict: 409,
@@ -31,40 +30,14 @@ STATUS_CODES = {
 }
 
 
-@task("count-words", codec=JSON, keeps_result=True)
-def count_words(job: Job, pages: list[str]) -> dict[str, int]:
+@jobs.task("count-words")
+def count_words(pages: list[str]) -> dict[str, int]:
     """Return the ten most frequent words."""
     words: Counter[str] = Counter()
     for number, page in enumerate(pages, 1):
         words.update(page.casefold().split())
-        job.progress(number / len(pages), f"page {number} of {len(pages)}")
+        current_job().progress(number / len(pages), f"page {number} of {len(pages)}")
     return dict(words.most_common(10))
-
-
-def open_queue() -> Queue:
-    """Open the queue that `telha worker` would use."""
-    if address := os.environ.get("TELHA_SERVER"):
-        return connect(address, token=os.environ.get("TELHA_TOKEN"), tls=os.environ.get("TELHA_TLS_CA", False))
-    return Queue.open(os.environ["TELHA_QUEUE_PATH"], shared=True)
-
-
-@asynccontextmanager
-async def lifespan(app: FastAPI) -> AsyncIterator[dict[str, Queue]]:
-    """Open the queue once in each server process, after any fork."""
-    queue = await asyncio.to_thread(open_queue)
-    try:
-        yield {"queue": queue}
-    finally:
-        await asyncio.to_thread(queue.close)
-
-
-async def get_queue(request: Request) -> Queue:
-    """Return the queue that `lifespan` opened."""
-    return request.state.queue
-
-
-app = FastAPI(lifespan=lifespan)
-AppQueue = Annotated[Queue, Depends(get_queue)]
 
 
 class Document(BaseModel):
@@ -84,38 +57,34 @@ class Status(BaseModel):
     error: str | None
 
 
-def status_of(job: JobRecord, request: Request) -> Status:
-    """Describe a job. This can block, because a large result is loaded on access."""
+async def status_of(handle: Handle[dict[str, int]], request: Request) -> Status:
+    """Describe a job."""
+    job = await handle.record_async()
     return Status(
         status_url=str(request.url_for("get_count", job_id=job.job_id)),
         state=str(job.state),
         progress=job.progress,
         progress_text=job.progress_text,
-        result=count_words.result_of(job) if job.state is JobState.COMPLETED else None,
+        result=await handle.result_async(0) if job.state is JobState.COMPLETED else None,
         error=job.dead_reason,  # `last_error` has a traceback, which clients should not see
     )
 
 
-# Queue calls block, so the endpoints are plain functions, which FastAPI runs in its thread pool.
 @app.post("/counts", status_code=202)
-def start_count(
-    document: Document,
-    queue: AppQueue,
-    request: Request,
-    response: Response,
-    idempotency_key: Annotated[str | None, Header()] = None,
+async def start_count(
+    document: Document, request: Request, response: Response, idempotency_key: Annotated[str | None, Header()] = None
 ) -> Status:
     """Enqueue a count. Repeating a request with the same Idempotency-Key header returns the same job."""
-    job = count_words.options(idempotency_key=idempotency_key).enqueue(queue, SCOPE, document.pages)
-    status = status_of(job, request)
+    handle = await count_words.options(idempotency_key=idempotency_key).enqueue_async(document.pages)
+    status = await status_of(handle, request)
     response.headers["Location"] = status.status_url
     return status
 
 
 @app.get("/counts/{job_id}")
-def get_count(job_id: UUID, queue: AppQueue, request: Request) -> Status:
+async def get_count(job_id: UUID, request: Request) -> Status:
     """Report the progress of a count and, once it is completed, its result."""
-    return status_of(queue.get(SCOPE, job_id), request)
+    return await status_of(await count_words.handle_async(job_id), request)
 
 
 @app.exception_handler(errors.JobError)

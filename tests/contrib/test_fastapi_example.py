@@ -6,16 +6,15 @@ import subprocess
 import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from pathlib import Path
-from uuid import UUID, uuid4
+from uuid import uuid4
 
 import httpx2
 import pytest
 from fastapi.testclient import TestClient
 
 from telha_queue import Queue, Scope
-from telha_queue.errors import StoreClosed
 from telha_queue.server import Server, ServerSettings
 from telha_queue.testing import run_due
 
@@ -25,40 +24,38 @@ DOCUMENT = {"pages": ["To be or", "not to be"]}
 COUNTS = {"to": 2, "be": 2, "or": 1, "not": 1}
 
 
-@pytest.fixture(scope="module")
-def example():
-    return runpy.run_path(str(EXAMPLES / "fastapi_app.py"))
-
-
 @pytest.fixture
 def location(request, shared_path, monkeypatch):
     """Select a new queue through the environment."""
-    monkeypatch.delenv("TELHA_SERVER", raising=False)
     with ExitStack() as stack:
         match getattr(request, "param", "directory"):
             case "directory":
-                monkeypatch.setenv("TELHA_QUEUE_PATH", str(shared_path))
+                monkeypatch.setenv("JOBS", str(shared_path))
             case "postgres":
-                monkeypatch.setenv("TELHA_SERVER", request.getfixturevalue("postgres_url"))
+                monkeypatch.setenv("JOBS", request.getfixturevalue("postgres_url"))
             case "server":
                 queue = stack.enter_context(Queue.open(shared_path))
                 server = stack.enter_context(Server(queue, shared_path, ServerSettings(http=None)))
-                monkeypatch.setenv("TELHA_SERVER", server.listeners[0].address)
+                monkeypatch.setenv("JOBS", server.listeners[0].address)
         yield
 
 
 @pytest.fixture
-def client(example, location):
+def example(location):
+    namespace = runpy.run_path(str(EXAMPLES / "fastapi_app.py"))
+    with closing(namespace["jobs"]):
+        yield namespace
+
+
+@pytest.fixture
+def client(example):
     with TestClient(example["app"]) as client:
-        queue = client.app_state["queue"]
         yield client
-    with pytest.raises(StoreClosed):
-        queue.counts()
 
 
 @pytest.mark.parametrize("location", ["directory", "server", "postgres"], indirect=True)
 def test_accepts_and_reports_progress_and_result(example, client):
-    queue = client.app_state["queue"]
+    queue = example["jobs"].queue
     response = client.post("/counts", json=DOCUMENT)
     url = response.headers["Location"]
     assert (response.status_code, response.json()["status_url"], response.json()["state"]) == (202, url, "pending")
@@ -69,13 +66,13 @@ def test_accepts_and_reports_progress_and_result(example, client):
     assert client.get(url).json() == expected | {"result": None, "error": None}
     queue.release(lease)
 
-    run_due(queue, [example["count_words"]])
+    run_due(queue, example["jobs"].tasks)
     expected |= {"state": "completed", "progress": 1, "progress_text": "page 2 of 2"}
     assert client.get(url).json() == expected | {"result": COUNTS, "error": None}
 
 
 def test_rejections_and_failure(example, client):
-    queue, key = client.app_state["queue"], {"Idempotency-Key": "a"}
+    queue, key = example["jobs"].queue, {"Idempotency-Key": "a"}
     first, repeated = (client.post("/counts", json=DOCUMENT, headers=key).json() for _ in range(2))
     assert first == repeated
     assert client.post("/counts", json={"pages": []}, headers=key).status_code == 409
@@ -87,15 +84,15 @@ def test_rejections_and_failure(example, client):
     for job_id in uuid4(), queue.enqueue(Scope.named("other"), "count-words").job_id:
         assert client.get(f"/counts/{job_id}").status_code == 404
 
-    queue.fail(queue.lease_next(example["SCOPE"], worker_id="worker"), "secret", retryable=False)
+    queue.fail(queue.lease_next(example["jobs"].scope, worker_id="worker"), "secret", retryable=False)
     assert client.get(first["status_url"]).json() == first | {"state": "dead", "error": "not_retryable"}
 
 
 @pytest.mark.parametrize("method", ["enqueue", "get"])
 @pytest.mark.matrix
-def test_slow_queue_does_not_block_the_event_loop(client, monkeypatch, method):
+def test_slow_queue_does_not_block_the_event_loop(example, client, monkeypatch, method):
     url = client.post("/counts", json=DOCUMENT).headers["Location"]
-    queue, entered, resume = client.app_state["queue"], threading.Event(), threading.Event()
+    queue, entered, resume = example["jobs"].queue, threading.Event(), threading.Event()
     original = getattr(queue, method)
 
     def slow(*args, **kwargs):
@@ -113,16 +110,15 @@ def test_slow_queue_does_not_block_the_event_loop(client, monkeypatch, method):
 
 
 @pytest.mark.matrix
-def test_with_uvicorn_and_worker(example, location):
+def test_with_uvicorn_and_worker(example):
     with socket.create_server(("127.0.0.1", 0)) as listener, ExitStack() as stack:
         web = f"uvicorn --fd={listener.fileno()} fastapi_app:app"
-        for command in web, "telha_queue.cli worker --create fastapi_app":
+        for command in web, "telha_queue.cli worker fastapi_app:jobs":
             arguments = [sys.executable, "-m", *command.split()]
             process = stack.enter_context(subprocess.Popen(arguments, cwd=EXAMPLES, pass_fds=[listener.fileno()]))
             stack.callback(process.terminate)
         base_url = "http://{}:{}".format(*listener.getsockname())
         client = stack.enter_context(httpx2.Client(base_url=base_url, timeout=TIMEOUT_SECS, trust_env=False))
         url = client.post("/counts", json=DOCUMENT).headers["Location"]
-        with example["open_queue"]() as queue:
-            queue.wait(example["SCOPE"], UUID(url.rpartition("/")[2]), TIMEOUT_SECS)
+        example["count_words"].handle(url.rpartition("/")[2]).result(TIMEOUT_SECS)
         assert client.get(url).json()["result"] == COUNTS
