@@ -28,6 +28,7 @@ from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 from os import strerror
 
+from telha_queue._internal.long_filter import LongFilter
 from telha_queue.errors import PayloadTooLarge
 from telha_queue.shared.values import from_fields, to_fields
 
@@ -280,6 +281,8 @@ cdef int _put(string* out, value, int depth) except -1:
         for key, item in (<dict>value).items():
             _put(out, key, depth + 1)
             _put(out, item, depth + 1)
+    elif cls is LongFilter:
+        _put(out, value.compressed, depth)
     else:
         out.push_back(c"O")
         _put_sized(out, to_fields(value), depth + 1)

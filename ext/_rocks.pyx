@@ -279,7 +279,7 @@ cdef class Store:
         _enqueue(self, scope, c_jobs.at(0), c_jobs.size(), atomic, now_us, &out)
         return outcomes_of(&out, None, self)
 
-    def lease_next(self, bytes scope, tuple kinds, str worker_id not None, int64_t ttl_us, int64_t now_us):
+    def lease_next(self, bytes scope, kinds, str worker_id not None, int64_t ttl_us, int64_t now_us):
         cdef Command command = make_command(LEASE)
         cdef List[Outcome] out
         command.worker_id = borrow_utf8(worker_id)
@@ -292,7 +292,7 @@ cdef class Store:
         bytes scope,
         size_t n,
         int64_t max_bytes,
-        tuple kinds,
+        kinds,
         str worker_id not None,
         int64_t ttl_us,
         int64_t now_us,
@@ -304,7 +304,7 @@ cdef class Store:
         _lease(self._c, scope, n, max_bytes, kinds, &command, now_us, &out)
         return records_of(&out, self)
 
-    def complete_and_lease(self, LeaseToken token not None, tuple kinds, int64_t ttl_us, int64_t now_us):
+    def complete_and_lease(self, LeaseToken token not None, kinds, int64_t ttl_us, int64_t now_us):
         cdef JobUpdate update
         cdef Command command = make_command(LEASE)
         cdef List[Outcome] completed
@@ -356,7 +356,7 @@ cdef class Store:
         out.resize(updates.size())
         return outcomes_of(&out, token_list, self), leased
 
-    def next_by_scan(self, bytes scope not None, tuple kinds, int64_t now_us):
+    def next_by_scan(self, bytes scope not None, kinds, int64_t now_us):
         """Return the job that should be leased next, using a plain scan. Tests use it as the reference order."""
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
@@ -616,7 +616,7 @@ cdef class Store:
         raise_for(&status)
         return [block_of(blocks.at(i)) for i in range(blocks.size())]
 
-    def ready_counts(self, bytes scope, tuple kinds, int64_t now_us):
+    def ready_counts(self, bytes scope, kinds, int64_t now_us):
         cdef List[KindCount] counts
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
@@ -761,7 +761,7 @@ cdef class Store:
         return PyBytes_FromStringAndSize(value.data(), value.size())
 
     def list(
-        self, bytes scope, state, tuple kinds, size_t limit, bytes after, bint archived=False, str group=None,
+        self, bytes scope, state, kinds, size_t limit, bytes after, bint archived=False, str group=None,
         ready_at_us=None
     ):
         cdef List[Outcome] out
@@ -844,7 +844,7 @@ cdef class Store:
 
     # Statistics and the change feed.
 
-    def counts(self, bytes scope, tuple kinds):
+    def counts(self, bytes scope, kinds):
         cdef StateCounts counts
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
@@ -884,7 +884,7 @@ cdef class Store:
         """Return the number of job updates and ready window scan steps so far. For tests."""
         return self._c.cache_version.load()
 
-    def oldest_ready(self, bytes scope, tuple kinds, int64_t now_us):
+    def oldest_ready(self, bytes scope, kinds, int64_t now_us):
         cdef int64_t since_us = INT64_MAX
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
@@ -950,7 +950,7 @@ cdef class Store:
         raise_for(&status)
         return ticket
 
-    def next_due_us(self, bytes scope, tuple kinds, int64_t now_us):
+    def next_due_us(self, bytes scope, kinds, int64_t now_us):
         cdef int64_t due_us = INT64_MAX
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef KindFilter c_kinds
@@ -962,7 +962,7 @@ cdef class Store:
         raise_for(&status)
         return None if due_us == INT64_MAX else due_us
 
-    def wait_ready(self, bytes scope, tuple kinds, uint64_t ticket, int64_t timeout_us):
+    def wait_ready(self, bytes scope, kinds, uint64_t ticket, int64_t timeout_us):
         cdef KindFilter c_kinds
         cdef Waiter waiter
         read_kinds(kinds, &c_kinds)
@@ -1118,7 +1118,7 @@ cdef inline int _enqueue(
 
 
 cdef inline int _lease(
-    CoreStore* store, bytes scope, size_t n, int64_t max_bytes, tuple kinds, Command* command, int64_t now_us,
+    CoreStore* store, bytes scope, size_t n, int64_t max_bytes, kinds, Command* command, int64_t now_us,
     List[Outcome]* out
 ) except -1:
     cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)

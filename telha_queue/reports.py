@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from enum import StrEnum
 from pathlib import Path
 from typing import Any, NamedTuple
 from uuid import UUID
 
+from telha_queue.config import MAX_KINDS
 from telha_queue.job import Exact, JobState
 from telha_queue.scope import Scope
 
@@ -20,7 +22,7 @@ WORKER_HEARTBEAT_SECS = 5
 WORKER_EXPIRY_SECS = 30
 """How long a worker stays listed after its last announcement."""
 MAX_WORKERS = 10_000
-"""Listed workers per queue."""
+"""Listed workers per queue. A worker with hundreds of tasks or schedules counts as several."""
 MAX_WORKERS_PER_SCOPE = 2_000
 """Keeps one tenant from filling the list. The workers that lease from every scope count as one more scope."""
 MAX_SCHEDULE_BYTES = 255
@@ -228,8 +230,11 @@ class WorkerInfo(NamedTuple):
 
     def serves(self, kind: str) -> bool:
         """Return whether the worker leases jobs of this kind, regardless of scope."""
-        return self.kinds is None or any(
-            kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in self.kinds
+        patterns = self.kinds
+        if patterns is not None and len(patterns) > MAX_KINDS:  # no two of these match the same kind
+            patterns = (patterns[bisect_right(patterns, kind) - 1],)
+        return patterns is None or any(
+            kind == pattern if isinstance(pattern, Exact) else kind.startswith(pattern) for pattern in patterns
         )
 
 

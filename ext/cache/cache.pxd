@@ -93,6 +93,7 @@ cdef extern from "cache/kind_filter.hpp" namespace "telha" nogil:
         KindFilter() noexcept
         size_t count
         KindPattern* patterns
+        void set_table(const Bytes& table) noexcept
         bint matches(const Bytes& kind) noexcept const
 
 cdef extern from "cache/timer_heap.hpp" namespace "telha" nogil:

@@ -24,7 +24,7 @@ class FairTurns {
   // The reference is valid until the next call.
   Turn& of(const KindFilter& kinds) noexcept {
     if (turns_.size() > kMaxFilters) turns_.clear();
-    return turns_[kinds.name()];
+    return turns_[kinds.key()];
   }
 
   bool is_over(const Turn& turn) const noexcept {

@@ -126,9 +126,9 @@ class CountTable {
     if (group == nullptr) return sum;
     if (kinds.count == 0) return group->all;
     for (size_t i = 0; i < kinds.count; ++i) {
-      const std::string_view prefix = text_of(kinds.patterns[i]);
-      for (auto position = group->kinds.lower_bound(prefix); position != group->kinds.end(); ++position) {
-        if (!matches(kinds.patterns[i], position->first)) break;
+      const KindPattern pattern = kinds.at(i);
+      for (auto position = group->kinds.lower_bound(pattern.view()); position != group->kinds.end(); ++position) {
+        if (!pattern.matches(position->first)) break;
         if (!matches_earlier_pattern(kinds, i, position->first)) add_to(&sum, position->second);
       }
     }
@@ -222,18 +222,11 @@ class CountTable {
     for (size_t state = 0; state < kJobStates; ++state) (*sum)[state] += addend[state];
   }
 
-  static std::string_view text_of(const KindPattern& pattern) noexcept {
-    return {pattern.text.data, pattern.text.size};
-  }
-
-  static bool matches(const KindPattern& pattern, std::string_view kind) noexcept {
-    return pattern.is_exact ? kind == text_of(pattern) : kind.starts_with(text_of(pattern));
-  }
-
   // True if a pattern at an index below `before` matches `kind`.
   static bool matches_earlier_pattern(const KindFilter& kinds, size_t before, std::string_view kind) noexcept {
+    if (kinds.is_long()) return false;  // its patterns are disjoint
     for (size_t i = 0; i < before; ++i) {
-      if (matches(kinds.patterns[i], kind)) return true;
+      if (kinds.patterns[i].matches(kind)) return true;
     }
     return false;
   }

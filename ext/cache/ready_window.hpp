@@ -59,6 +59,7 @@ class ReadyWindow {
   std::string scanned_scope;  // the last scope that the current scan has visited; empty before the first
 
   const char* scope() const noexcept { return scope_.empty() ? nullptr : scope_.data(); }
+  size_t table_bytes() const noexcept { return kinds.is_long() ? filter_.size() : 0; }
 
   bool matches(const char* scope, const KindFilter& target) const noexcept {
     return (scope == nullptr) == scope_.empty() &&
@@ -242,7 +243,7 @@ class ReadyWindow {
 };
 
 // LRU cache of ready windows, one per requested scope and filter. Limits the number of windows, entries and row bytes.
-// Requires the store mutex.
+// The table of a long filter counts as row bytes. Requires the store mutex.
 class ReadyWindows {
  public:
   using Group = std::vector<ReadyWindow*>;
@@ -266,7 +267,7 @@ class ReadyWindows {
     }
     // The tag byte prevents a scope from colliding with a serialized filter.
     std::string name = scope ? "s" + std::string(scope, kScopeBytes) : std::string("a");
-    name += kinds.name();
+    name += kinds.key();
     const auto found = by_name_.find(name);
     if (found != by_name_.end()) {
       lru_.splice(lru_.begin(), lru_, found->second);
@@ -277,6 +278,7 @@ class ReadyWindows {
     lru_.emplace_front(std::move(name), scope, kinds.name(), ready_limit_);
     Slot& slot = lru_.front();
     by_name_.emplace(slot.name, lru_.begin());
+    row_bytes_ += slot.window.table_bytes();
     (scope ? by_scope_[std::string(scope, kScopeBytes)] : all_scopes_).push_back(&slot.window);
     last_scope_.clear();
     trim();
@@ -352,7 +354,7 @@ class ReadyWindows {
     const auto found = scope ? by_scope_.find(std::string_view(scope, kScopeBytes)) : by_scope_.end();
     Group& windows = scope ? found->second : all_scopes_;
     entries_ -= slot.window.counted_entries_;
-    row_bytes_ -= slot.window.counted_bytes_;
+    row_bytes_ -= slot.window.counted_bytes_ + slot.window.table_bytes();
     std::erase(windows, &slot.window);
     if (scope != nullptr && windows.empty()) by_scope_.erase(found);
     last_scope_.clear();

@@ -159,21 +159,24 @@ cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
     return 0
 
 
-cdef inline int read_kinds(tuple kinds, KindFilter* out) except -1:
+cdef inline int read_kinds(kinds, KindFilter* out) except -1:
     """Read a telha_queue.engines.interface.Kinds."""
     out.count = 0
     if kinds is None:
         return 0
-    if <size_t>len(kinds) > kMaxKinds:
-        raise ValueError(f"kinds must list at most {kMaxKinds} kinds")
-    for text, is_exact in kinds:
+    if type(kinds) is not tuple:
+        out.set_table(borrow_bytes(<bytes?>kinds.table))
+        return 0
+    if <size_t>len(<tuple>kinds) > kMaxKinds:
+        raise ValueError(f"a filter of more than {kMaxKinds} kinds must be a LongFilter")
+    for text, is_exact in <tuple>kinds:
         out.patterns[out.count].text = borrow_utf8(text)
         out.patterns[out.count].is_exact = is_exact
         out.count += 1
     return 0
 
 
-cdef inline int read_lease_request(tuple kinds, int64_t now_us, KindFilter* kinds_out, LeaseRequest* out) except -1:
+cdef inline int read_lease_request(kinds, int64_t now_us, KindFilter* kinds_out, LeaseRequest* out) except -1:
     """Build a LeaseRequest. `out` points to `kinds_out`, which must outlive it."""
     out.kinds = kinds_out
     out.now_us = now_us

@@ -14,6 +14,7 @@ from typing import TypeVar
 from uuid import UUID
 
 from telha_queue._internal.clock import MAX_TIME_US, Clock
+from telha_queue._internal.long_filter import shortened
 from telha_queue._internal.text import unprintable
 from telha_queue.config import (
     MAX_ATTEMPTS,
@@ -21,6 +22,7 @@ from telha_queue.config import (
     MAX_BATCH_JOBS,
     MAX_CONTINUATION_BYTES,
     MAX_DETAIL_BYTES,
+    MAX_FILTER_KINDS,
     MAX_GROUP_BYTES,
     MAX_HEADERS,
     MAX_HEADERS_BYTES,
@@ -291,17 +293,18 @@ def worker(worker_id: str) -> str:
     return name("worker_id", worker_id, MAX_WORKER_ID_BYTES)
 
 
-def kind_filter(kinds: KindArgument) -> Kinds:
-    """Convert a filter of up to 64 kinds to (text, is_exact) pairs. None matches all kinds."""
+def kind_filter(kinds: KindArgument, max_kinds: int = MAX_FILTER_KINDS) -> Kinds:
+    """Convert a filter of up to `max_kinds` kinds to (text, is_exact) pairs. None matches all kinds."""
     if kinds is None:
         return None
     if isinstance(kinds, (bytes, bytearray, memoryview)) or not isinstance(kinds, Iterable):
         raise InvalidType(f"kinds must be a str or an iterable of str, not {type(kinds).__name__}")
-    items = [kinds] if isinstance(kinds, str) else list(islice(kinds, MAX_KINDS + 1))
-    if not 0 < len(items) <= MAX_KINDS:
+    items = [kinds] if isinstance(kinds, str) else list(islice(kinds, max_kinds + 1))
+    if not 0 < len(items) <= max_kinds:
         actual = "more" if items else "none"
-        raise InvalidArgument(f"kinds must list 1 to {MAX_KINDS} kinds, but lists {actual}; None means every kind")
-    return tuple((name("kind", kind, MAX_KIND_BYTES), isinstance(kind, Exact)) for kind in items)
+        raise InvalidArgument(f"kinds must list 1 to {max_kinds} kinds, but lists {actual}; None means every kind")
+    pairs = tuple((name("kind", kind, MAX_KIND_BYTES), isinstance(kind, Exact)) for kind in items)
+    return pairs if len(pairs) <= MAX_KINDS else shortened(pairs)
 
 
 def state(value: JobState | None) -> JobState | None:
@@ -379,7 +382,7 @@ def limit_spec(
     spec = LimitSpec(
         limit_name(name),
         None if scope is None else scope_key(scope),
-        kind_filter(kinds),
+        kind_filter(kinds, MAX_KINDS),
         choice("by", by, {key: key for key in LIMIT_KEYS}),
         None if running is None else integer("running", running, 1, MAX_LIMIT_JOBS),
         rate_count,
@@ -423,7 +426,7 @@ def worker_info(
     return WorkerInfo(
         worker(worker_id),
         scope,
-        kind_patterns(filters and tuple(sorted(set(filters)))),
+        kind_patterns(filters if type(filters) is not tuple else tuple(sorted(set(filters)))),  # a long one is sorted
         integer("concurrency", concurrency, 1, MAX_LIMIT_JOBS),
         integer("running", running, 0, MAX_LIMIT_JOBS),
         integer("started_at", started_at, 0, MAX_TIME_US),
@@ -433,8 +436,8 @@ def worker_info(
 
 
 def worker_schedules(schedules: Iterable[WorkerSchedule]) -> tuple[WorkerSchedule, ...]:
-    """Validate up to 64 periodic tasks."""
-    return tuple(map(_worker_schedule, bounded_list("schedules", schedules, MAX_KINDS)))
+    """Validate up to 1,024 periodic tasks."""
+    return tuple(map(_worker_schedule, bounded_list("schedules", schedules, MAX_FILTER_KINDS)))
 
 
 def _worker_schedule(value: WorkerSchedule) -> WorkerSchedule:

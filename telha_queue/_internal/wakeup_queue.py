@@ -17,7 +17,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from telha_queue._internal import arguments as check
+from telha_queue._internal._facade import kind_filter
 from telha_queue._internal.waiting import ticket_time_us
 from telha_queue.job import KindArgument
 from telha_queue.queue import Queue
@@ -147,7 +147,7 @@ class WakeupQueue:
     @contextmanager
     def _group(self, waiter: Waiter, scope: Scope | None, kinds: KindArgument) -> Iterator[_WaitGroup]:
         """Use the group for this scope and kind filter. A group exists only while it is in use."""
-        key = scope and scope.key, check.kind_filter(kinds)  # distinguishes exact kinds from prefixes
+        key = scope and scope.key, kind_filter(kinds)  # distinguishes exact kinds from prefixes
         with self._lock:
             group = waiter.group = self._groups.setdefault(key, _WaitGroup())
             group.users += 1
@@ -225,7 +225,7 @@ class WakeupQueue:
         if not is_current:
             return since_us
         key = None if scope is None else scope.key
-        due_us = self._queue._engine.next_due_us(key, check.kind_filter(kinds), poll_us)
+        due_us = self._queue._engine.next_due_us(key, kind_filter(kinds), poll_us)
         return max(due_us, poll_us + 1) if due_us is not None and due_us <= now_us else None
 
     def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:

@@ -19,6 +19,7 @@ from typing import Any, NamedTuple, Protocol
 from telha_queue._internal._facade import LeaseToken as LeaseToken
 from telha_queue._internal._facade import NewJob as NewJob
 from telha_queue._internal._keeper import Renewer
+from telha_queue._internal.long_filter import LongFilter
 from telha_queue.job import Cause, Exact, JobRecord, JobState, ReapReport, Recovered
 from telha_queue.job import JobRecords as JobRecords
 from telha_queue.job import Outcomes as Outcomes
@@ -29,7 +30,7 @@ from telha_queue.scope import Scope
 MAX_LEASE_BYTES = 2**40  # larger than any batch, so effectively unlimited
 
 Kinds = tuple[tuple[str, bool], ...] | None
-"""A kind filter: (text, is_exact) pairs, or None for all kinds."""
+"""A kind filter: (text, is_exact) pairs, or None for all kinds. One of more than 64 pairs is a `LongFilter`."""
 LeaseTerms = tuple[bytes | None, Kinds, str, int]
 """The arguments of a lease that a worker repeats in every call: (scope, kinds, worker_id, ttl_us)."""
 Results = Sequence[bytes | None] | None
@@ -53,6 +54,8 @@ def kind_pairs(patterns: Sequence[str] | None) -> Kinds:
 
 def kind_patterns(kinds: Kinds) -> tuple[str, ...] | None:
     """Reverse `kind_pairs`."""
+    if type(kinds) is LongFilter:
+        return kinds.patterns
     return None if kinds is None else tuple(Exact(text) if is_exact else text for text, is_exact in kinds)
 
 

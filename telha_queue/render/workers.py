@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple, Protocol
 
+from telha_queue.config import MAX_KINDS
 from telha_queue.job import Exact, JobRecord, JobState
 from telha_queue.render import kinds, scopes
 from telha_queue.reports import WORKER_HEARTBEAT_SECS, WorkerInfo
@@ -15,6 +16,7 @@ UNSERVED_AFTER_SECS = 2 * WORKER_HEARTBEAT_SECS
 """How long a ready job must wait, with no job of its kind completing, before the kind counts as unserved."""
 MAX_LEASED_JOBS = 500
 """Limit on the leased jobs that a monitor reads to find their holders."""
+_LABELLED_KINDS = 10
 _SAMPLED_JOBS = 200
 
 
@@ -174,8 +176,11 @@ def scope_label(scope: Scope | None) -> str:
 
 
 def kinds_label(worker: WorkerInfo) -> str:
-    """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix."""
-    return kinds.label(worker.kinds or ("",))
+    """List a worker's kinds, such as "mail, sync:*". An asterisk marks a prefix. A long list is cut short."""
+    patterns = worker.kinds or ("",)
+    if len(patterns) > MAX_KINDS:
+        return f"{kinds.label(patterns[:_LABELLED_KINDS])} and {len(patterns) - _LABELLED_KINDS} more"
+    return kinds.label(patterns)
 
 
 def load_label(worker: WorkerInfo) -> str:

@@ -12,8 +12,7 @@ from functools import partial
 
 from telha_queue._internal._loop import Connection
 from telha_queue._internal.wakeup_queue import Waiter, WakeupQueue
-from telha_queue.engines.interface import Kinds
-from telha_queue.job import Exact
+from telha_queue.engines.interface import Kinds, kind_patterns
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.wire.tickets import COUNTER_MASK, TICKET_BITS, pack_ticket, unpack_time_us
@@ -76,5 +75,5 @@ class ClientWaits:
         # A ticket's time is coarse. If its counter is still current, it was issued after the `wake`.
         if unpack_time_us(ticket, self._queue.now_us()) <= woken_us and (ticket ^ self.ticket(scope)) & COUNTER_MASK:
             return
-        patterns = None if kinds is None else [Exact(text) if is_exact else text for text, is_exact in kinds]
+        patterns = kind_patterns(kinds)
         self._wakeups.wait_as(waiter, None if scope is None else Scope(scope), patterns, ticket, timeout_us / 1_000_000)

@@ -40,7 +40,7 @@ class Announcer:
         self._slots = slots
         self._scheduler = scheduler
         self._scope = scope
-        self._kinds = [*map(Exact, kinds)]
+        self._kinds = tuple(map(Exact, kinds))
         self._worker_id = worker_id
         self._concurrency = concurrency
         self._is_healthy = is_healthy

@@ -32,7 +32,7 @@ class LeaseRecovery:
     def __init__(self, queue: Queue, scope: Scope | None, tasks: Iterable[AnyTask]) -> None:
         self._queue = queue
         self._scope = scope
-        self._kinds = [Exact(task.kind) for task in tasks]
+        self._kinds = tuple(Exact(task.kind) for task in tasks)
         self._leased: list[JobRecord] = []
         self._first_expiry_us = _NEVER_US
         self._next_check_us = 0

@@ -13,7 +13,16 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, StorageError, StoreClosed, Unauthenticated
+from telha_queue.config import CONTROL_KINDS, MAX_KINDS
+from telha_queue.errors import (
+    InvalidArgument,
+    JobError,
+    PermissionDenied,
+    StorageError,
+    StoreClosed,
+    Unauthenticated,
+    UnsupportedByEngine,
+)
 from telha_queue.job import Exact, JobRecord
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
@@ -104,12 +113,25 @@ class Poller:
         self._found_jobs = False
         self._is_saturated = False
         """True if the last poll got all the jobs that it asked for."""
+        self._last_union: tuple[list[Sequence[Exact]], tuple[Exact, ...]] = [], ()
         self._poll_requested = False
         self._is_store_up = True
         self.rejection: JobError | None = None
         """The server's permanent rejection that ended the thread, if any."""
         self._thread = threading.Thread(target=self._run, name="telha-poller", daemon=True)
         self._waker = threading.Thread(target=self.wake, name="telha-wake", daemon=True)
+
+    def check_access(self) -> None:
+        """Raise the error with which the queue would reject this worker's leases."""
+        ticket = self._queue.ready_ticket(self._scope)
+        if len(self._tasks) > MAX_KINDS:
+            try:
+                self._queue.next_due(self._scope, self._slots.shares[-1].kinds, ticket)
+            except (InvalidArgument, UnsupportedByEngine):
+                raise InvalidArgument(
+                    f"this worker has {len(self._tasks)} tasks, but the queue's server or owner is an older release "
+                    f"that accepts at most {MAX_KINDS}; upgrade and restart it, or divide the tasks among workers"
+                ) from None
 
     def start(self) -> None:
         self._thread.start()
@@ -217,7 +239,7 @@ class Poller:
         if not found_jobs or self._is_saturated:
             self._sleep(unfilled_kinds, ticket, version)
 
-    def _fill_slots(self, version: int) -> tuple[bool, list[Exact]]:
+    def _fill_slots(self, version: int) -> tuple[bool, tuple[Exact, ...]]:
         """Lease up to capacity. Returns whether any job was leased, and the kinds that still have capacity."""
         if self._recovery is not None:
             self._recovery.recover()
@@ -229,7 +251,7 @@ class Poller:
         if self._slots.prefetches and time.monotonic() - self._limits_read_at >= _LIMITS_REFRESH_SECS:
             self._slots.suspend_prefetch(self._rate_limited_kinds())
             self._limits_read_at = time.monotonic()
-        unfilled_kinds: list[Exact] = []
+        unfilled: list[Sequence[Exact]] = []
         found_jobs = self._batches is not None and self._batches.top_up()
         for share in self._slots.shares:
             leased = 0
@@ -237,14 +259,20 @@ class Poller:
                 limit, kinds, count = self._fill(share)
                 found_jobs = found_jobs or count > 0
                 if count < limit:
-                    unfilled_kinds += [kind for kind in kinds if kind not in unfilled_kinds]
+                    unfilled.append(kinds)
                 leased += count
                 # Short jobs must not starve other shares or the scheduler. The next poll follows at once.
                 if not 0 < limit == count or (leased >= share.total and self._slots.version != version):
                     break
-        if self._batches is not None:
-            unfilled_kinds += [kind for kind in self._batches.open_kinds if kind not in unfilled_kinds]
-        return found_jobs, unfilled_kinds
+        if self._batches is not None and (open_kinds := self._batches.open_kinds):
+            unfilled.append(open_kinds)
+        return found_jobs, self._union(unfilled) if unfilled else ()
+
+    def _union(self, filters: list[Sequence[Exact]]) -> tuple[Exact, ...]:
+        """Return the same tuple while the filters stay the same, so that the queue validates it once."""
+        if filters != self._last_union[0]:
+            self._last_union = filters, tuple(dict.fromkeys(kind for kinds in filters for kind in kinds))
+        return self._last_union[1]
 
     def _fill(self, share: Share) -> tuple[int, Sequence[Exact], int]:
         """Make one lease for a share. Returns how many jobs it asked for, of which kinds, and how many it got."""
@@ -269,10 +297,10 @@ class Poller:
             for limit in self._queue.limits()
             if limit.rate is not None and (self._scope is None or limit.scope in (None, self._scope))
             for kind in self._tasks
-            if limit.kinds is None or matches_any(kind, limit.kinds)
+            if kind not in CONTROL_KINDS and (limit.kinds is None or matches_any(kind, limit.kinds))
         }
 
-    def _sleep(self, unfilled_kinds: list[Exact], ticket: int | None, version: int) -> None:
+    def _sleep(self, unfilled_kinds: tuple[Exact, ...], ticket: int | None, version: int) -> None:
         if not unfilled_kinds:
             if not self._must_stay_awake():
                 self._slots.wait_for_capacity(version, self._interval_secs())

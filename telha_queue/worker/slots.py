@@ -10,8 +10,10 @@ import threading
 import time
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
+from functools import lru_cache, partial
 from typing import NamedTuple
 
+from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
@@ -54,6 +56,9 @@ class Slots:
         self._shares_without_prefetch: set[str] = set()
         self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
         self._limits = _limits_by_kind(tasks, processes)
+        self._reached_limits = {limit for limits in self._limits.values() for limit in limits if not limit.free}
+        self._open_kinds = lru_cache(MAX_CACHED_FILTERS)(partial(_open_kinds, self._limits))
+        """Returns the same tuple of kinds each time, which the queue validates once."""
         self._running: set[RunningJob] = set()
         self._leases = 0
         """The number of leased jobs whose outcomes have not been written or dropped."""
@@ -79,8 +84,8 @@ class Slots:
             count = min(count, MAX_BATCH_JOBS)
             kinds = share.kinds
             if self._limits:
-                kinds = tuple(kind for kind in kinds if all(limit.free for limit in self._limits.get(kind, ())))
-                count = min([count, *(limit.free for kind in kinds for limit in self._limits.get(kind, ()))])
+                kinds, limits = self._open_kinds(share, frozenset(self._reached_limits))
+                count = min([count, *(limit.free for limit in limits)])
             return (count, kinds) if count > 0 and kinds else (0, ())
 
     def suspend_prefetch(self, kinds: set[str]) -> None:
@@ -244,6 +249,7 @@ class Slots:
             for job in jobs:
                 for limit in self._limits.get(job.task.kind, ()):
                     limit.free += change
+                    (self._reached_limits.discard if limit.free else self._reached_limits.add)(limit)
 
     def _notify_locked(self) -> None:
         self._version += 1
@@ -259,6 +265,14 @@ class _KindLimit:
 
     def __init__(self, free: int) -> None:
         self.free = free
+
+
+def _open_kinds(
+    limits: dict[str, list[_KindLimit]], share: Share, reached: frozenset[_KindLimit]
+) -> tuple[tuple[Exact, ...], set[_KindLimit]]:
+    """Return the share's kinds that have reached no limit, and their limits."""
+    kinds = tuple(kind for kind in share.kinds if reached.isdisjoint(limits.get(kind, ())))
+    return kinds, {limit for kind in kinds for limit in limits.get(kind, ())}
 
 
 def _limits_by_kind(tasks: Sequence[AnyTask], processes: int) -> dict[str, list[_KindLimit]]:

@@ -28,7 +28,7 @@ from typing import Any, Self, cast
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal.process import reserve_standard_descriptors
-from telha_queue.config import MAX_KINDS
+from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -70,7 +70,7 @@ from telha_queue.worker.task import AnyTask, BytesTask, Task, unwrap_task
 
 log = logging.getLogger("telha_queue.worker")
 
-MAX_TASKS = MAX_KINDS
+MAX_TASKS = MAX_FILTER_KINDS
 """A lease request names the kind of every task."""
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
@@ -266,7 +266,7 @@ class Worker:
             self._require_new()
             on_error.callback(self._executor.close_resources)
             try:
-                self.queue.ready_ticket(self._scope)
+                self._poller.check_access()
             except (PermissionDenied, Unauthenticated, InvalidArgument) as error:
                 raise ConfigError(str(error)) from None
             except StoreClosed:

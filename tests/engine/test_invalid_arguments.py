@@ -86,7 +86,7 @@ CALLS = {
     "lease_ttl_secs": (BAD_TTLS, lambda q, _, bad: q.lease_next(ACME, worker_id="w", lease_ttl_secs=bad)),
     "wait_secs": (BAD_DURATIONS, lambda q, _, bad: q.lease_next(ACME, worker_id="w", wait_secs=bad)),
     "kinds": (
-        {"int": 5, "empty": "", "none": [], "many": ["k"] * 65, "one bad": ["a", None], "bytes": b"embed"},
+        {"int": 5, "empty": "", "none": [], "many": ["k"] * 1025, "one bad": ["a", None], "bytes": b"embed"},
         lambda q, _, bad: q.lease_next(ACME, bad, worker_id="w"),
     ),
     "n": (BAD_INTEGERS | {"zero": 0, "1001": 1001}, lambda q, _, bad: q.lease_many(ACME, bad, worker_id="w")),

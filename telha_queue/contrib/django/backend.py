@@ -13,7 +13,7 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 
 from telha_queue import JobState, Queue, Scope, worker
-from telha_queue.config import MAX_SECS
+from telha_queue.config import MAX_KINDS, MAX_SECS
 from telha_queue.contrib.django.catalog import Catalog, common_kind, load_catalog
 from telha_queue.contrib.django.execution import run_attempt
 from telha_queue.contrib.django.framework import (
@@ -27,7 +27,6 @@ from telha_queue.contrib.django.framework import (
 from telha_queue.contrib.django.options import Options, parse_options
 from telha_queue.contrib.django.results import PRIORITY_OFFSET, UnknownTask, build_result, encode_call, load_result
 from telha_queue.errors import ConfigError, JobNotFound
-from telha_queue.worker.worker import MAX_TASKS
 
 
 class TelhaBackend(BaseTaskBackend):
@@ -108,10 +107,10 @@ class TelhaBackend(BaseTaskBackend):
                 self._handler(common_kind(name))
             except ConfigError as error:
                 yield checks.Error(f"TASKS[{self.alias!r}]: cannot use queue {name!r}: {error}", id="telha_queue.E002")
-        if kinds_needed > MAX_TASKS:
+        if kinds_needed > MAX_KINDS:
             yield checks.Warning(
-                f"TASKS[{self.alias!r}] has {kinds_needed} tasks and queues, but a worker has at most {MAX_TASKS} job "
-                "kinds, so the tasks of each queue share one kind",
+                f"TASKS[{self.alias!r}] has {kinds_needed} tasks and queues, but a backend uses at most {MAX_KINDS} "
+                "job kinds, so the tasks of each queue share one kind",
                 hint="Tasks run as usual. To pause or limit a single task by its kind, move it to another backend.",
                 id="telha_queue.W001",
             )

@@ -1,7 +1,8 @@
 """Finds a project's tasks and assigns their job kinds.
 
-A task's kind is "QUEUE:MODULE.FUNCTION". A worker must list its kinds in advance, and can list only 64. So each queue
-also has the common kind "QUEUE:task", for the tasks that a worker cannot know about or has no room for.
+A task's kind is "QUEUE:MODULE.FUNCTION". A worker must list its kinds in advance, and one of an earlier release can
+list only 64. So each queue also has the common kind "QUEUE:task", for the tasks that a worker cannot know about or has
+no room for.
 """
 
 from __future__ import annotations
@@ -16,9 +17,8 @@ from typing import Any
 from django.apps import apps
 from django.utils.module_loading import module_has_submodule
 
-from telha_queue.config import MAX_KIND_BYTES
+from telha_queue.config import MAX_KIND_BYTES, MAX_KINDS
 from telha_queue.contrib.django.framework import Task
-from telha_queue.worker.worker import MAX_TASKS
 
 
 class Catalog:
@@ -32,7 +32,7 @@ class Catalog:
         self._candidates = sorted(kind for kind in kinds if len(kind.encode()) <= MAX_KIND_BYTES)
         self.kinds_needed = len(self._candidates) + len(queue_names or {*map(queue_name_of, kinds)})
         """The number of kinds that a worker for all queues needs if each task has its own."""
-        self._own_kinds = self._candidates if self.kinds_needed <= MAX_TASKS else []
+        self._own_kinds = self._candidates if self.kinds_needed <= MAX_KINDS else []
 
     def find(self, path: str) -> Task[..., Any] | None:
         """Return the task with this `module_path`, or None. Never imports a module, so `path` may be untrusted."""
@@ -56,7 +56,7 @@ class Catalog:
             return [kind for kind in dict.fromkeys(kinds) if queue_name_of(kind) in queue_names]
 
         current = select(*map(common_kind, queue_names), *self._own_kinds)
-        return select(*current, *unfinished_kinds, *self._candidates)[: max(len(current), MAX_TASKS)]
+        return select(*current, *unfinished_kinds, *self._candidates)[: max(len(current), MAX_KINDS)]
 
 
 load_catalog = cache(Catalog)

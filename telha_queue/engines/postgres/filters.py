@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
+
+from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
 from telha_queue.engines.interface import Kinds
 
 
-def kind_bounds(kinds: Kinds) -> list[bytes]:
+@lru_cache(maxsize=MAX_CACHED_FILTERS)
+def kind_bounds(kinds: Kinds) -> tuple[bytes, ...]:
     """Return the bounds of the sorted, disjoint, half-open ranges that a filter matches.
 
     A kind matches if `width_bucket(kind, bounds)` is odd. The empty kind of a corrupt row never does.
@@ -20,4 +24,4 @@ def kind_bounds(kinds: Kinds) -> list[bytes]:
             bounds[-1] = max(bounds[-1], high)
         else:
             bounds += low, high
-    return bounds
+    return tuple(bounds)

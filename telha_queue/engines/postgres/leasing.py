@@ -15,6 +15,7 @@ from telha_queue.engines.interface import JobRecords, Kinds
 from telha_queue.engines.postgres.base import placeholders
 from telha_queue.engines.postgres.database import statement
 from telha_queue.engines.postgres.operations import Operations
+from telha_queue.engines.postgres.parameters import bytea_array
 from telha_queue.engines.postgres.rows import ROW_COLUMNS, read_row
 from telha_queue.engines.postgres.scan_bounds import ClaimBounds
 from telha_queue.engines.postgres.session import OwnedSession, Rows
@@ -199,20 +200,20 @@ LEFT JOIN LATERAL {{schema}}.claim_v1($1::bigint * least(result, 1), {placeholde
 """
 
 
-@lru_cache(maxsize=256)
+@lru_cache(maxsize=128)
 def _filter_id(kinds: Kinds) -> bytes:
     """Return the key under which all processes share a filter's position among the scopes."""
     return sha256(json.dumps(kinds).encode()).digest()
 
 
-@lru_cache(maxsize=256)
-def _disjoint_filters(kinds: Kinds) -> tuple[tuple[bytes, ...], tuple[bytes, ...]]:
-    """Split a filter into exact kinds and prefixes, such that no kind matches twice."""
+@lru_cache(maxsize=128)
+def _disjoint_filters(kinds: Kinds) -> tuple[bytes, bytes]:
+    """Split a filter into sorted arrays of exact kinds and of prefixes, such that no kind matches twice."""
     if kinds is None:
-        return (), (b"",)
+        return bytea_array(()), bytea_array((b"",))
     prefixes: tuple[bytes, ...] = ()
     for prefix in sorted(text.encode() for text, is_exact in kinds if not is_exact):
         if not prefix.startswith(prefixes):
             prefixes += (prefix,)
     exact = {text.encode() for text, is_exact in kinds if is_exact}
-    return tuple(kind for kind in exact if not kind.startswith(prefixes)), prefixes
+    return bytea_array(sorted(kind for kind in exact if not kind.startswith(prefixes))), bytea_array(prefixes)

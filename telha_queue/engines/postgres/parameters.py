@@ -40,8 +40,13 @@ def _array(items: Sequence[Any]) -> tuple[bytes, int]:
         return b"{%b}" % b",".join([b"NULL" if item is None else b"%d" % item for item in items]), _TEXT
     if isinstance(sample, str):
         return b"{%b}" % b",".join([b"NULL" if item is None else _quoted(item) for item in items]), _TEXT
+    return bytea_array(items), _BINARY
+
+
+def bytea_array(items: Sequence[bytes | None]) -> bytes:
+    """Return a `bytea[]` in the binary format, which can be passed as a parameter without being encoded again."""
     elements = [_NULL if item is None else _length(len(item)) + item for item in items]
-    return _array_header(1, 0, _BYTEA_OID, len(items), 1) + b"".join(elements), _BINARY
+    return _array_header(1, 0, _BYTEA_OID, len(items), 1) + b"".join(elements)
 
 
 def _quoted(text: str) -> bytes:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from telha_queue._internal.long_filter import MAX_CACHED_FILTERS, LongFilter
 from telha_queue.engines.interface import Kinds
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.failures import sqlstate
@@ -44,19 +45,25 @@ class ClaimBounds:
     def __init__(self, database: Database) -> None:
         self._database = database
         self._scans: dict[Selection, _Scan] = {}
+        self._long_filters: set[LongFilter] = set()
 
     def for_claim(self, selection: Selection, now_us: int) -> bytes:
         """Return the bound for a claim, or an empty one. May query the database."""
         if (scan := self._scans.get(selection)) is None:
-            if len(self._scans) >= MAX_FILTERS:
-                self._scans = {}
+            if type(selection[1]) is LongFilter:
+                self._long_filters.add(selection[1])
+            if len(self._scans) >= MAX_FILTERS or len(self._long_filters) > MAX_CACHED_FILTERS:
+                self._scans, self._long_filters = {}, set()
             scan = self._scans[selection] = _Scan()
         is_old = scan.bound is not None and abs(now_us - scan.advanced_us) >= ADVANCE_US
         if (is_old or scan.claims >= ADVANCE_CLAIMS or scan.jobs >= ADVANCE_JOBS) and not self._database.in_transaction:
             scan.claims, scan.jobs, scan.advanced_us = 0, 0, now_us
             if scan.bound is None or abs(now_us - scan.found_us) >= LIFETIME_US:
                 scan.bound, scan.found_us = None, now_us
-            parameters = selection[0], kind_bounds(selection[1]), scan.bound, MIN_BUFFERS
+            bounds = kind_bounds(selection[1])
+            if type(selection[1]) is LongFilter:  # every claim parses the bound, so it gets one enclosing range
+                bounds = bounds[0], bounds[-1]
+            parameters = selection[0], bounds, scan.bound, MIN_BUFFERS
             try:
                 [(scan.bound,)] = self._database.read(_ADVANCE, parameters, prepare=True)
             except JobError as error:

@@ -7,23 +7,25 @@ from typing import Any
 
 from telha_queue.engines.interface import kind_pairs, kind_patterns
 from telha_queue.engines.postgres.base import EngineBase
-from telha_queue.engines.rules.workers import expired_at_us
+from telha_queue.engines.rules.workers import expired_at_us, weight_of
 from telha_queue.reports import MAX_WORKERS, MAX_WORKERS_PER_SCOPE, WorkerInfo, WorkerSchedule
 from telha_queue.scope import Scope
 
-_REFRESH = """
-    UPDATE {schema}.worker SET seen_at = $4, details = $5
-    WHERE id = $1 AND started_at = $2 AND scope = $3 RETURNING true"""
+# The details start with the worker's weight in spaces, less one, which JSON readers skip.
+_WEIGHT = "position(decode('7b', 'hex') IN substr(details, 1, 32))"  # of the opening brace
+_REFRESH = f"""
+    UPDATE {{schema}}.worker SET seen_at = $4, details = $5
+    WHERE id = $1 AND started_at = $2 AND scope = $3 AND {_WEIGHT} >= $6 RETURNING true"""
 _DELETE_EXPIRED = """
     DELETE FROM {schema}.worker WHERE (id, started_at) IN (
         SELECT id, started_at FROM {schema}.worker WHERE seen_at <= $1 FOR UPDATE SKIP LOCKED
     )"""
 # Takes no table lock, so concurrent announcements can exceed the limits by a few rows.
-_INSERT = """
-    INSERT INTO {schema}.worker (id, started_at, scope, seen_at, details)
+_INSERT = f"""
+    INSERT INTO {{schema}}.worker (id, started_at, scope, seen_at, details)
     SELECT $1::bytea, $2::bigint, $3::bytea, $4::bigint, $5::bytea
-    FROM {schema}.worker WHERE (id, started_at) <> ($1, $2)
-    HAVING count(*) < $6 AND count(*) FILTER (WHERE scope = $3) < $7
+    FROM {{schema}}.worker WHERE (id, started_at) <> ($1, $2)
+    HAVING coalesce(sum({_WEIGHT}), 0) + $6 <= $7 AND coalesce(sum({_WEIGHT}) FILTER (WHERE scope = $3), 0) + $6 <= $8
     ON CONFLICT (id, started_at) DO UPDATE
     SET scope = excluded.scope, seen_at = excluded.seen_at, details = excluded.details RETURNING true"""
 _LIST = """
@@ -36,7 +38,7 @@ class Workers(EngineBase):
 
     def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
         scope = b"" if worker.scope is None else worker.scope.key
-        row = worker.worker_id.encode(), worker.started_at, scope, now_us, _encode_details(worker)
+        row = worker.worker_id.encode(), worker.started_at, scope, now_us, _encode_details(worker), weight_of(worker)
         if self.database.write(_REFRESH, row):
             return True
         self.database.write(_DELETE_EXPIRED, (expired_at_us(now_us),))
@@ -59,7 +61,7 @@ def _encode_details(worker: WorkerInfo) -> bytes:
         "running": worker.running,
         "schedules": [(kind, _encode_scope(scope), text, ticks) for kind, scope, text, ticks in worker.schedules],
     }
-    return json.dumps(details).encode()
+    return b" " * (weight_of(worker) - 1) + json.dumps(details).encode()
 
 
 def _decode(worker_id: bytes, started_at: int, seen_at: int, stored: bytes) -> WorkerInfo:

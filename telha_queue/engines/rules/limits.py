@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from telha_queue._internal.long_filter import LongFilter
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.engines.interface import Kinds, LimitSpec, NewJob
 from telha_queue.engines.rules.store import StoredJob
@@ -17,6 +18,8 @@ LimitKey = tuple[bytes | None, str | None]
 
 def matches_kind(kind: str, kinds: Kinds) -> bool:
     """Whether a kind passes a filter."""
+    if type(kinds) is LongFilter:
+        return kinds.matches(kind)
     return kinds is None or any(kind == text if is_exact else kind.startswith(text) for text, is_exact in kinds)
 
 

@@ -15,6 +15,7 @@ from typing import Any
 from starlette.requests import Request
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from telha_queue.config import MAX_FILTER_KINDS
 from telha_queue.errors import InvalidArgument, JobError, PayloadTooLarge, PermissionDenied, Unauthenticated
 from telha_queue.server.address import Address, Exposure
 from telha_queue.server.http.auth import Authenticator
@@ -26,8 +27,8 @@ PROBES = ("/healthz", "/readyz")
 """Exempt from the Host and Origin checks: orchestrators use arbitrary names, and the responses are not sensitive."""
 MAX_UNAUTHENTICATED_BYTES = 16 * 1024
 """Body limit for unauthenticated requests; enough for the sign-in form."""
-MAX_FIELDS = 256
-"""Fields in a query string or a form. The longest valid one lists 64 kinds."""
+MAX_FIELDS = MAX_FILTER_KINDS + 256
+"""Fields in a query string or a form. The longest valid one lists `MAX_FILTER_KINDS` kinds."""
 _HTTP2_PREFACE_METHOD = "PRI"
 """The HTTP/2 connection preface parses as an HTTP/1 request with this method."""
 _HEADERS = ((b"x-content-type-options", b"nosniff"), (b"referrer-policy", b"same-origin"))

@@ -52,6 +52,38 @@ BEGIN
     RETURN v_rows;
 END $$;
 
+-- Whether a kind is among the sorted kinds or starts with one of the sorted, disjoint prefixes.
+CREATE FUNCTION {schema}.is_listed_v1(p_kind bytea, p_kinds bytea[], p_prefixes bytea[]) RETURNS boolean
+LANGUAGE sql IMMUTABLE
+RETURN (
+    p_kinds[width_bucket(p_kind, p_kinds)] = p_kind
+    OR position(p_prefixes[width_bucket(p_kind, p_prefixes)] IN p_kind) = 1
+) IS TRUE;
+
+-- Locks p_n jobs of a long filter near the head of a scope, which is cheaper than merging many kinds. Returns NULL if
+-- it finds fewer, or if one exceeds its share of p_max_bytes. Ignores pauses.
+CREATE FUNCTION {schema}.lock_head_v1(
+    p_scope bytea, p_kinds bytea[], p_prefixes bytea[], p_after bytea, p_n bigint, p_max_bytes bigint, p_now bigint
+) RETURNS tid[] LANGUAGE plpgsql AS $$
+DECLARE
+    v_rows tid[] := ARRAY(
+        SELECT CASE WHEN p_n = 1 OR locked.payload_bytes <= p_max_bytes / p_n THEN locked.ctid END FROM (
+            SELECT id, kind, place, ready FROM {schema}.job
+            WHERE NOT archived AND scope = p_scope AND state = 0 AND place > p_after
+            ORDER BY place LIMIT 2 * p_n + 256
+        ) head, LATERAL (
+            SELECT j.ctid, j.payload_bytes FROM {schema}.job j
+            WHERE j.id = head.id AND CASE WHEN j.ready AND j.place = head.place THEN
+                (j.not_before > p_now OR j.expires_at <= greatest(p_now, j.moved_at)) IS NOT TRUE
+            END
+            FOR NO KEY UPDATE SKIP LOCKED
+        ) locked
+        WHERE head.ready AND {schema}.is_listed_v1(head.kind, p_kinds, p_prefixes) LIMIT p_n
+    );
+BEGIN
+    RETURN CASE WHEN cardinality(array_remove(v_rows, NULL)) = p_n THEN v_rows END;
+END $$;
+
 -- Leases up to p_n jobs and returns their rows, in order only if scheduled. A call that was already applied returns
 -- those of its jobs that still have that lease. For the settings, see write_v1.
 CREATE OR REPLACE FUNCTION {schema}.claim_v1(
@@ -79,6 +111,9 @@ DECLARE
     v_has_pauses boolean;
     v_skips_scopes boolean := false;
     v_exact_kinds bytea[] := p_kinds;
+    -- A long filter is sorted. It is applied to the kinds that have ready jobs, and its bound may include other kinds.
+    v_is_long boolean := cardinality(p_kinds) + cardinality(p_prefixes) > 64;
+    v_ready_kinds bytea[];
     v_stored {schema}.scan_bound_v1;
     v_bound {schema}.scan_bound_v1;  -- v_stored, lowered by later arrivals
     v_after bytea := p_after;
@@ -171,10 +206,23 @@ BEGIN
     IF v_bound.kinds IS NOT NULL THEN
         p_kinds := v_bound.kinds;
         v_after := v_bound.after;
+    ELSIF v_is_long THEN
+        p_kinds := {schema}.ready_kinds_v1(p_scope, '');
     ELSE
         FOREACH v_prefix IN ARRAY p_prefixes LOOP
             p_kinds := p_kinds || {schema}.ready_kinds_v1(p_scope, v_prefix);
         END LOOP;
+    END IF;
+    IF v_is_long THEN
+        v_ready_kinds := p_kinds;
+        IF cardinality(p_kinds) > 8 AND p_scope IS NOT NULL AND NOT (v_is_scheduled OR v_has_pauses) THEN
+            v_rows := {schema}.lock_head_v1(p_scope, v_exact_kinds, p_prefixes, v_after, p_n, p_max_bytes, p_now);
+        END IF;
+        IF v_rows IS NULL THEN
+            p_kinds := ARRAY(
+                SELECT kind FROM unnest(p_kinds) kind WHERE {schema}.is_listed_v1(kind, v_exact_kinds, p_prefixes)
+            );
+        END IF;
     END IF;
     IF v_has_pauses THEN
         p_kinds := {schema}.unpaused_v1(p_scope, p_kinds);
@@ -226,6 +274,11 @@ BEGIN
         IF v_bound.kinds IS NOT NULL THEN
             v_stored := {schema}.lower_bound_v1(v_stored);
             v_has_news := (v_stored.kinds <@ v_bound.kinds AND v_stored.after >= v_after) IS NOT TRUE;
+        ELSIF v_is_long THEN
+            v_has_news := EXISTS (
+                SELECT FROM unnest({schema}.ready_kinds_v1(p_scope, '')) kind
+                WHERE kind <> ALL (v_ready_kinds) AND {schema}.is_listed_v1(kind, v_exact_kinds, p_prefixes)
+            );
         ELSE
             v_has_news := EXISTS (
                 SELECT FROM unnest(p_prefixes) prefix
