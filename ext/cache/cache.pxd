@@ -320,6 +320,9 @@ cdef extern from "cache/finished_windows.hpp" namespace "telha" nogil:
         void set_max_jobs(size_t jobs) noexcept
         uint64_t scans() noexcept
 
+cdef extern from "cache/limits.hpp" namespace "telha" nogil:
+    bint is_control_kind(Bytes kind) noexcept
+
 cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
     cdef cppclass ScheduledJob "telha::Scheduler::Job":
         pass

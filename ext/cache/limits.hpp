@@ -49,6 +49,12 @@ struct KeyPart {
 using ScopeKey = KeyPart<kScopeBytes>;
 using JobOrder = KeyPart<JobKey::kOrderBytes>;  // identifies a job and gives its place in lease order
 
+// Whether the kind is one of CONTROL_KINDS in config.py.
+inline bool is_control_kind(std::string_view kind) noexcept {
+  return kind == "telha.schedule" || kind == "telha.signal" || kind == "telha.wake";
+}
+inline bool is_control_kind(const Bytes& kind) noexcept { return is_control_kind(view_of(kind)); }
+
 // The properties of a job that limits depend on.
 struct JobTraits {
   std::string_view scope;
@@ -59,10 +65,7 @@ struct JobTraits {
     return {{key, kScopeBytes}, view_of(job.kind), view_of(job.group)};
   }
 
-  // Whether the kind is one of CONTROL_KINDS in config.py.
-  bool is_control() const noexcept {
-    return kind == "telha.schedule" || kind == "telha.signal" || kind == "telha.wake";
-  }
+  bool is_control() const noexcept { return is_control_kind(kind); }
 };
 
 // The stored definition of a limit. In numbers, -1 means no bound.

@@ -4,13 +4,11 @@ from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libc.string cimport memcpy
 from libcpp.string cimport string
 
-from cache.cache cimport Outcome
+from cache.cache cimport Outcome, is_control_kind
 from record.backoff cimport Policy
 from record.command cimport APPLIED, CANCEL, LEASE_CONFLICT, Command, TransitionEvent
 from record.keys cimport COMPLETED, DEAD, JOB_ID_BYTES, KEY_BYTES, LEASED, PENDING, key_priority, key_state, put_be64
-from record.record cimport (
-    Bytes, RecordView, Row, UninitializedView, encode_row, equal, finished_at_us, is_nil, kind_of, text,
-)
+from record.record cimport Bytes, RecordView, Row, UninitializedView, encode_row, finished_at_us, is_nil, kind_of
 from record.transitions cimport step
 from storage.rocksdb cimport ColumnFamilyHandle, Slice, WriteBatch
 from storage.storage cimport (
@@ -180,6 +178,6 @@ cdef inline void policy_for(Store* store, Bytes kind, Policy* out) noexcept nogi
     out.backoff_factor = <uint64_t>settings.backoff_factor
     out.backoff_cap_secs = <uint64_t>cap_secs
     out.max_crashes = <uint64_t>settings.max_crashes
-    if out.max_crashes > 0 and equal(kind, text(b"telha.schedule")):  # a stored schedule runs no user code
+    if out.max_crashes > 0 and is_control_kind(kind):  # these jobs run no user code
         out.max_crashes = 0
     out.generation_floor = store.generation_floor

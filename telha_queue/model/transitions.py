@@ -13,7 +13,7 @@ from enum import IntEnum
 from typing import NamedTuple
 
 from telha_queue._internal.clock import MAX_TIME_US
-from telha_queue.config import MAX_ATTEMPTS, SCHEDULE_KIND, TRAIL_BYTES, TRAIL_EVENTS, QueueConfig
+from telha_queue.config import CONTROL_KINDS, MAX_ATTEMPTS, TRAIL_BYTES, TRAIL_EVENTS, QueueConfig
 from telha_queue.job import CANCEL, HOLD, Cause, JobEvent, JobState
 from telha_queue.model.record import RecordFields
 
@@ -113,7 +113,7 @@ def policy_for(config: QueueConfig, kind: str) -> Policy:
     if kind_base is not None:
         base, cap = kind_base, max(kind_base, cap)
     grace_us = round(config.lease_grace_secs * 1_000_000)
-    max_crashes = 0 if kind == SCHEDULE_KIND else config.max_crashes  # a stored schedule runs no user code
+    max_crashes = 0 if kind in CONTROL_KINDS else config.max_crashes  # these jobs run no user code
     return Policy(config.max_attempts, grace_us, base, config.backoff_factor, cap, max_crashes)
 
 

@@ -221,3 +221,15 @@ def test_wait_polls_while_the_backlog_is_full(queue, clock):
     queue.set_limit("wakes", kinds=WAKE_KIND, waiting=1)
     queue.enqueue(ACME, WAKE_KIND, delay_secs=DAY_SECS)
     assert Run(queue, waits_for_go).run().not_before == clock() + 10_000_000
+
+
+def test_signal_survives_the_crashes_that_other_jobs_cause(make_queue, clock):
+    queue = make_queue(max_crashes=1)
+    run = Run(queue, waits_for_go)
+    run.run()
+    run.signal("go", 1)
+    queue.lease_next(ACME, SIGNAL_KIND, worker_id="killed")
+    clock.advance(3600)
+    queue.reap_expired()
+    clock.advance(10)
+    assert run.result() == 1

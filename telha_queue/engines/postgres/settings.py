@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from telha_queue._internal import settings as rules
-from telha_queue.config import SCHEDULE_KIND, QueueConfig
+from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.engines.postgres.database import Database
 from telha_queue.errors import ConfigError, JobError, ServerUnreachable
 from telha_queue.model.transitions import Policy, policy_for
@@ -152,7 +152,7 @@ class SettingsCache:
         return self._has_found_tables
 
     def _use(self, config: QueueConfig) -> None:
-        policies = {kind: policy_for(config, kind) for kind in (*config.backoff_base_secs_by_kind, SCHEDULE_KIND)}
+        policies = {kind: policy_for(config, kind) for kind in (*config.backoff_base_secs_by_kind, *CONTROL_KINDS)}
         self.config, self._policies, self._default_policy = config, policies, policy_for(config, "")
 
     def _asked(self) -> list[str]:
