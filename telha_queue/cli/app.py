@@ -156,6 +156,7 @@ def _print_version(ctx: click.Context, param: click.Parameter, requested: bool) 
         "jobs": "telha_queue.cli.app:jobs",
         "worker": "telha_queue.cli.worker:worker",
         "workers": "telha_queue.cli.workers:list_workers",
+        "schedules": "telha_queue.cli.app:schedules",
         "serve": "telha_queue.cli.serve:serve",
         "token": "telha_queue.cli.app:token",
         "mcp": "telha_queue.cli.mcp:mcp",
@@ -233,11 +234,35 @@ def limits(ctx: click.Context) -> None:
 
     Without a command, list the limits.
     """
-    if ctx.invoked_subcommand is None:
-        from telha_queue.cli.limits import list_limits
+    _list_by_default(ctx)
 
-        with list_limits.make_context("list", [], parent=ctx) as child:  # ctx.invoke would skip option callbacks
-            list_limits.invoke(child)
+
+@click.group(
+    cls=LazyGroup,
+    invoke_without_command=True,
+    import_paths={
+        "list": "telha_queue.cli.schedules:list_all",
+        **{
+            name: f"telha_queue.cli.schedules:{name}"
+            for name in ("show", "add", "edit", "pause", "resume", "run", "remove")
+        },
+    },
+)
+@group_options
+@click.pass_context
+def schedules(ctx: click.Context) -> None:
+    """Manage stored schedules, and list them with the periodic tasks.
+
+    Without a command, list them.
+    """
+    _list_by_default(ctx)
+
+
+def _list_by_default(ctx: click.Context) -> None:
+    assert isinstance(ctx.command, LazyGroup)
+    if ctx.invoked_subcommand is None and (command := ctx.command.get_command(ctx, "list")):
+        with command.make_context("list", [], parent=ctx) as child:  # ctx.invoke would skip option callbacks
+            command.invoke(child)
 
 
 @click.group(

@@ -13,12 +13,13 @@ from telha_queue.bulk import BulkReport
 from telha_queue.cli import arguments, filters, tables
 from telha_queue.cli.by_id import change_each
 from telha_queue.cli.connection import open_queue
-from telha_queue.cli.exits import CommandError
+from telha_queue.cli.exits import CommandError, print_error
 from telha_queue.cli.options import FALLBACK_ACTOR, actor_option, queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.errors import JobError
 from telha_queue.job import JobRecord
 from telha_queue.render import describe, scopes
+from telha_queue.render.schedules import cancellation_warning
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
@@ -66,6 +67,8 @@ class BulkRequest:
             click.echo(json.dumps(self._as_json(report, names)))
         else:
             self._print(report, names)
+        if warning := cancellation_warning(self.action, report):
+            print_error(f"warning: {warning}")
         if report.after is not None:
             filters.print_next_page(which, report.after)
 

@@ -18,6 +18,7 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.cli.progress import ProgressBar
+from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.render.text import plural, size
@@ -61,7 +62,7 @@ def export(
         has_total = not ready and which == JobFilter(which.scope, which.state, which.kinds)
         which = which._replace(before=max(now_us, queue.last_seen_us()) + 1)  # new jobs must not prolong the export
         jobs = _newest_first(queue, which) if is_search else listing.in_queue_order(queue, which, ready)
-        jobs = islice(jobs, limit and min(limit, sys.maxsize))
+        jobs = islice(filter(_is_current, jobs), limit and min(limit, sys.maxsize))
         first = list(islice(jobs, 1))  # an invalid or forbidden filter must not truncate the output file
         stream = None if dry_run else stack.enter_context(open_output(output))
         exporter = _Exporter(queue, stream, now_us)
@@ -85,6 +86,11 @@ def export(
         )
     if exporter.failed:
         raise click.exceptions.Exit(exits.STORAGE)
+
+
+def _is_current(job: JobRecord) -> bool:
+    """Whether a job is not a finished one of a stored schedule. Importing that would bring back an old schedule."""
+    return job.kind != SCHEDULE_KIND or job.state not in FINISHED_STATES
 
 
 def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:

@@ -159,7 +159,7 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
         _add_row(unserved, entry.kind, f"{entry.pending:,}", duration(entry.wait_us), scope_label(entry.scope))
     periodic = _table("periodic task", "scope", "next run", "last run")
     for status in report.schedules[:_MAX_ROWS]:
-        runs = schedules.next_label(status, now.now_us), schedules.last_label(status, now.now_us)
+        runs = schedules.next_label(status.next_at, now.now_us), schedules.last_label(status.last, now.now_us)
         _add_row(periodic, status.kind, scope_label(status.scope), *runs)
     paused = _table("paused")
     for pause in now.paused[:_MAX_ROWS]:

@@ -58,6 +58,11 @@ MAX_PROCESSES = 512
     help="Lease duration: how long jobs stay leased if the worker is killed. Defaults to the queue's setting.",
 )
 @click.option("--health", metavar="ADDRESS", help="Serve health and status at a loopback HOST:PORT or unix:PATH.")
+@click.option(
+    "--stored-schedules/--no-stored-schedules",
+    default=None,
+    help="Whether to enqueue the jobs of stored schedules. The default is yes, if the token may enqueue.",
+)
 @policy_options
 @log_option
 @click.argument("target", metavar="MODULE[:NAME]")
@@ -149,6 +154,7 @@ def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, tar
 
 
 def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
+    from telha_queue.schedules import may_run_schedules
     from telha_queue.worker import BytesTask, Task, Worker
 
     if isinstance(source, (BytesTask, Task)):
@@ -156,7 +162,11 @@ def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[
     if isinstance(source, (list, tuple)):
         if "--lease-ttl-secs" not in flags and settings.get("lease_ttl_secs") is not None:
             queue._set_worker_ttl(settings.pop("lease_ttl_secs"))  # the variable yields to a stored value
-        return Worker(queue, tasks=source, **settings) if app is None else app.worker(tasks=source, **settings)
+        if app is not None:
+            return app.worker(tasks=source, **settings)
+        if "stored_schedules" not in settings:  # without tasks, the target is a mistake that Worker must report
+            settings["stored_schedules"] = bool(source) and may_run_schedules(queue, settings.get("scope"))
+        return Worker(queue, tasks=source, **settings)
     if flags:
         raise CommandError(
             f"{', '.join(flags)} cannot be used with a worker factory; configure the Worker in the factory"

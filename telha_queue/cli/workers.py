@@ -55,7 +55,7 @@ def list_workers(path: str | None, as_json: bool, scope: Scope | None) -> None:
         return
     if not report.workers:
         click.echo("no workers are listed; telha worker starts one", err=True)
-    parts = _workers_table(report, now_us), _unserved_table(report), _schedules_table(report, now_us)
+    parts = _workers_table(report, now_us), _unserved_table(report), periodic_table(report.schedules, now_us)
     tables.show(*(table for table in parts if table.rows))
 
 
@@ -84,19 +84,19 @@ def _unserved_table(report: WorkerReport) -> tables.Table:
     return tables.Table(("NO WORKER FOR", "PENDING", "WAITING", "SCOPE"), rows, right=(1, 2))
 
 
-def _schedules_table(report: WorkerReport, now_us: int) -> tables.Table:
+def periodic_table(statuses: list[schedules.ScheduleStatus], now_us: int) -> tables.Table:
+    """Return the table of periodic tasks."""
     rows = [
         tables.Row(
             (
                 status.kind,
                 scopes.label(status.scope),
                 str(status.workers),
-                schedules.next_label(status, now_us),
+                schedules.next_label(status.next_at, now_us),
                 status.schedule,
             ),
-            f"last run: {schedules.last_label(status, now_us)}"
-            + ("" if status.last is None else f", job {status.last.job.job_id}"),
+            schedules.last_note(status.last, now_us),
         )
-        for status in report.schedules
+        for status in statuses
     ]
     return tables.Table(("PERIODIC TASK", "SCOPE", "WORKERS", "NEXT RUN", "SCHEDULE"), rows, right=(2,))

@@ -7,9 +7,11 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 from typing import Any, NamedTuple
 
+from telha_queue.bulk import BulkReport
+from telha_queue.config import SCHEDULE_KIND
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import scopes
-from telha_queue.render.text import duration
+from telha_queue.render.text import duration, plural
 from telha_queue.render.workers import WorkerStatusSource, leased_at
 from telha_queue.scope import Scope
 from telha_queue.ticks import SCHEDULE_HEADER, SKIPPED_PREFIX, TICK_HEADER, tick_key
@@ -147,19 +149,30 @@ def _outcome(job: JobRecord) -> str:
     return "skipped" if (shown_error(job) or "").startswith(SKIPPED_PREFIX) else "failed"
 
 
-def next_label(status: ScheduleStatus, now_us: int) -> str:
+def next_label(next_at: int | None, now_us: int) -> str:
     """Describe the next run, such as "in 4 min 10 s" or "overdue by 2 h"."""
-    if status.next_at is None:
+    if next_at is None:
         return "unknown"
-    left_us = status.next_at - now_us
+    left_us = next_at - now_us
     return f"in {duration(left_us)}" if left_us > 0 else f"overdue by {duration(-left_us)}"
 
 
-def last_label(status: ScheduleStatus, now_us: int) -> str:
+def last_label(last: LastRun | None, now_us: int) -> str:
     """Describe the last run, such as "completed, 50 s ago"."""
-    if status.last is None:
-        return "none found"
-    return f"{status.last.outcome}, {duration(max(now_us - status.last.at, 0))} ago"
+    return "none found" if last is None else f"{last.outcome}, {duration(max(now_us - last.at, 0))} ago"
+
+
+def last_note(last: LastRun | None, now_us: int) -> str:
+    """Describe the last run with its job id, for the note below a table's row."""
+    return f"last run: {last_label(last, now_us)}" + ("" if last is None else f", job {last.job.job_id}")
+
+
+def cancellation_warning(action: str, report: BulkReport) -> str | None:
+    """Return a warning if a bulk action cancels the jobs of stored schedules."""
+    count = sum(jobs for (_, kind), jobs in report.groups.items() if kind == SCHEDULE_KIND)
+    if action != "cancel" or not count:
+        return None
+    return f"this includes {plural(count, 'stored schedule')}; a cancelled schedule creates no jobs until it is resumed"
 
 
 def as_json(status: ScheduleStatus) -> dict[str, Any]:

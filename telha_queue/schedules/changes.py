@@ -122,6 +122,8 @@ def remove_schedule(queue: Source, scope: Scope, name: str) -> None:
 
 def may_run_schedules(queue: Source, scope: Scope | None) -> bool:
     """Return False if the server denies a worker of this scope the permission to enqueue. Stores no job."""
+    if isinstance(queue, Queue) and not queue._engine.capabilities.remote:
+        return True
     try:
         _holder(queue, scope or Scope.SYSTEM, "permission check")
     except JobError as error:
@@ -166,6 +168,7 @@ class _Current:
     def __init__(self, queue: Source, scope: Scope, name: str) -> None:
         self._queue, self._scope, self._name = queue, scope, name
         self.job: JobRecord | None = None
+        self._missing: JobError = not_found(scope, name)
         if holder := _holder(queue, scope, name):
             self.job = queue.get(scope, holder.job_id)  # raises for a caller to whom `holder` is redacted
             if self.job.kind != SCHEDULE_KIND:
@@ -173,8 +176,10 @@ class _Current:
             if self.job.state not in (JobState.PENDING, JobState.LEASED):
                 raise _Outdated
         else:
-            with suppress(PermissionDenied):  # creating a schedule requires only the permission to enqueue
+            try:
                 self.job = stopped_job(queue, scope, name)
+            except PermissionDenied as denial:  # creating a schedule requires only the permission to enqueue
+                self._missing = denial
             if self.job is None and _holder(queue, scope, name):  # a stopped schedule was resumed between the reads
                 raise _Outdated
         self._is_stopped = self.job is not None and self.job.state is JobState.DEAD
@@ -183,7 +188,7 @@ class _Current:
     def record(self) -> ScheduleRecord:
         """Raises ScheduleNotFound, or InvalidArgument for a malformed schedule."""
         if self.job is None:
-            raise not_found(self._scope, self._name)
+            raise self._missing
         return read_record(self.job)
 
     def define(self, definition: Definition, is_paused: bool | None = None) -> StoredSchedule:
@@ -235,7 +240,7 @@ class _Current:
 
     def remove(self) -> None:
         if self.job is None:
-            raise not_found(self._scope, self._name)
+            raise self._missing
         try:
             self._replace([])
         except UniqueConflict:

@@ -119,9 +119,7 @@ def key_of(name: str) -> str:
     """Return the unique key of a schedule's job. Raises InvalidArgument for an invalid name."""
     name = check.name("a schedule's name", name, MAX_NAME_BYTES)
     if not _is_name(name):
-        raise InvalidArgument(
-            f"a schedule's name is part of a URL, so it cannot be {name!r}; remove slashes, and spaces at either end"
-        )
+        raise InvalidArgument(f"a schedule's name cannot start or end with a space; remove it from {name!r}")
     return _KEY_PREFIX + name
 
 
@@ -134,12 +132,7 @@ def name_of(job: JobRecord) -> str | None:
 
 
 def _is_name(text: str) -> bool:
-    return (
-        text == text.strip()
-        and text not in ("", ".", "..")
-        and "/" not in text
-        and len(text.encode()) <= MAX_NAME_BYTES
-    )
+    return text == text.strip() and 0 < len(text.encode()) <= MAX_NAME_BYTES
 
 
 def validated(name: str, definition: Definition) -> Definition:

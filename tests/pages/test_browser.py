@@ -13,6 +13,7 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, expect, sync_play
 
 from telha_queue.job import JobRecord, JobSpec, JobState, Unique
 from telha_queue.queue import Queue
+from telha_queue.schedules import pause_schedule, set_schedule
 from telha_queue.scope import Scope
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
@@ -280,6 +281,9 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
     queue.pause(kind="mail")
     queue.pause(kind="ingest")
     schedule = enqueue_ticks(queue, "backup", ERROR)
+    for name in (long_name, "nightly"):
+        set_schedule(queue, ACME, name, JobSpec(HEBREW), cron="0 2 * * *", zone="Europe/Berlin")
+    pause_schedule(queue, ACME, "nightly")
     clock.advance(secs=11)
     queue.announce_worker(None, [long_name, HEBREW], worker_id="host-b:7", started_at=1, schedules=[schedule])
     return {
@@ -288,6 +292,7 @@ def all_pages(queue: Queue, clock: ManualClock, make_dead_job: Callable[..., Job
         "other": [
             *("/?scope=acme&retried=2", "/jobs", "/jobs?since=yesterday", "/find?q=in"),
             *(f"/jobs/{blocked.job_id}", f"/jobs/{delayed.job_id}", f"/jobs/{delayed.job_id}/copy"),
+            *("/schedules/add", "/schedules/edit?name=nightly&schedule_scope=acme"),
             *("/workers", "/schedules", "/pauses", "/limits", "/login", "/jobs/x", "/unknown"),
         ],
     }

@@ -7,7 +7,7 @@ import re
 import pytest
 
 from telha_queue import JobSpec, Queue, Unique
-from telha_queue.server.pages.copies import MAX_EDITABLE_BYTES
+from telha_queue.server.pages.payload_field import MAX_EDITABLE_BYTES
 from tests.pages.client import DashboardClient
 from tests.pages.conftest import ACME
 

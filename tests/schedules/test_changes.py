@@ -211,7 +211,7 @@ def test_listing_finds_a_schedule_that_moves_between_reads(clock):
         ({"every_secs": None, "cron": "61 * * * *"}, "invalid cron expression"),
         ({"every_secs": None, "cron": "@daily", "zone": "Mars/Olympus"}, "unknown time zone"),
         ({"misfire": "some"}, "misfire must be one of"),
-        ({"name": "a/b"}, "remove slashes"),
+        ({"name": "often "}, "end with a space"),
         ({"name": ""}, "non-empty"),
         ({"job": "report"}, "must be a JobSpec"),
         ({"job": JobSpec("report", priority=256)}, "priority"),

@@ -14,7 +14,7 @@ from fastapi.routing import APIRoute
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import bulk, enqueue, errors, limits, queue, work_items, workers
+from telha_queue.server.http import bulk, enqueue, errors, limits, queue, schedules, work_items, workers
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -31,6 +31,7 @@ BODIES = {
     "reschedule": {"priority": 5},
     "limits": {"name": "x", "running": 1},
     "remove": {"name": "x"},
+    "schedules": {"name": "x", "kind": "x", "every_secs": 60},
     "weights": {"scope": "acme", "weight": 2},
 }
 """Request bodies by route suffix. Other POST routes are sent a kind."""
@@ -56,7 +57,7 @@ def test_settings_table() -> None:
 
 def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    parts = work_items, enqueue, bulk, queue, limits, workers
+    parts = schedules, work_items, enqueue, bulk, queue, limits, workers
     routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
     assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
@@ -65,9 +66,13 @@ def test_route_table_and_permissions(http_client: HttpClientFactory, make_token:
         caller = http_client(make_token(request.replace("/", " "), permissions=others))
         method, path = request.format(job_id=uuid4()).split()
         body = BODIES.get(path.rpartition("/")[2], {"kind": "x"}) if method == "POST" else None
+        if body and path.startswith("/v1/schedules/"):
+            body = {"name": "x"}
         if path in ("/v1/bulk/retry", "/v1/bulk/cancel", "/v1/bulk/archive"):
             body = {"all": True}
-        response = caller.request(method, path, json=body, params={"name": "x"} if path.endswith("usage") else None)
+        response = caller.request(
+            method, path, json=body, params={"name": "x"} if path.endswith(("usage", "show")) else None
+        )
         assert (response.status_code, response.json()["error"]) == (403, "PermissionDenied"), request
 
 

@@ -24,6 +24,8 @@ BODIES = {
     "/v1/work-items/{job_id}/reschedule": {"priority": 1},
     "/v1/limits": {"name": "x", "running": 1},
     "/v1/limits/remove": {"name": "x"},
+    "/v1/schedules": {"name": "x", "kind": "x", "every_secs": 60},
+    **{f"/v1/schedules/{action}": {"name": "x"} for action in ("edit", "pause", "resume", "run", "remove")},
     "/v1/weights": {"scope": "acme", "weight": 3},
     "/v1/pause": {"scope": "acme"},
     **{f"/v1/bulk/{action}": {"all": True} for action in ("retry", "cancel", "archive")},
@@ -32,6 +34,7 @@ WITHOUT_READ = {
     "GET /v1/limits",
     *("POST /v1/work-items", "POST /v1/bulk/enqueue", "POST /v1/pause", "POST /v1/resume"),
     *(f"POST /v1/work-items/{{job_id}}/{action}" for action in ("retry", "cancel", "reschedule")),
+    *("POST /v1/schedules", "GET /schedules/add", "POST /schedules/add"),
     *("POST /pauses", "POST /pauses/resume", "GET /filter"),
 }
 """The requests that a token with every ordinary permission except `read:work_item` may make."""
@@ -49,7 +52,11 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
     before, allowed, texts = state_of(jobs), set(), []
     for method, path in routes:
         url = path.format(job_id=stored.dead.job_id, action="retry")
-        url += {"/v1/limits/usage": "?name=per-kind", "/find": f"?q={stored.dead.job_id}"}.get(path, "")
+        url += {
+            "/v1/limits/usage": "?name=per-kind",
+            "/v1/schedules/show": "?name=x",
+            "/find": f"?q={stored.dead.job_id}",
+        }.get(path, "")
         body = {} if method == "GET" else {"json": BODIES.get(path, {})} if path in paths else {"data": form}
         response = http.request(method, url, **body)
         texts.append(response.text)
@@ -61,7 +68,13 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
         texts.append(http.post("/mcp", json=call, headers={"Accept": "application/json, text/event-stream"}).text)
     if READ in granted:
         reads = {f"GET {path}" for method, path in routes if method == "GET"}
-        assert allowed == reads - {"GET /bulk/{action}", "GET /dead/retry", "GET /jobs/{job_id}/copy"}
+        assert allowed == reads - {
+            "GET /schedules/add",
+            "GET /schedules/edit",
+            "GET /bulk/{action}",
+            "GET /dead/retry",
+            "GET /jobs/{job_id}/copy",
+        }
         assert (state_of(jobs), "secret" in "".join(texts)) == (before, True)
     else:
         assert allowed == WITHOUT_READ

@@ -12,6 +12,7 @@ from telha_queue.reports import WorkerSchedule
 from telha_queue.server.access import Permission
 from telha_queue.server.grpc import dispatcher
 from telha_queue.server.http import workers as routes
+from telha_queue.server.http.schedules import Schedules
 from telha_queue.testing import run_due
 from telha_queue.worker import Permanent, Worker, periodic, task
 from tests.conftest import TIMEOUT_SECS
@@ -112,7 +113,7 @@ def test_http_and_metrics(jobs, clock, http_client, make_token):
     assert tenant.get("/v1/workers").json() == document | {"unserved": []}
 
     document = tenant.get("/v1/schedules").json()
-    assert document == routes.Schedules(**document).model_dump()
+    assert document == Schedules(**document).model_dump()
     [schedule] = document["schedules"]
     assert (schedule["next_at"], schedule["next_job_id"]) == (upcoming.not_before, str(upcoming.job_id))
     assert (schedule["last_run"]["job_id"], schedule["last_run"]["outcome"]) == (str(failed.job_id), "failed")

@@ -158,8 +158,8 @@ def test_schedule_without_a_worker_is_found_by_its_jobs(queue, clock):
     clock.advance(secs=119)
     [status] = schedules(queue)
     assert (status.workers, status.last.job.job_id) == (0, ran.job_id)
-    assert render.next_label(status, clock()) == "overdue by 1 min"
-    assert render.last_label(status, clock()) == "completed, 1 min 59 s ago"
+    assert render.next_label(status.next_at, clock()) == "overdue by 1 min"
+    assert render.last_label(status.last, clock()) == "completed, 1 min 59 s ago"
 
 
 @pytest.mark.parametrize(

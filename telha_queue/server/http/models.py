@@ -147,16 +147,26 @@ class UniqueKey(RequestBody):
     )
 
 
-class NewWorkItem(RequestBody):
-    """A job to enqueue."""
+class Payload(RequestBody):
+    """The three ways to pass a payload."""
 
-    kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES, examples=["ingest:pdf"])
-    scope: str | None = Field(None, description="Defaults to the token's only scope, or to `system` if unrestricted.")
     payload: str | dict[str, Any] | list[Any] | bool | int | float | None = Field(
         None, description="A string is stored as UTF-8 text, and any other value except null as JSON."
     )
     payload_json: Any = Field(None, description="Any value, including a string or null, stored as JSON.")
     payload_base64: str | None = Field(None, description="Binary payload. Pass at most one of the three payloads.")
+
+    @field_validator("payload", mode="wrap")
+    @classmethod
+    def _accept_encoded(cls, value: Any, validate: ValidatorFunctionWrapHandler) -> Any:
+        return value if isinstance(value, EncodedJson) else validate(value)
+
+
+class NewWorkItem(Payload):
+    """A job to enqueue."""
+
+    kind: str = Field(min_length=1, max_length=MAX_KIND_BYTES, examples=["ingest:pdf"])
+    scope: str | None = Field(None, description="Defaults to the token's only scope, or to `system` if unrestricted.")
     priority: int = Field(128, ge=0, le=255)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS)
     not_before: int | str | None = Field(None, description=f"Alternative to `delay_secs`. {_TIME_OR_ISO}")
@@ -170,11 +180,6 @@ class NewWorkItem(RequestBody):
     dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
     source: Any = Field(None, description="Ignored. `telha jobs export` describes the original job here.")
-
-    @field_validator("payload", mode="wrap")
-    @classmethod
-    def _accept_encoded(cls, value: Any, validate: ValidatorFunctionWrapHandler) -> Any:
-        return value if isinstance(value, EncodedJson) else validate(value)
 
 
 class Stored(WorkItem):

@@ -7,6 +7,7 @@ from typing import Any, NamedTuple
 from telha_queue.bulk import ACTIONS
 from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.render.describe import PAST_TENSES
+from telha_queue.render.schedules import cancellation_warning
 from telha_queue.search import JobFilter
 from telha_queue.server.pages.context import ACTOR, BULK_ACTIONS, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.query import READY, Query, filter_of, query_of
@@ -47,6 +48,7 @@ def preview(ctx: PageContext) -> Page:
             "which": run.which,
             "as_of_us": run.batch.as_of_us,
             "report": report,
+            "warning": cancellation_warning(action, report),
             "groups": sorted(report.groups.items(), key=lambda group: -group[1]),
             "has_more": run.has_more,
             "confirm": ctx.link(f"/bulk/{action}", **run.query, preview=run.result.preview, next=ctx.param("next")),

@@ -2,34 +2,22 @@
 
 from __future__ import annotations
 
-import base64
 import hashlib
-import re
 import secrets
-from typing import NamedTuple
 
 from telha_queue.config import MAX_HEADERS
 from telha_queue.errors import InvalidArgument, JobError, short_repr
 from telha_queue.job import UNTIL, JobRecord, Unique
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages.context import Page, PageContext, Redirect
-from telha_queue.server.pages.filters import pieces
 from telha_queue.server.pages.jobs import requested_job
-
-MAX_EDITABLE_BYTES = 256 * 1024
-"""A larger payload is copied unchanged. Form encoding can multiply a payload's size by six."""
-_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
-_LINE_END = re.compile(r"\r\n?|\n")
-
-
-class EditablePayload(NamedTuple):
-    """A payload as the contents of a text area."""
-
-    text: str
-    """Its lines end with LF. Browsers do not preserve line ends in a text area."""
-    is_base64: bool
-    line_end: str
-    """The line end to store if the text is edited."""
+from telha_queue.server.pages.payload_field import (
+    MAX_EDITABLE_BYTES,
+    EditablePayload,
+    editable,
+    edited_payload,
+    fits_in_form,
+)
 
 
 def copy_form(ctx: PageContext) -> Page:
@@ -52,7 +40,7 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
         copy = ctx.session.enqueue(
             job.scope,
             values["kind"],
-            _edited_payload(job, fields["payload"]),
+            edited_payload(job.payload, fields["payload"]),
             priority=job.priority if priority is None else priority,
             idempotency_key=_idempotency_key(ctx.param("form_id"), fields),
             max_attempts=ctx.with_params(**values).integer("max_attempts"),
@@ -61,8 +49,8 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
             group=values["group"] or None,
         )
     except JobError as error:
-        if sum(map(fields["payload"].count, "&<>'\"")) > MAX_EDITABLE_BYTES:
-            raise  # HTML escaping would make the form five times as large as the request.
+        if not fits_in_form(fields["payload"]):
+            raise
         return _form(job, fields, str(error))._replace(status=status_of(error))
     return Redirect(ctx.job_link(copy))
 
@@ -78,6 +66,10 @@ def _idempotency_key(form_id: str, fields: dict[str, str]) -> str | None:
     for text in (form_id, *fields.values()):
         digest.update(hashlib.sha256(text.encode(errors="replace")).digest())
     return f"copy:{digest.hexdigest()[:32]}" if form_id else None
+
+
+def _editable(job: JobRecord) -> EditablePayload | None:
+    return None if job.payload_bytes > MAX_EDITABLE_BYTES else editable(job.payload)  # without loading a large one
 
 
 def _header_rows(job: JobRecord) -> int:
@@ -98,29 +90,6 @@ def _fields_of(job: JobRecord) -> dict[str, str]:
     for row in range(_header_rows(job)):
         fields[f"name{row}"], fields[f"value{row}"] = headers[row] if row < len(headers) else ("", "")
     return fields
-
-
-def _editable(job: JobRecord) -> EditablePayload | None:
-    """Return the payload as text, as Base64 if a text area would alter it, or None if it is too large."""
-    if job.payload_bytes > MAX_EDITABLE_BYTES:
-        return None
-    text = job.payload.decode(errors="replace")
-    if text.encode() != job.payload or _CONTROL_CHARACTER.search(text):
-        return EditablePayload(base64.encodebytes(job.payload).decode(), is_base64=True, line_end="")
-    first_end = _LINE_END.search(text)
-    return EditablePayload(_LINE_END.sub("\n", text), is_base64=False, line_end=first_end[0] if first_end else "\n")
-
-
-def _edited_payload(job: JobRecord, submitted: str) -> bytes:
-    shown, text = _editable(job), submitted.encode().replace(b"\r\n", b"\n").replace(b"\r", b"\n")
-    if shown is None or text == shown.text.encode():
-        return job.payload
-    if not shown.is_base64:
-        return text.replace(b"\n", shown.line_end.encode())
-    try:
-        return base64.b64decode("".join("".join(piece.split()) for piece in pieces(submitted)), validate=True)
-    except ValueError as error:
-        raise InvalidArgument(f"the payload is not valid Base64: {error}") from None
 
 
 def _headers(values: dict[str, str], rows: int) -> dict[str, str]:

@@ -27,7 +27,19 @@ from telha_queue.server.http.auth import COOKIE, check_parameters, session_of
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.http.methods import IS_HEAD
 from telha_queue.server.http.proxy import prefix_of, route_path
-from telha_queue.server.pages import bulk, copies, dead, filter_form, jobs, limits, listing, overview, pauses, workers
+from telha_queue.server.pages import (
+    bulk,
+    copies,
+    dead,
+    filter_form,
+    jobs,
+    limits,
+    listing,
+    overview,
+    pauses,
+    schedules,
+    workers,
+)
 from telha_queue.server.pages.causes import RECENT_US
 from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
 from telha_queue.server.pages.filters import FILTERS
@@ -52,7 +64,9 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
     "/dead/retry": (bulk.preview_dead, ("kind", "error")),  # kept for compatibility
     "/bulk/{action}": (bulk.preview, ("state", *FIELDS, *bulk.PARAMETERS)),
     "/workers": (workers.worker_list, ("page", "kinds_page")),
-    "/schedules": (workers.schedule_list, ("page",)),
+    "/schedules": (schedules.schedule_list, ("page", "stored_page")),
+    "/schedules/add": (schedules.add_form, ()),
+    "/schedules/edit": (schedules.edit_form, schedules.NAME_PARAMETERS),
     "/pauses": (pauses.pauses, ("page",)),
     "/limits": (limits.limits, ()),
 }
@@ -67,6 +81,12 @@ POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
     "/bulk/{action}": bulk.confirm,
     "/pauses": pauses.pause,
     "/pauses/resume": pauses.resume,
+    "/schedules/add": schedules.add,
+    "/schedules/edit": schedules.edit,
+    "/schedules/pause": schedules.pause,
+    "/schedules/resume": schedules.resume,
+    "/schedules/run": schedules.run_now,
+    "/schedules/remove": schedules.remove,
 }
 """Form handlers. All require a CSRF token, and accept the query parameters of the view with the same path."""
 HEADERS = {

@@ -1,4 +1,4 @@
-"""The workers and schedules pages."""
+"""The workers page."""
 
 from __future__ import annotations
 
@@ -7,7 +7,6 @@ from typing import NamedTuple
 
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
-from telha_queue.render.schedules import SAMPLED_JOBS, schedules
 from telha_queue.render.workers import MAX_LEASED_JOBS, UnservedKind, WorkerRow, holders_of, rows_of, unserved_kinds
 from telha_queue.server.pages.context import Page, PageContext
 from telha_queue.server.pages.paging import page_of
@@ -46,9 +45,3 @@ def worker_list(ctx: PageContext) -> Page:
     workers = page_of(ctx, "page", fleet.rows, PAGE_ROWS)
     unserved = page_of(ctx, "kinds_page", fleet.unserved, PAGE_KINDS)
     return Page("workers.html", {"fleet": fleet, "workers": workers, "unserved": unserved})
-
-
-def schedule_list(ctx: PageContext) -> Page:
-    """Show each periodic task's next and last run."""
-    rows = page_of(ctx, "page", schedules(ctx.session, ctx.scope), PAGE_ROWS)
-    return Page("schedules.html", {"schedules": rows, "sampled_jobs": SAMPLED_JOBS})
