@@ -87,7 +87,7 @@ def test_schedules_move_with_the_queue(telha, open_queue, clock, path, tmp_path,
             ("jobs", "enqueue", "--jsonl", middle, "--path", target, "--create"),
         ]
     elif way == "snapshot":
-        steps = [("snapshot", middle), ("restore", middle, target)]
+        steps = [("snapshot", path, middle), ("restore", middle, target)]
     else:
         url = request.getfixturevalue("postgres_url")
         steps = [("copy", path, url), ("copy", url, target)]

@@ -122,7 +122,7 @@ def test_a_tick_is_skipped_while_the_last_run_is_unfinished(queue, tick, job, sk
 
 @pytest.mark.parametrize("lost_at", ["leased", "handled", "settled"])
 def test_crashes_neither_repeat_a_tick_nor_end_the_schedule(make_queue, clock, tick, lost_at):
-    queue = make_queue(max_attempts=1, backoff_base_secs=1, backoff_factor=1, lease_ttl_secs=1)
+    queue = make_queue(max_attempts=1, max_crashes=1, backoff_base_secs=1, backoff_factor=1, lease_ttl_secs=1)
     set_schedule(queue, ACME, "often", REPORT, every_secs=60, misfire="all")
     for _ in range(3):
         with pytest.raises(WorkerLost):
