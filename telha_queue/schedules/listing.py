@@ -42,7 +42,7 @@ class StoredSchedule(NamedTuple):
     last: LastRun | None = None
     """The latest run, or None if there was none or its job has been purged."""
     skipped_at: int | None = None
-    """The latest tick that was skipped since that run."""
+    """When a tick was last skipped, if that was after that run."""
     skip_reason: str | None = None
     problem: str | None = None
     """Why the schedule is stopped or invalid, or why its due tick could not be enqueued yet."""

@@ -64,7 +64,7 @@ class ScheduleRecord(NamedTuple):
     run_key: str | None = None
     """The idempotency key of the last run. Its id is unknown until the transaction that stores this has committed."""
     skipped_at: int | None = None
-    """The latest tick that was skipped since the last run."""
+    """When a tick was last skipped, if that was after the last run."""
     skip_reason: str | None = None
     previous: UUID | None = None
     """The completed job that enqueued this one. Its worker may still read it, so it is purged a tick later."""

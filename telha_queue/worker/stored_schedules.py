@@ -97,7 +97,7 @@ def _tick(job: Job, record: ScheduleRecord) -> None:
             tx.enqueue_many(job.scope, [*runs, successor._replace(next_at=next_us, previous=job.job_id).spec(now_us)])
 
     def skip(reason: str) -> None:
-        commit(record._replace(skipped_at=tick_us, skip_reason=reason), [], upcoming_us)
+        commit(record._replace(skipped_at=now_us, skip_reason=reason), [], upcoming_us)
 
     if definition.misfire == "none" and (reason := lateness(schedule, tick_us, now_us)):
         skip(reason)

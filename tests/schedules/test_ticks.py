@@ -72,7 +72,7 @@ def test_misfire(queue, tick, misfire, expected):
     tick(queue, 330)
     if misfire == "none":
         schedule = get_schedule(queue, ACME, "often")
-        assert (secs(schedule.skipped_at), schedule.skip_reason) == (60, "it is 4 min 30 s late and misfire is 'none'")
+        assert (secs(schedule.skipped_at), schedule.skip_reason) == (330, "it is 4 min 30 s late and misfire is 'none'")
     tick(queue, 30)
     assert runs(queue) == expected
     assert get_schedule(queue, ACME, "often").skipped_at is None

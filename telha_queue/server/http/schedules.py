@@ -99,7 +99,7 @@ class StoredSchedule(BaseModel):
     workers: int | None = Field(description="Listed workers that run this scope's stored schedules; null if unknown.")
     next_at: int | None = Field(description="Null unless active. A time in the past means that the run is overdue.")
     last_run: ScheduleRun | None
-    skipped_at: int | None = Field(description="The latest tick that was skipped since the last run.")
+    skipped_at: int | None = Field(description="When a tick was last skipped, if that was after the last run.")
     skip_reason: str | None
     problem: str | None = Field(description="Why it is stopped or invalid, or why its due tick is not enqueued yet.")
     schedule_job_id: str = Field(description="The `telha.schedule` job that currently stores it.")
