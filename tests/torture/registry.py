@@ -25,6 +25,7 @@ from tests.torture.postgres import clock_skew, cuts, partitions, patroni, promot
 from tests.torture.process import forks_and_exits
 from tests.torture.server import malformed_requests, shared_frames
 from tests.torture.suite import reruns
+from tests.torture.workflows import kills as workflow_kills
 
 HARNESSES: tuple[Harness, ...] = (
     io_faults.HARNESS,
@@ -52,6 +53,8 @@ HARNESSES: tuple[Harness, ...] = (
     kills.POSTGRES,
     kills.SHARED,
     kills.EMBEDDED,
+    workflow_kills.POSTGRES,
+    workflow_kills.SHARED,
     soak.HARNESS,
     backlog.TOMBSTONES,
     jumps.HARNESS,

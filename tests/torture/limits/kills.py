@@ -13,16 +13,14 @@ import select
 import signal
 import subprocess
 import sys
-from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
-from tests.owners import end_owners
-from tests.postgres.servers import Server
 from tests.torture import children
 from tests.torture.harness import Harness, Request, Result, total
 from tests.torture.limits.client import WORKERS
+from tests.torture.storage import start_storage
 
 KILLS_PER_QUEUE = 4
 
@@ -77,7 +75,7 @@ def _run_queue(mode: str, request: Request, number: int) -> Result:
     folder.mkdir()
     with ExitStack() as stack:
         stack.callback(children.remove, folder)
-        location, kill_server = _start_storage(mode, folder, stack)
+        location, kill_server = start_storage(mode, folder, stack)
         count = 1 if mode == "embedded" else WORKERS
         clients = _Clients(stack, folder, [mode, location, *settings], f"{request.seed}.{number}", count)
         failures, counters = [], {}
@@ -102,20 +100,6 @@ def _run_queue(mode: str, request: Request, number: int) -> Result:
             failures.append(str(error))
     messages = tuple(f"queue {number} {settings}: {failure}" for failure in dict.fromkeys(failures))
     return Result(KILLS_PER_QUEUE, counters=counters, failures=messages)
-
-
-def _start_storage(mode: str, folder: Path, stack: ExitStack) -> tuple[object, Callable[[], None] | None]:
-    """Return the queue's location, and a function that kills the process that serves it, if there is one."""
-    if mode != "postgres":
-        stack.callback(end_owners, folder)
-        return folder / "queue", partial(end_owners, folder) if mode == "shared" else None
-    server = stack.enter_context(Server())
-
-    def crash() -> None:
-        server.stop(signal.SIGQUIT)  # no checkpoint, so the next start recovers from the WAL
-        server.start()
-
-    return server.dsn, crash
 
 
 METRICS = ("leases", "leases that reached a limit")

@@ -1,0 +1,156 @@
+"""Three worker processes run workflows while they, and the queue's owner or the database server, are killed.
+
+The workflows are sync and async. They mix steps that fail, die or lose their lease once, sleeps, waits with and without
+a timeout, and gathers with nested workflows. Some are cancelled and retried, or retried from an earlier step.
+
+Every workflow must complete with the result that the oracle in `ledger.py` predicts: no stored step has run again or
+changed its value, no child exists twice, and each signal was received once. A lost wake-up leaves a workflow stuck.
+Finally, every child and control job must have completed, and fsck must find nothing.
+"""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import time
+from collections import Counter
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack, suppress
+from functools import partial
+from threading import Event
+
+from telha_queue import JobState, Queue
+from telha_queue.job import shown_error
+from tests.polling import wait_until
+from tests.torture import children
+from tests.torture.harness import Harness, Request, Result
+from tests.torture.storage import start_storage
+from tests.torture.workflows.driver import Driver
+from tests.torture.workflows.ledger import Ledger, Oracle
+from tests.torture.workflows.worker import Workload
+
+WORKERS = 3
+EVENTS_PER_KILL = {"ci": (30, 70), "nightly": (50, 400)}
+"""A workflow and its children make about 30 events."""
+POLL_SECS = 0.01
+
+
+class _Workers:
+    """The worker processes of one queue."""
+
+    def __init__(self, stack: ExitStack, request: Request, location: object) -> None:
+        self._stack, self._folder, self._location = stack, request.folder, location
+        self._started = 0
+        self.processes = dict(self._spawn() for _ in range(WORKERS))
+        """By the name of the file that holds the process's stderr."""
+
+    def replace(self, name: str) -> None:
+        victim = self.processes.pop(name)
+        victim.kill()
+        victim.wait()
+        self.processes.update([self._spawn()])
+
+    def exits(self) -> list[str]:
+        """Describe the workers that have ended without being killed."""
+        return [
+            f"a worker exited with {process.returncode}: {(self._folder / name).read_text()[-2000:]}"
+            for name, process in self.processes.items()
+            if process.poll() is not None
+        ]
+
+    def _spawn(self) -> tuple[str, subprocess.Popen[str]]:
+        self._started += 1
+        name, environment = f"{self._started}.errors", {"PYTHONPATH": os.pathsep.join([str(children.ROOT), *sys.path])}
+        child = children.start("workflows.worker", [self._location, self._folder], self._folder / name, environment)
+        return name, self._stack.enter_context(child)
+
+
+def run(mode: str, request: Request) -> Result:
+    with ExitStack() as stack:
+        location, kill_storage = start_storage(mode, request.folder, stack)
+        workload, ledger = Workload(str(location), request.folder), Ledger(request.folder / "ledger")
+        stack.callback(workload.app.close)
+        driver, workers = Driver(request, workload, ledger), _Workers(stack, request, location)
+        stopping = Event()
+        with ThreadPoolExecutor(1) as pool:  # the kills stay in this thread, since a server ends with its thread
+            driving = pool.submit(_drive, driver, stopping)
+            try:
+                kills = _kill_until_done(request, driver, driving, workers, kill_storage)
+            finally:
+                stopping.set()
+            driving.result()
+        stuck, exits = driver.describe_unfinished(), workers.exits()
+        failures = [*exits, *driver.failures, *(stuck or _check_queue(workload.app.queue))]
+    ledger.read()
+    oracle = Oracle(ledger)
+    failures += oracle.check_ledger()
+    for path, result in driver.results.items():
+        failures += oracle.check_result(path, result)
+    counters = {**kills, **oracle.counters(), **driver.counters}
+    return Result(len(driver.results), aborts=len(exits), hangs=len(stuck), counters=counters, failures=(*failures,))
+
+
+def _drive(driver: Driver, stopping: Event) -> None:
+    """Run the driver until it is done, or nothing new has happened for the timeout."""
+    progress, deadline = -1, 0.0
+    while not driver.is_done and not stopping.wait(POLL_SECS):
+        driver.advance()
+        if driver.progress != progress:
+            progress, deadline = driver.progress, time.monotonic() + children.TIMEOUT_SECS
+        elif time.monotonic() > deadline:
+            return
+
+
+def _kill_until_done(
+    request: Request, driver: Driver, driving: Future[None], workers: _Workers, kill_storage: Callable[[], None]
+) -> Counter[str]:
+    """Pace the kills by progress, so that their number does not depend on the machine's speed."""
+    rng, kills = request.rng("kills"), Counter[str]()
+    while True:
+        for victim in rng.sample(["worker", "worker", "storage"], 3):
+            due = driver.progress + rng.randint(*EVENTS_PER_KILL[request.scale])
+            while driver.progress < due or not (
+                active := [name for name, process in workers.processes.items() if process.pid in driver.pids]
+            ):
+                with suppress(TimeoutError):
+                    driving.exception(POLL_SECS)
+                    return kills
+            if victim == "worker":
+                workers.replace(rng.choice(active))
+            else:
+                kill_storage()
+            kills[f"{victim} kills"] += 1
+
+
+def _check_queue(queue: Queue) -> list[str]:
+    with suppress(AssertionError):  # reported below
+        wait_until(lambda: not (counts := queue.counts())[JobState.PENDING] + counts[JobState.LEASED])
+    failures = [
+        f"a job of kind {job.kind} is {state.name}: {job.payload!r}, {shown_error(job)}"
+        for state in (JobState.PENDING, JobState.LEASED, JobState.DEAD)
+        for job in queue.list(state=state)
+    ]
+    return [*failures, f"fsck found {found}"] if (found := queue.fsck().found) else failures
+
+
+METRICS = ("worker kills", "storage kills", "signals", "steps and tasks", "repeated before being stored")
+SHARED = Harness(
+    name="workflow-kills",
+    description="Kills the owner and the workers of a shared queue that runs workflows",
+    unit="workflows",
+    ci=12,
+    nightly=1000,
+    run=partial(run, "shared"),
+    metrics=METRICS,
+)
+POSTGRES = Harness(
+    name="pg-workflow-kills",
+    description="Crashes PostgreSQL and kills the workers that run workflows on it",
+    unit="workflows",
+    ci=12,
+    nightly=1000,
+    run=partial(run, "postgres"),
+    metrics=METRICS,
+)

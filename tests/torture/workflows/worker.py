@@ -1,0 +1,145 @@
+"""The workflows of the workflow harnesses, and the worker process that runs them."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Callable, Generator
+from contextlib import suppress
+from operator import methodcaller
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+from telha_queue import App, AsyncFlow, Flow, QueueConfig
+from telha_queue.app import current_job
+from telha_queue.worker import Permanent
+from tests.polling import wait_until
+from tests.torture.workflows.ledger import Entry, append
+from tests.torture.workflows.plans import Stage, plan
+
+CONFIG = QueueConfig(lease_ttl_secs=1, reaper_interval_secs=0.2, backoff_base_secs=0, max_attempts=100)
+FATAL = "planned death"
+BRIEF_SECS = 0.02
+
+Script = Generator[Callable[[Any], Any], Any, Any]
+"""Yields calls of a flow's methods and receives their values, so that one definition serves both kinds of flow."""
+
+
+class Workload:
+    """An app whose sync and async workflows follow their plans. `folder` holds the ledger and the marker files."""
+
+    def __init__(self, location: str, folder: Path) -> None:
+        self.app, self._folder = App(location, config=CONFIG), folder
+        self.tasks = {
+            "leaf": self.app.task("leaf")(self._leaf),
+            "sync": self.app.workflow("sync")(self._run),
+            "async": self.app.workflow("async")(self._run_async),
+        }
+
+    def _leaf(self, path: str) -> str:
+        return self._step(path, "leaf")
+
+    def _run(self, flow: Flow, path: str) -> dict[str, Any]:
+        script, value = self._script(path), None
+        try:
+            while True:
+                value = script.send(value)(flow)
+        except StopIteration as end:
+            return end.value
+
+    async def _run_async(self, flow: AsyncFlow, path: str) -> dict[str, Any]:
+        script, value = self._script(path), None
+        try:
+            while True:
+                value = await script.send(value)(flow)
+        except StopIteration as end:
+            return end.value
+
+    def _script(self, path: str) -> Script:
+        self._log("began", path, "")
+        result = {}
+        for stage in plan(path):
+            result[stage.name] = yield from self._stage(path, stage)
+        return result
+
+    def _stage(self, path: str, stage: Stage) -> Script:
+        name = stage.name
+
+        def call(method: str, step: str, *args: Any, **options: Any) -> Script:
+            value = yield methodcaller(method, step, *args, **options)
+            self._log("returned", path, step, value)
+            return value
+
+        def wait(number: int, signal: str, timeout_secs: float | None = None) -> Script:
+            self._log("reached", path, f"{name}.{number}")
+            received = yield from call("wait_any", f"{name}.{number}", [signal], timeout_secs=timeout_secs)
+            return received and received[1]
+
+        match stage.type:
+            case "sleep":
+                return (yield from call("sleep", name, BRIEF_SECS))
+            case "gather":
+                return (yield from call("gather", name, [self.tasks[kind].spec(each) for kind, each in stage.children]))
+            case "signals":
+                values = []
+                for number, timeout_secs in enumerate([None] * len(stage.timings) + [0]):
+                    values.append((yield from wait(number, name, timeout_secs)))
+                return values
+            case "timeouts":
+                # Both signals are sent after the first wait has timed out, and that of the last wait first. So it was
+                # sent in time, although a killed worker may hold its job.
+                timed_out = yield from wait(0, name, BRIEF_SECS)
+                return [timed_out, (yield from wait(1, f"{name} sent")), (yield from wait(2, name, 0))]
+            case "overtaken":
+                nonce = yield from call("step", name, self._overtaken, path, name)
+                self._marker(path, name, "stored").touch()
+                return nonce
+            case "fatal":
+                nonce = yield from call("step", name, self._step, path, name)
+                yield from call("step", f"{name}.end", self._die_once, path, name)
+                return nonce
+        return (yield from call("step", name, self._flaky if stage.type == "flaky" else self._step, path, name))
+
+    def _step(self, path: str, name: str) -> str:
+        nonce = uuid4().hex[:12]
+        self._log("ran", path, name, nonce)
+        return nonce
+
+    def _flaky(self, path: str, name: str) -> str:
+        if self._is_first(path, name):
+            raise OSError("planned failure")
+        return self._step(path, name)
+
+    def _die_once(self, path: str, name: str) -> None:
+        if self._is_first(path, name):
+            raise Permanent(f"{FATAL} after {name}")
+
+    def _overtaken(self, path: str, name: str) -> str:
+        """Lose the lease once, as a stalled worker would, and return after the next lease has stored this step."""
+        nonce, job = self._step(path, name), current_job()
+        if self._is_first(path, name):
+            job.queue.release(job.record)
+            with suppress(AssertionError):  # every worker may be busy
+                wait_until(self._marker(path, name, "stored").exists, timeout_secs=2, poll_secs=BRIEF_SECS)
+        return nonce
+
+    def _is_first(self, path: str, name: str) -> bool:
+        try:
+            self._marker(path, name, "ran").touch(exist_ok=False)
+        except FileExistsError:
+            return False
+        return True
+
+    def _marker(self, path: str, name: str, event: str) -> Path:
+        return self._folder / f"{path.replace('/', '_')} {name} {event}"
+
+    def _log(self, event: str, path: str, name: str, value: Any = None) -> None:
+        job = current_job()
+        entry = Entry(event, path, name, value, str(job.job_id), job.record.lease_generation, os.getpid())
+        append(self._folder / "ledger", entry)
+
+
+if __name__ == "__main__":
+    Workload(sys.argv[1], Path(sys.argv[2])).app.worker(concurrency=8).start()
+    sys.stdin.read()  # ends with the harness, even if that is killed
