@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import random
 import sys
 from collections.abc import Callable, Generator
 from contextlib import suppress
@@ -13,7 +14,7 @@ from uuid import uuid4
 
 from telha_queue import App, AsyncFlow, Flow, QueueConfig
 from telha_queue.app import current_job
-from telha_queue.worker import Permanent
+from telha_queue.worker import Job, Permanent
 from tests.polling import wait_until
 from tests.torture.workflows.ledger import Entry, append
 from tests.torture.workflows.plans import Stage, plan
@@ -21,6 +22,7 @@ from tests.torture.workflows.plans import Stage, plan
 CONFIG = QueueConfig(lease_ttl_secs=1, reaper_interval_secs=0.2, backoff_base_secs=0, max_attempts=100)
 FATAL = "planned death"
 BRIEF_SECS = 0.02
+STALLED_SHARE, STALL_SECS = 0.3, 0.15
 
 Script = Generator[Callable[[Any], Any], Any, Any]
 """Yields calls of a flow's methods and receives their values, so that one definition serves both kinds of flow."""
@@ -140,6 +142,19 @@ class Workload:
         append(self._folder / "ledger", entry)
 
 
+def stall_releases() -> None:
+    """Delay some releases, so that signals arrive between a wait's check for them and its release."""
+    releasing = Job.releasing
+
+    def stalled(job: Job, **options: Any) -> Any:
+        if random.random() < STALLED_SHARE:
+            job.lost.wait(STALL_SECS)
+        return releasing(job, **options)
+
+    Job.releasing = stalled
+
+
 if __name__ == "__main__":
+    stall_releases()
     Workload(sys.argv[1], Path(sys.argv[2])).app.worker(concurrency=8).start()
     sys.stdin.read()  # ends with the harness, even if that is killed
