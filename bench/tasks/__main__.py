@@ -13,12 +13,12 @@ from bench.peers.__main__ import IN_MEMORY, file_system_of, log
 from bench.peers.adapters.redis_streams import RedisStreams
 from bench.peers.protocol import PeerFailed
 from bench.peers.server import stop_on_sigterm
-from bench.tasks import comparison, memory, overhead
+from bench.tasks import app_overhead, comparison, memory, overhead
 from bench.tasks.systems import PEERS
 from telha_queue import build_info
 
 PAGE = report.PAGE.with_name("tasks.md")
-BENCHMARKS = {"peers": comparison.run, "overhead": overhead.run, "memory": memory.run}
+BENCHMARKS = {"peers": comparison.run, "overhead": overhead.run, "app": app_overhead.run, "memory": memory.run}
 
 
 def main() -> int:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 
-from telha_queue.app.handlers import task_handler, workflow_handler
+from telha_queue.app.handlers import skip_handler, task_handler, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkflowOptions
@@ -209,6 +209,8 @@ class App:
                 raise ConfigError(f"kind {chosen!r} is used by {holder}; choose another with @app.{name}(kind=...)")
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
+            if adapt is task_handler and declared.limits.batch is None:
+                skip_handler(declared, function)
             bound = self._declared[chosen] = classes[declared.limits.is_async](self._source, declared, function)
             return bound
 

@@ -21,21 +21,24 @@ class QueueSource:
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
         self.waiters = Waiters()
-        self._queues = QueueCache()
+        self.queues = QueueCache()
+        self.open = location.open
 
     def queue(self) -> Queue:
         """Return this process's queue."""
-        return self.inline or self._queues.get(None, self.location.open, self.location)
+        return self.inline or self.queues.get(None, self.open)
 
-    def adopt(self, location: Location, queue: Queue) -> None:
-        """Replace the location, and use a queue that the caller has opened there."""
-        self.close()
-        self.location = location
-        self._queues.get(None, lambda: queue, location)
+    def relocate(self, location: Location, queue: Queue | None = None) -> None:
+        """Replace the location. `queue` is one that the caller has opened there."""
+        if queue is not None or location != self.location:
+            self.close()
+            self.location, self.open = location, location.open
+        if queue is not None:
+            self.queues.get(None, lambda: queue)
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
-        self._queues.close()
+        self.queues.close()
 
     def default_scope(self, kind: str) -> Scope:
         """Return the running job's scope, or else the app's. Raises InvalidArgument if there is neither."""

@@ -14,8 +14,11 @@ from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
+from telha_queue.job import JobSpec
 from telha_queue.scope import Scope
+from telha_queue.worker import tracing
 from telha_queue.worker.codecs import ResultCodec
+from telha_queue.worker.logs import current_job
 from telha_queue.worker.task import Task, TaskWrapper
 from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
 
@@ -38,6 +41,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         update_wrapper(cast("Any", self), function, updated=())
         self.task = task
         self._source = source
+        self._has_options = not task.defaults.items() <= JobSpec._field_defaults.items()
         self._scope: Scope | None = None
         self._transaction: tuple[object, bool] | None = None
 
@@ -49,12 +53,15 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
         """Enqueue a job and return its handle. Raises TypeError if the arguments do not match the function."""
         source, task = self._source, self.task
-        scope = self._scope or source.default_scope(task.kind)
         payload = task.codec.encode(task._binder.bind(args, kwargs))
-        queue = source.queue()
-        if self._transaction is not None and source.inline is None:
-            queue = queue.using(self._transaction[0], notify=self._transaction[1])
-        handle: H = self._handle_class(source, task, task._enqueue(queue, scope, payload))
+        if self._has_options or source.scope is None or current_job.get() is not None or tracing.is_enabled():
+            scope, queue = self._scope or source.default_scope(task.kind), source.queue()
+            if self._transaction is not None and source.inline is None:
+                queue = queue.using(self._transaction[0], notify=self._transaction[1])
+            record = task._enqueue(queue, scope, payload)
+        else:  # the same without three calls, which would add 5% to the cost
+            record = (source.inline or source.queues.get(None, source.open)).enqueue(source.scope, task.kind, payload)
+        handle: H = self._handle_class(source, task, record)
         return handle
 
     async def enqueue_async(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
@@ -74,7 +81,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             changed._scope = as_scope(overrides.pop("scope"))
         if parents := overrides.get("depends_on"):
             overrides["depends_on"] = [each.job_id if isinstance(each, Handle) else each for each in parents]
-        changed.task = self.task.options(**overrides)
+        changed.task, changed._has_options = self.task.options(**overrides), True
         return changed
 
     def using(self, connection: object, *, notify: bool = False) -> Self:
@@ -83,7 +90,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         During `App.testing` the connection is ignored.
         """
         changed = copy(self)
-        changed._transaction = connection, notify
+        changed._transaction, changed._has_options = (connection, notify), True
         return changed
 
     def handle(self, job_id: UUID | str) -> H:
@@ -112,7 +119,7 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         return cast("R", cast("ResultCodec", self.task.codec).decode_result(result))
 
     def _enter_process(self, state: Location) -> None:
-        self._source.location = state
+        self._source.relocate(state)
 
     def __repr__(self) -> str:
         return repr(self.task)

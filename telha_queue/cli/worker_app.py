@@ -43,7 +43,7 @@ def open_app_queue(stack: ExitStack, app: App, path: str | None, create: bool) -
         token = location.token or environment_value(TOKEN_VARIABLE)
         location = replace(location, token=token, tls=location.tls or connection.configured_tls())
     queue = _open(stack, location, create)
-    app._source.adopt(location, queue)
+    app._source.relocate(location, queue)
     stack.callback(app.close)
     return queue
 

@@ -79,6 +79,13 @@ def test_options_apply_to_a_copy(app: App) -> None:
         assert second.result(1) == 3
 
 
+def test_decorator_options_apply_to_a_plain_enqueue(app: App) -> None:
+    tasks = app.task("urgent", priority=7)(add), app.task("once", max_attempts=1)(add), app.task()(add)
+    with app.testing():
+        records = [task.enqueue(1).record() for task in tasks]
+    assert [(each.priority, each.max_attempts) for each in records] == [(7, None), (128, 1), (128, None)]
+
+
 def test_scope_comes_from_options_then_the_running_job_then_the_app(app: App) -> None:
     @app.task()
     def where() -> str:

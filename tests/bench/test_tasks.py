@@ -8,7 +8,7 @@ import pytest
 
 from bench.load import Options
 from bench.peers.rounds import scratch_directory
-from bench.tasks import comparison, memory, overhead, systems
+from bench.tasks import app_overhead, comparison, memory, overhead, systems
 from bench.tasks.systems import PEERS, SUBJECT, Scenario
 
 TASKIQ, DRAMATIQ, *_, HUEY = PEERS
@@ -44,7 +44,7 @@ def test_backlog_may_exceed_the_timed_calls(monkeypatch):
 
 
 @pytest.mark.matrix
-@pytest.mark.parametrize(("benchmark_module", "targets"), [(overhead, 5), (memory, 1)])
+@pytest.mark.parametrize(("benchmark_module", "targets"), [(overhead, 5), (app_overhead, 2), (memory, 1)])
 def test_benchmark_reports_its_targets(benchmark_module, targets, tmp_path):
     assert sum(row.target is not None for row in benchmark_module.run(Options(True, tmp_path))) == targets
 
