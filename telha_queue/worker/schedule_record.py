@@ -67,7 +67,7 @@ class ScheduleRecord(NamedTuple):
     """When a tick was last skipped, if that was after the last run."""
     skip_reason: str | None = None
     previous: UUID | None = None
-    """The completed job that enqueued this one. Its worker may still read it, so it is purged a tick later."""
+    """The completed job that enqueued this one. A transaction cannot purge, so the next tick or change does."""
 
     def spec(self, now_us: int) -> JobSpec:
         """Return the job that stores this record. Priority 0 puts it at the start of a listing."""

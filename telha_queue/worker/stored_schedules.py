@@ -48,6 +48,7 @@ class _Ticker:
         """Run a due schedule. Only a malformed one fails permanently, whatever the worker's `ErrorRules` say."""
         try:
             record = _read(job)
+            self._purge_previous(job, record)  # first, so that a crash leaves nothing behind
             _tick(job, record)
         except (Permanent, Released):
             raise
@@ -56,12 +57,14 @@ class _Ticker:
         except Exception as error:  # noqa: BLE001  # another worker may have the time zone or parser that this one lacks
             is_transient = isinstance(error, JobError) and not isinstance(error, ValueError)
             raise Retry(summarize(error), delay_secs=RETRY_SECS if is_transient else None) from None
+
+    def _purge_previous(self, job: Job, record: ScheduleRecord) -> None:
         try:
             if self._may_purge:
                 purge_previous(job.queue, job.scope, record)
         except PermissionDenied:
             self._may_purge = False
-        except JobError:  # the tick has succeeded; the job is left to the queue's retention
+        except JobError:  # this must not hold up the tick; the job is left to the queue's retention
             pass
 
 

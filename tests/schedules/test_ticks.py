@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from telha_queue import Exact, JobSpec, JobState, Unique
+from telha_queue import App, Exact, Flow, JobSpec, JobState, Unique
 from telha_queue.errors import StorageError
 from telha_queue.schedules import get_schedule, list_schedules, pause_schedule, resume_schedule, set_schedule
 from telha_queue.testing import WorkerLost, memory_queue, run_due
@@ -198,3 +198,18 @@ def test_making_its_job_due_does_not_move_a_tick(queue, tick):
     tick(queue, 6 * 365 * 86_400 - 60)
     assert runs(queue) == [60, 120]
     assert [schedule.state for schedule in list_schedules(queue)] == ["active", "paused"]
+
+
+def test_an_app_schedules_its_workflows(clock):
+    app = App("unused")
+
+    @app.workflow()
+    def ingest(flow: Flow, path: str) -> str:
+        return flow.step("upper", str.upper, path)
+
+    with app.testing(clock=clock):
+        set_schedule(app.queue, app.scope, "hourly", ingest.spec("inbox"), cron="@hourly")
+        clock.advance(3600)
+        run_due(app.queue, app.tasks, stored_schedules=True)
+        run = get_schedule(app.queue, app.scope, "hourly").last
+        assert ingest.handle(run.job.job_id).result(timeout_secs=0) == "INBOX"
