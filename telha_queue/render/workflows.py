@@ -1,0 +1,188 @@
+"""A workflow's status as operators see it, as text and JSON. `telha_queue.workflows.status` reads it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any, NamedTuple
+
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import PermissionDenied, UnsupportedByEngine
+from telha_queue.job import JobRecord
+from telha_queue.limits import WaitReason
+from telha_queue.render import describe
+from telha_queue.render.text import clipped, duration, timestamp
+from telha_queue.scope import Scope
+
+PAGE_STEPS = 25
+PAGE_CHILDREN = 200
+"""Each child costs one read."""
+MAX_STEP = 2**32 - 2
+"""The highest number of a step."""
+CHILD_STATES = ("dead", "leased", "pending", "completed", "purged")
+"""In the order in which children are listed."""
+_PREVIEW_CHARS = 200
+
+
+class Value(NamedTuple):
+    """The start of the JSON of a step's value or of a signal."""
+
+    head: bytes
+    size_bytes: int
+
+    def preview(self, chars: int = _PREVIEW_CHARS) -> str:
+        """Return at most `chars` characters."""
+        return clipped(self.head[: 4 * chars + 4].decode(errors="replace"), chars)
+
+
+class StepStatus(NamedTuple):
+    """A step. Fields that are not described here are those of `Step`, with texts of bounded length."""
+
+    number: int
+    state: str
+    """One of "completed", "timed out", "waiting", "failed", "handled" (the workflow caught its error), "stopped" (the
+    workflow ended during it), "discarded" (it will run again) and "unreadable"."""
+    type: str = ""
+    name: str = ""
+    started_at: int | None = None
+    ended_at: int | None = None
+    duration_us: int | None = None
+    """So far, if the step is waiting. That of a failed step lasts until its attempt ended."""
+    until: int | None = None
+    signals: tuple[str, ...] = ()
+    received: str | None = None
+    children: int = 0
+    error: str | None = None
+    value: Value | None = None
+
+
+class Signal(NamedTuple):
+    """A signal that no wait has consumed."""
+
+    name: str
+    sent_at: int
+    value: Value
+
+
+class Child(NamedTuple):
+    """A child of a gather."""
+
+    position: int
+    job: JobRecord | None
+    """None if it has been purged."""
+
+    @property
+    def state(self) -> str:
+        """One of `CHILD_STATES`."""
+        return "purged" if self.job is None else describe.state_of(self.job)
+
+
+class Children(NamedTuple):
+    """The enqueued children of a gather within a range of positions."""
+
+    step: StepStatus
+    positions: range
+    rows: list[Child]
+    """In the order of `CHILD_STATES`, then by position."""
+    next: int | None
+    """The first position of the next range, or None if no later child has been enqueued."""
+
+    @property
+    def counts(self) -> dict[str, int]:
+        """The number of rows in each state that has any."""
+        return Counter(child.state for child in self.rows)
+
+
+class WorkflowStatus(NamedTuple):
+    """What a workflow is doing, and one page of its steps."""
+
+    activity: str
+    """Such as "waits for signal approved". Empty if the job's state says it all."""
+    is_suspended: bool
+    """Whether the job is delayed because a step is waiting. If so, `activity` says more than its due time."""
+    last_step: int
+    """The number of the last step, or 0."""
+    steps: list[StepStatus]
+    next_step: int | None
+    """Where the next page starts, or None on the last page."""
+    open_step: StepStatus | None
+    """The step that has not ended, even if it is on another page."""
+    children: Children | None
+    """The first children of `open_step`, if that is a gather."""
+    signals: list[Signal]
+    has_more_signals: bool
+
+
+def has_rows(queue: Any, job: JobRecord) -> bool:
+    """Return whether a job has steps or signals that the caller of this queue or session may read. Costs one read."""
+    try:
+        return bool(queue.data(STEPS_FAMILY).scan(job.scope.key + job.job_id.bytes, limit=1))
+    except (PermissionDenied, UnsupportedByEngine):  # an older server denies a tenant all application data
+        return False
+
+
+def wait_of(status: WorkflowStatus | None) -> str:
+    """Return what a suspended workflow waits for, to be shown instead of its due time. Empty for any other job."""
+    return status.activity if status is not None and status.is_suspended else ""
+
+
+def other_reasons(status: WorkflowStatus | None, reasons: list[WaitReason] | None) -> list[WaitReason] | None:
+    """Omit the delay that `wait_of` explains. Returns None if that was the only reason."""
+    return ([each for each in reasons or () if each.reason != "delay"] or None) if wait_of(status) else reasons
+
+
+def wait_phrase(step: StepStatus, now_us: int) -> str:
+    """Describe an unfinished sleep or wait."""
+    until = ""
+    if step.until is not None:
+        left = f", in {duration(step.until - now_us)}" if step.until > now_us else ""
+        until = f"until {timestamp(step.until)}{left}"
+    if step.type == "sleep":
+        return f"sleeps {until}"
+    return ", ".join(filter(None, (f"waits for signal {' or '.join(step.signals)}", until)))
+
+
+def step_note(step: StepStatus) -> str:
+    """Return what a step's type, name and state leave out, apart from its value and error. May be empty."""
+    if step.type == "gather":
+        return "1 child" if step.children == 1 else f"{step.children:,} children"
+    if step.received is not None:
+        return f"received {step.received}"
+    if step.state == "waiting" and step.until is not None:
+        return f"until {timestamp(step.until)}"
+    return ""
+
+
+def children_summary(children: Children) -> str:
+    """Count children by state, and name their positions unless they are all of the gather's."""
+    counts = ", ".join(f"{count} {state}" for state, count in children.counts.items()) or "none enqueued"
+    if len(children.rows) in (0, children.step.children):
+        return counts
+    return f"{counts} at positions {children.positions[0]} to {children.positions[-1]} of {children.step.children:,}"
+
+
+def as_json(status: WorkflowStatus | None) -> dict[str, Any]:
+    """Return a status as a JSON object, without the children. None stands for a job that has no steps or signals."""
+    status = status or WorkflowStatus("", False, 0, [], None, None, None, [], False)
+    return {
+        "activity": status.activity or None,
+        "last_step": status.last_step,
+        "steps": [*map(_with_preview, status.steps)],
+        "next": status.next_step,
+        "signals": [*map(_with_preview, status.signals)],
+        "has_more_signals": status.has_more_signals,
+    }
+
+
+def children_as_json(children: Children, scope: Scope) -> dict[str, Any]:
+    """Return children as a JSON object. `scope` is the workflow's scope with its name resolved."""
+    items = [
+        {"position": position, "job": None if job is None else describe.as_json(job, scope)}
+        for position, job in children.rows
+    ]
+    return {"step": children.step.number, "total": children.step.children, "items": items, "next": children.next}
+
+
+def _with_preview(row: StepStatus | Signal) -> dict[str, Any]:
+    fields, value = row._asdict(), row.value
+    del fields["value"]
+    return fields | {"value_bytes": value and value.size_bytes, "value_preview": value and value.preview()}

@@ -1,0 +1,231 @@
+"""Reads a workflow's status for the CLI, the HTTP API, MCP and the dashboard.
+
+The number of reads is bounded, however many steps, children and signals there are. Any program can write the rows, so
+a malformed one is reported in its place, and texts are truncated.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Iterator
+from itertools import islice
+from typing import TYPE_CHECKING, Any
+
+from telha_queue.data import STEPS_FAMILY
+from telha_queue.errors import CorruptRecord, InvalidArgument
+from telha_queue.job import FINISHED_STATES, JobRecord, JobState
+from telha_queue.render.text import clipped
+from telha_queue.render.workflows import (
+    CHILD_STATES,
+    MAX_STEP,
+    PAGE_CHILDREN,
+    PAGE_STEPS,
+    Child,
+    Children,
+    Signal,
+    StepStatus,
+    Value,
+    WorkflowStatus,
+    has_rows,
+    wait_phrase,
+)
+from telha_queue.workflows.children import child_of
+from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows
+from telha_queue.workflows.steps import Step, decode_step
+from telha_queue.workflows.waits import MAX_SIGNALS
+
+if TYPE_CHECKING:
+    from telha_queue.workflows.rows import Source
+
+_LISTED_SIGNALS = 20
+_VALUE_BYTES = 65 * 1024
+"""More than any preview needs."""
+_ERROR_CHARS = 1000
+_FAILURE_EVENTS = ("failed", "dead", "completed")
+"""The ends of an attempt in which a step may have raised."""
+_DELAY_EVENTS = ("released", "failed", "reaped", "retried")
+
+
+def read_status(
+    queue: Source, job: JobRecord, first_step: int | None = None, limit: int = PAGE_STEPS
+) -> WorkflowStatus | None:
+    """Return a workflow's status, with `limit` steps from number `first_step`, or by default the last ones.
+
+    Returns None, after one read, if the job has no steps or signals, or if the caller may not read them.
+    """
+    return _Reader(queue, job).status(first_step, limit) if has_rows(queue, job) else None
+
+
+def read_children(queue: Source, job: JobRecord, number: int, start: int = 0, limit: int = PAGE_CHILDREN) -> Children:
+    """Return up to `limit` children of a step, from position `start`. Raises InvalidArgument for an unknown step."""
+    reader = _Reader(queue, job)
+    return reader.children(reader.require_step(number), start, limit)
+
+
+def read_value(queue: Source, job: JobRecord, number: int) -> bytes:
+    """Return the whole JSON value of a step, empty if it has none. Raises InvalidArgument for an unknown step."""
+    return _Reader(queue, job).require_step(number).value
+
+
+class _Reader:
+    def __init__(self, queue: Any, job: JobRecord) -> None:
+        self._queue, self._job, self._now_us = queue, job, queue.now_us()
+        self._rows = Rows(queue, job.scope, job.job_id)
+        self._data = queue.data(STEPS_FAMILY)
+        rewind = self._rows.get(self._rows.rewind)
+        self._rewind_to = MAX_STEP + 1 if rewind is None else int.from_bytes(rewind[:4])
+
+    def status(self, first_step: int | None, limit: int) -> WorkflowStatus:
+        # The open step is read first. If it ends meanwhile, it is found again among the stored ones.
+        open_row, last_stored = self._rows.get(self._rows.open_step), self._last_stored()
+        open_step = children = None
+        collected = 0
+        if open_row is not None:
+            step = _decode(open_row)
+            if step is None or step.number > last_stored:
+                open_step = self._describe(last_stored + 1 if step is None else step.number, step)
+                if step is not None and step.type == "gather":
+                    children, collected = self.children(step, 0, PAGE_CHILDREN), step.completed
+        last_step = last_stored if open_step is None else open_step.number
+        first = min(max(last_step - limit + 1 if first_step is None else first_step, 1), MAX_STEP)
+        steps = [step for step in islice(self._stored(first, limit), limit) if step.number <= last_stored]
+        if open_step is not None and open_step.number >= first and len(steps) < limit:
+            steps.append(open_step)
+        next_step = steps[-1].number + 1 if steps and steps[-1].number < last_step else None
+        is_suspended = open_step is not None and open_step.state == "waiting" and self._is_released()
+        if open_step is not None and is_suspended:
+            activity = wait_phrase(open_step, self._now_us) if children is None else _gather_phrase(children, collected)
+        else:
+            activity = self._progress(open_step, last_stored)
+        signals = [*islice(self._signals(), _LISTED_SIGNALS + 1)]
+        listed, has_more = signals[:_LISTED_SIGNALS], len(signals) > _LISTED_SIGNALS
+        return WorkflowStatus(
+            activity, is_suspended, last_step, steps, next_step, open_step, children, listed, has_more
+        )
+
+    def require_step(self, number: int) -> Step:
+        for key in (self._rows.open_step, self._rows.step(number)) if 1 <= number <= MAX_STEP else ():
+            step = _decode(self._rows.get(key))
+            if step is not None and step.number == number:
+                return step
+        raise InvalidArgument(f"job {self._job.job_id} has no step {number}; give the number of a stored step")
+
+    def children(self, step: Step, start: int, limit: int) -> Children:
+        positions = range(start, min(start + limit, step.enqueued))
+        rows = [Child(position, child_of(self._queue, self._job, step, position)) for position in positions]
+        rows.sort(key=lambda child: CHILD_STATES.index(child.state))
+        following = positions.stop if positions.stop < step.enqueued else None
+        return Children(self._describe(step.number, step), positions, rows, following)
+
+    def _last_stored(self) -> int:
+        """Return the number of the last stored step, or 0. Rows cannot be scanned backwards, so this bisects."""
+
+        def is_last(number: int) -> bool:
+            page = self._data.scan(self._rows.steps, after=self._rows.step(number), limit=1)
+            return not page or page[0][0] >= self._rows.open_step
+
+        low = high = 0
+        while high < MAX_STEP and not is_last(high):
+            low, high = high + 1, min(4 * high + 4, MAX_STEP)
+        return low + bisect_left(range(low, high), True, key=is_last)
+
+    def _stored(self, first: int, page_rows: int) -> Iterator[StepStatus]:
+        after = self._rows.step(first - 1)
+        while page := self._data.scan(self._rows.steps, after=after, limit=page_rows):
+            for key, row in page:
+                if key >= self._rows.open_step:
+                    return
+                number = int.from_bytes(key.removeprefix(self._rows.steps)[:4].ljust(4, b"\0"))
+                yield self._describe(number, _decode(row) if key == self._rows.step(number) else None)
+            after = page[-1][0]
+
+    def _signals(self) -> Iterator[Signal]:
+        prefix = self._rows.signals("").removesuffix(b"\0")
+        for key, value in self._rows.scan(prefix, _LISTED_SIGNALS + 1):
+            name, _, order = key.removeprefix(prefix).partition(b"\0")
+            yield Signal(_text(name.decode(errors="replace")), int.from_bytes(order[:8]), _value(value))
+
+    def _describe(self, number: int, step: Step | None) -> StepStatus:
+        if step is None:
+            return StepStatus(number, "unreadable")
+        return StepStatus(
+            number,
+            "discarded" if number >= self._rewind_to else self._state(step),
+            _text(step.type),
+            _text(step.name),
+            step.started_at,
+            step.ended_at or None,
+            max(self._end(step) - step.started_at, 0),
+            step.until or None,
+            tuple(map(_text, step.signals[:MAX_SIGNALS])),
+            _text(step.received) if step.received else None,
+            step.children,
+            _text(step.error, _ERROR_CHARS) if step.error else None,
+            _value(step.value) if step.value else None,
+        )
+
+    def _state(self, step: Step) -> str:
+        if step.error is not None:
+            return "handled" if step.ended_at is not None or self._job.state is JobState.COMPLETED else "failed"
+        if step.ended_at is None:
+            return "stopped" if self._job.state in FINISHED_STATES else "waiting"
+        return "timed out" if step.type == "wait" and step.received is None else "completed"
+
+    def _end(self, step: Step) -> int:
+        """Return when a step ended, or the present. The row of a failed step does not say, but the job's trail does."""
+        if step.ended_at:
+            return step.ended_at
+        ends = [e.at for e in self._job.events if e.transition in _FAILURE_EVENTS and e.at >= step.started_at]
+        if step.error is not None and ends:
+            return ends[0 if step.type == "step" else -1]  # only a plain step starts anew with each attempt
+        end: int = self._job.ended_at or self._now_us
+        return end
+
+    def _is_released(self) -> bool:
+        """Whether the job is delayed at its own request, and not by a backoff."""
+        causes = [event.transition for event in self._job.events if event.transition in _DELAY_EVENTS]
+        is_delayed = self._job.state is JobState.PENDING and (self._job.not_before or 0) > self._now_us
+        return is_delayed and causes[-1:] == ["released"]
+
+    def _progress(self, open_step: StepStatus | None, last_stored: int) -> str:
+        """Say where a workflow that is not suspended is running, will resume, or has died."""
+        state = self._job.state
+        if state is JobState.COMPLETED:
+            return ""
+        verb = {JobState.LEASED: "is running", JobState.DEAD: "stopped"}.get(state, "will resume")
+        if self._rewind_to <= MAX_STEP:
+            return f"{verb} at step {self._rewind_to}"
+        if open_step is not None:
+            has_failed = state is JobState.DEAD and open_step.state == "failed"
+            return f"{'failed' if has_failed else verb} at {_label(open_step)}"
+        last = next(self._stored(last_stored, 1), None) if last_stored else None
+        return "" if last is None else f"{verb} past {_label(last)}"
+
+
+def _label(step: StepStatus) -> str:
+    return f"step {step.number} ({step.name})" if step.name else f"step {step.number}"
+
+
+def _gather_phrase(children: Children, collected: int) -> str:
+    """Of the children that were not read, it is known only that the workflow has collected this many results."""
+    total, counts = children.step.children, children.counts
+    ended = max(len(children.rows) - counts["pending"] - counts["leased"], collected)
+    bound = "" if children.next is None else "at most "
+    dead = f"; {'at least ' if bound else ''}{counts['dead']} dead" if counts["dead"] else ""
+    return f"waits for {bound}{max(total - ended, 0):,} of {total:,} {'child' if total == 1 else 'children'}{dead}"
+
+
+def _decode(row: bytes | None) -> Step | None:
+    try:
+        return None if row is None else decode_step(row)
+    except CorruptRecord:
+        return None
+
+
+def _text(text: str, chars: int = MAX_NAME_BYTES) -> str:
+    """Truncate, and escape lone surrogates, which JSON can hold and UTF-8 cannot."""
+    return clipped(text, chars).encode(errors="backslashreplace").decode()
+
+
+def _value(value: bytes) -> Value:
+    return Value(value[:_VALUE_BYTES], len(value))
