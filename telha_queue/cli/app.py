@@ -290,6 +290,7 @@ def config() -> None:
         "wait": "telha_queue.cli.follow:wait",
         "watch": "telha_queue.cli.follow:watch",
         "retry": "telha_queue.cli.bulk:retry",
+        "signal": "telha_queue.cli.workflows:signal",
         "cancel": "telha_queue.cli.bulk:cancel",
         "reschedule": "telha_queue.cli.jobs:reschedule",
         "archive": "telha_queue.cli.bulk:archive",

@@ -37,6 +37,7 @@ def _click_type(parser: Callable[[str], _Value]) -> Callable[[str], _Value]:
 _scope = _click_type(parse.scope_of)
 job_id = _click_type(parse.job_id_of)
 timestamp = _click_type(parse.timestamp_of)
+json_value = _click_type(parse.json_of)
 
 
 def scope(text: str) -> Scope:

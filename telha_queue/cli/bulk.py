@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
@@ -120,12 +121,20 @@ def _first_matches_table(report: BulkReport) -> tables.Table:
 @click.command()
 @queue_options
 @click.argument("job_ids", metavar="[ID...]", type=arguments.job_id, nargs=-1)
+@click.option("--from-step", metavar="STEP", help="Run a workflow again from the step with this number or name.")
 @_bulk_options
 @filters.archived_option
 @actor_option
 @click.pass_context
 def retry(
-    ctx: click.Context, /, path: str | None, as_json: bool, job_ids: tuple[UUID, ...], actor: str, **options: Any
+    ctx: click.Context,
+    /,
+    path: str | None,
+    as_json: bool,
+    job_ids: tuple[UUID, ...],
+    from_step: str | None,
+    actor: str,
+    **options: Any,
 ) -> None:
     """Return dead jobs to pending and reset their attempt counts.
 
@@ -134,8 +143,15 @@ def retry(
     """
 
     def retry_one(queue: Queue, scope: Scope, job_id: UUID) -> JobRecord:
-        return queue.retry(scope, job_id, actor=actor)
+        if from_step is None:
+            return queue.retry(scope, job_id, actor=actor)
+        from telha_queue.workflows import retry_from
 
+        is_number = re.fullmatch("[0-9]{1,10}", from_step)
+        return retry_from(queue, scope, job_id, int(from_step) if is_number else from_step, actor=actor)
+
+    if from_step is not None and not job_ids:
+        raise CommandError("--from-step requires job IDs, and cannot be used with a filter")
     request = BulkRequest("retry", options)
     if request.uses_filter(job_ids):
         request.run(path, as_json, actor)

@@ -37,13 +37,22 @@ _UNUSED_POLLS = 5
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
 @click.option("--output", type=click.Path(allow_dash=True), metavar="FILE", help="Write to FILE instead of stdout.")
-def result(path: str | None, as_json: bool, job_id: UUID, output: str | None) -> None:
+@click.option(
+    "--step", metavar="N", type=arguments.integer("--step", 1), help="Write the value of a workflow's step N."
+)
+def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, step: int | None) -> None:
     """Write a completed job's result as raw bytes."""
     if as_json and output is not None:
         raise exits.CommandError("pass --json or --output, not both")
     with open_queue(path) as queue:
         job = queue.find(job_id)
-        data = job.result  # may be loaded lazily, which needs the open queue
+        if step is None:
+            data = job.result  # may be loaded lazily, which needs the open queue
+        else:
+            from telha_queue.workflows.status import read_value
+
+            if not (data := read_value(queue, job, step)):
+                raise exits.CommandError(f"step {step} of job {job_id} has no value", exits.REJECTED)
     if data is None:
         raise exits.CommandError(f"job {job_id} has no result; it is {describe.state_of(job)}", exits.REJECTED)
     if as_json:

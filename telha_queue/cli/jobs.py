@@ -20,10 +20,11 @@ from telha_queue.cli.graph import count_dead_dependencies
 from telha_queue.cli.hints import command_hint
 from telha_queue.cli.options import create_option, queue_options
 from telha_queue.cli.tables import now_us
+from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
 from telha_queue.job import CONFLICTS, POLICIES, Unique
-from telha_queue.render import describe, scopes, waiting
+from telha_queue.render import describe, scopes, waiting, workflows
 from telha_queue.scope import Scope
 
 _IMPORT_PARAMS = ("jsonl", "dry_run", "from_line", "id_map")
@@ -206,8 +207,24 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
-def show(path: str | None, as_json: bool, job_id: UUID, payload_only: bool) -> None:
-    """Show a job from any scope, with its event trail and why it is waiting."""
+@click.option(
+    "--step",
+    metavar="N",
+    type=arguments.integer("--step", 1),
+    help="List a workflow's steps from N, and that step's children.",
+)
+@click.option(
+    "--child", metavar="N", type=arguments.integer("--child", 0), help="With --step: list the children from position N."
+)
+def show(
+    path: str | None, as_json: bool, job_id: UUID, payload_only: bool, step: int | None, child: int | None
+) -> None:
+    """Show a job from any scope, with its event trail and why it is waiting.
+
+    For a workflow, also show its last steps, the children that it waits for and its unconsumed signals.
+    """
+    if child is not None and step is None:
+        raise exits.CommandError("--child requires --step")
     if as_json and payload_only:
         raise exits.CommandError("pass --json or --payload, not both")
     with open_queue(path) as queue:
@@ -215,20 +232,25 @@ def show(path: str | None, as_json: bool, job_id: UUID, payload_only: bool) -> N
         names = scopes.ScopeNames.of(queue)
         dead = count_dead_dependencies(queue, [job]).get(job_id, 0)
         reasons = None if payload_only else waiting.reasons_of(queue, job)
+        parts = None if payload_only else WorkflowParts.read(queue, job, step, child or 0)
         payload = job.payload  # may be loaded lazily, which needs the open queue
-    if payload_only:
+    if parts is None:
         sys.stdout.buffer.write(payload)
     elif as_json:
         why = None if reasons is None else [waiting.as_json_of(reason) for reason in reasons]
-        click.echo(json.dumps(describe.as_json(job, names[job.scope], payload) | {"waiting": why}))
+        scope = names[job.scope]
+        click.echo(json.dumps(describe.as_json(job, scope, payload) | {"waiting": why} | parts.as_json(scope)))
     else:
-        fields = describe.fields(job, names[job.scope], payload, now_us(), dead)
-        if reasons is not None:
+        wait = workflows.wait_of(parts.status)
+        fields = describe.fields(job, names[job.scope], payload, now_us(), dead, wait) + parts.fields()
+        if (reasons := workflows.other_reasons(parts.status, reasons)) is not None:
             phrases = [waiting.explain(reason, now_us()) for reason in reasons] or [waiting.UNBLOCKED]
             fields += [("waiting", phrase) for phrase in phrases]
         head = tables.Table(("", ""), [tables.Row(field) for field in fields], min_last_width=tables.ID_CHARS)
         trail = [tables.Row(step) for step in describe.trail_rows(job)]
-        tables.show(head, tables.Table(("TIME", "SINCE", "STEP", "DETAIL"), trail, right=(1,), state=2))
+        events = tables.Table(("TIME", "SINCE", "STEP", "DETAIL"), trail, right=(1,), state=2)
+        tables.show(head, *parts.tables(now_us()), events)
+        parts.print_hints(job_id)
         if job.is_held:
             click.echo(f"to see its dependencies: {command_hint('jobs', 'graph', job_id)}", err=True)
 

@@ -29,17 +29,17 @@ def age_of(job: JobRecord, now_us: int) -> str:
     return age(now_us - job.created_at)
 
 
-def status_note(job: JobRecord, now_us: int, dead: int = 0) -> str:
+def status_note(job: JobRecord, now_us: int, dead: int = 0, wait: str = "") -> str:
     """Return a note on the job's state, such as its due time, lease holder or dead reason. May be empty.
 
-    `dead` is the number of dead dependencies of a blocked job.
+    `dead` is the number of dead dependencies of a blocked job. `wait` replaces a pending job's due time.
     """
     if job.is_archived:
         return ", ".join(filter(None, (dead_reason_label(job.dead_reason), "archived")))
     if job.state == JobState.PENDING:
         is_delayed = job.not_before is not None and job.not_before > now_us
         due = f"due in {duration(job.not_before - now_us)}" if is_delayed and job.not_before else ""
-        return ", ".join(filter(None, (_blocked_note(job, dead), due, _expiry_note(job, now_us))))
+        return ", ".join(filter(None, (_blocked_note(job, dead), wait or due, _expiry_note(job, now_us))))
     if job.state == JobState.LEASED:
         left_us = (job.lease_deadline or 0) - now_us
         ends = f"ends in {duration(left_us)}" if left_us >= 0 else f"ended {duration(-left_us)} ago"
@@ -79,9 +79,11 @@ def error_line(job: JobRecord) -> str:
     return clipped(headline(shown_error(job) or ""), _PREVIEW_CHARS)
 
 
-def fields(job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0) -> list[tuple[str, str]]:
+def fields(
+    job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0, wait: str = ""
+) -> list[tuple[str, str]]:
     """Return the (label, value) rows of `telha jobs show`. `scope` is the job's scope with its name resolved."""
-    note = status_note(job, now_us, dead)
+    note = status_note(job, now_us, dead, wait)
     limit = "" if job.max_attempts is None else f" of {job.max_attempts} allowed"
     crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
     rows = [

@@ -1,7 +1,8 @@
-"""Parse scopes, job IDs, state names, times and job filters from user input."""
+"""Parse scopes, job IDs, state names, times, JSON and job filters from user input."""
 
 from __future__ import annotations
 
+import json
 import re
 from contextlib import suppress
 from datetime import datetime
@@ -29,6 +30,26 @@ SEARCH_FIELDS = ("since", "until", "id_prefix", "error", "cause", "worker", "hea
 _UUID = re.compile(r"[0-9a-f]{8}-?([0-9a-f]{4}-?){3}[0-9a-f]{12}", re.IGNORECASE)
 _LIKE_A_UUID = re.compile(r"[0-9a-f]{6,}(-[0-9a-f]*){3,}|[0-9a-f]{24,}", re.IGNORECASE)
 _ID_PREFIX = "work_item:"
+
+
+def json_of(text: str) -> Any:
+    """Parse a JSON value. Raises InvalidArgument."""
+    try:
+        value = json.loads(text)
+    except (ValueError, RecursionError):
+        raise InvalidArgument(
+            f'the value {short_repr(text)} is not JSON; write a string in double quotes, as in "yes"'
+        ) from None
+    return checked_json(value)
+
+
+def checked_json(value: Any) -> Any:
+    """Return what `json.loads` has parsed, unless it is not valid JSON. Raises InvalidArgument."""
+    try:
+        json.dumps(value, allow_nan=False)
+    except (ValueError, RecursionError):
+        raise InvalidArgument("the value has NaN, an infinite number or too many levels; send plain JSON") from None
+    return value
 
 
 def scope_of(text: str) -> Scope:

@@ -43,6 +43,7 @@ def no_setup(queue: Queue) -> object:
 MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
     "jobs enqueue mail --scope acme": (Permission.ENQUEUE, no_setup, "mail"),
     "jobs retry": (Permission.WRITE, dead, "retried"),
+    "jobs signal --scope acme": (Permission.ENQUEUE, lambda queue: f"{pending(queue)} ok --json", "telha.signal"),
     "jobs cancel": (Permission.WRITE, pending, "cancelled"),
     "jobs reschedule --priority 1": (Permission.WRITE, pending, "rescheduled"),
     "jobs archive": (Permission.WRITE, dead, "archived"),
@@ -103,7 +104,7 @@ def test_command_needs_exactly_its_permission(
     for name, permission in (("others", others), ("narrow", [needed])):
         monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create(name, None, permission))
         before = jobs_and_pauses(queue)
-        result = telha(*args.split(), last_arg)
+        result = telha(*f"{args} {last_arg}".split())
         if name == "others":
             assert result.exit_code == 1
             assert f'the token "others" lacks the permission {needed}' in result.stderr

@@ -10,14 +10,16 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from PIL import Image
-from playwright.sync_api import sync_playwright
+from playwright.sync_api import Browser, sync_playwright
 
+from telha_queue.scope import Scope
 from telha_queue.server.address import Exposure
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock, memory_queue
 from tests.pages.browsers import chromium
 from tests.pages.workload import Workload
+from tests.sample_workflow import Ingest
 
 DOCS = Path(__file__).resolve().parents[2] / "docs" / "images"
 WIDTH = 1180
@@ -41,11 +43,18 @@ def main() -> None:
         with server, sync_playwright() as playwright:
             browser = playwright.chromium.launch(executable_path=chromium())
             for name, (path, scheme, height) in SCREENSHOTS.items():
-                page = browser.new_page(viewport={"width": WIDTH, "height": height}, color_scheme=scheme)
-                page.goto(listener.address + path.format(job.job_id))
-                image = Image.open(BytesIO(page.screenshot()))
-                small = image.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
-                small.save(DOCS / f"dashboard-{name}.png", optimize=True)
+                save(browser, name, listener.address + path.format(job.job_id), scheme, height)
+            workflow = Ingest(queue, clock, pages=12, scope=Scope.named("library")).run()  # last: it changes the counts
+            clock.advance(1500)
+            save(browser, "workflow", f"{listener.address}/jobs/{workflow.job_id}", "light", 660)
+
+
+def save(browser: Browser, name: str, url: str, scheme: str, height: int) -> None:
+    page = browser.new_page(viewport={"width": WIDTH, "height": height}, color_scheme=scheme)
+    page.goto(url)
+    image = Image.open(BytesIO(page.screenshot()))
+    small = image.convert("RGB").quantize(COLOURS, Image.Quantize.MAXCOVERAGE, dither=Image.Dither.NONE)
+    small.save(DOCS / f"dashboard-{name}.png", optimize=True)
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@ from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock
 from tests.pages.browsers import chromium
 from tests.pages.workload import enqueue_ticks
+from tests.sample_workflow import Ingest, hostile_workflow, long_workflow
 
 ACME = Scope.named("acme")
 TIMEOUT_MS = 20_000
@@ -307,12 +308,46 @@ def test_pages_are_accessible_and_fit_the_screen(
 ) -> None:
     page = open_page("/login", color_scheme=scheme, viewport=viewport)
     for path in all_pages[group]:
-        page.goto(path)
-        page.locator("details").evaluate_all("all => all.forEach((details) => (details.open = true))")
-        found = Axe().run(page)
-        assert found.violations_count == 0, f"{path}: {found.generate_report()}"
-        too_wide = "all => all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.innerText)"
-        assert page.locator("html, .card").evaluate_all(too_wide) == [], path
+        check_layout(page, path)
+
+
+def check_layout(page: Page, path: str) -> None:
+    page.goto(path)
+    page.locator("details").evaluate_all("all => all.forEach((details) => (details.open = true))")
+    found = Axe().run(page)
+    assert found.violations_count == 0, f"{path}: {found.generate_report()}"
+    too_wide = "all => all.filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.innerText)"
+    assert page.locator("html, .card").evaluate_all(too_wide) == [], path
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
+@pytest.mark.matrix
+def test_workflow_pages_are_accessible_and_fit_the_screen(
+    scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue, clock: ManualClock
+) -> None:
+    dead = Ingest(queue, clock, pages=12).signal("note", [LONG_ERROR]).finish()
+    page = open_page("/login", color_scheme=scheme, viewport=viewport)
+    for path in (f"{dead.job_id}?gather=2", hostile_workflow(queue).job_id, long_workflow(queue, 26).job_id):
+        check_layout(page, f"/jobs/{path}")
+
+
+@pytest.mark.matrix
+def test_workflow_page_follows_its_children_and_sends_a_signal(
+    open_page: Callable[..., Page], queue: Queue, clock: ManualClock
+) -> None:
+    run = Ingest(queue, clock).run(has_children=False)
+    page = open_page(f"/jobs/{run.job_id}")
+    for remaining in (2, 1):
+        queue.complete(queue.lease_next(ACME, "embed", worker_id="w"), result=b"0")
+        expect(page.get_by_role("main")).to_contain_text(f"waits for {remaining} of 3 children")
+    run.run()
+    expect(page.get_by_label("Signal name")).to_have_value("approved")
+    page.get_by_label("Value (JSON)").fill('"yes"')
+    page.get_by_role("button", name="Send signal").click()
+    expect(page.get_by_role("status")).to_contain_text("The signal was sent")
+    run.run()
+    expect(page.get_by_role("region", name="Steps")).to_contain_text('received approved "yes"', use_inner_text=True)
 
 
 @pytest.mark.matrix

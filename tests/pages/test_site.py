@@ -73,7 +73,7 @@ def test_payload_downloads_as_attachment(client: DashboardClient, make_dead_job:
     assert client.get(f"/jobs/{job.job_id}/contents?what=key").status_code == 404
 
 
-FORMS = [path.format(job_id="{}", action="retry") for path in (*POST_VIEWS, "/logout")]
+FORMS = [path.format(job_id="{}", action="retry", number=1) for path in (*POST_VIEWS, "/logout")]
 
 
 def test_forms_reject_csrf(client: DashboardClient, queue: Queue, make_dead_job: Callable[..., JobRecord]) -> None:

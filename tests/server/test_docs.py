@@ -14,7 +14,7 @@ from fastapi.routing import APIRoute
 from telha_queue import Queue
 from telha_queue.server import ServerSettings
 from telha_queue.server.access import Permission
-from telha_queue.server.http import bulk, enqueue, errors, limits, queue, schedules, work_items, workers
+from telha_queue.server.http import bulk, enqueue, errors, limits, queue, schedules, work_items, workers, workflows
 from telha_queue.server.mcp.tools import TOOLS
 from tests.checks.pages import commands, page, quoted, table
 from tests.server.conftest import ACME, HttpClientFactory
@@ -29,6 +29,7 @@ BODIES = {
     "cancel": {},
     "archive": {},
     "reschedule": {"priority": 5},
+    "signals": {"name": "approved"},
     "limits": {"name": "x", "running": 1},
     "remove": {"name": "x"},
     "schedules": {"name": "x", "kind": "x", "every_secs": 60},
@@ -57,14 +58,14 @@ def test_settings_table() -> None:
 
 def test_route_table_and_permissions(http_client: HttpClientFactory, make_token: Callable[..., str]) -> None:
     rows = {quoted(row["request"])[0]: row for row in table(HTTP, "request")}
-    parts = schedules, work_items, enqueue, bulk, queue, limits, workers
+    parts = schedules, work_items, workflows, enqueue, bulk, queue, limits, workers
     routes = [route for part in parts for route in part.router.routes if isinstance(route, APIRoute)]
     assert rows.keys() == {f"{method} {route.path}" for route in routes for method in route.methods}
     for request, row in rows.items():
         needed = [*map(Permission, quoted(row["permission"]))]
         others = [each for each in Permission if each not in (*needed, Permission.ADMIN)]
         caller = http_client(make_token(request.replace("/", " "), permissions=others))
-        method, path = request.format(job_id=uuid4()).split()
+        method, path = request.format(job_id=uuid4(), number=1).split()
         body = BODIES.get(path.rpartition("/")[2], {"kind": "x"}) if method == "POST" else None
         if body and path.startswith("/v1/schedules/"):
             body = {"name": "x"}

@@ -22,6 +22,7 @@ BODIES = {
     "/v1/work-items": {"kind": "x", "unique": {"key": "dead"}},
     "/v1/bulk/enqueue": [{"kind": "x", "unique": {"key": "leased"}}],
     "/v1/work-items/{job_id}/reschedule": {"priority": 1},
+    "/v1/work-items/{job_id}/signals": {"name": "x", "scope": "acme"},
     "/v1/limits": {"name": "x", "running": 1},
     "/v1/limits/remove": {"name": "x"},
     "/v1/schedules": {"name": "x", "kind": "x", "every_secs": 60},
@@ -33,7 +34,7 @@ BODIES = {
 WITHOUT_READ = {
     "GET /v1/limits",
     *("POST /v1/work-items", "POST /v1/bulk/enqueue", "POST /v1/pause", "POST /v1/resume"),
-    *(f"POST /v1/work-items/{{job_id}}/{action}" for action in ("retry", "cancel", "reschedule")),
+    *(f"POST /v1/work-items/{{job_id}}/{action}" for action in ("retry", "cancel", "reschedule", "signals")),
     *("POST /v1/schedules", "GET /schedules/add", "POST /schedules/add"),
     *("POST /pauses", "POST /pauses/resume", "GET /filter"),
 }
@@ -45,13 +46,13 @@ def test_every_route_page_and_tool(jobs, http_client, make_token, granted):
     stored = Jobs(jobs)
     http = http_client(make_token("bob", permissions=granted))
     form = {"form_token": re.search(r'name="form_token" value="(\w+)"', http.get("/login").text)[1]}
-    form |= {"priority": "1", "paused_scope": "acme"}
+    form |= {"priority": "1", "paused_scope": "acme", "name": "x"}
     paths = http.get("/openapi.json").json()["paths"]
     routes = [(method.upper(), path) for path, methods in paths.items() for method in methods]
     routes += [("GET", path) for path in (*GET_VIEWS, "/metrics")] + [("POST", path) for path in POST_VIEWS]
     before, allowed, texts = state_of(jobs), set(), []
     for method, path in routes:
-        url = path.format(job_id=stored.dead.job_id, action="retry")
+        url = path.format(job_id=stored.dead.job_id, action="retry", number=1)
         url += {
             "/v1/limits/usage": "?name=per-kind",
             "/v1/schedules/show": "?name=x",

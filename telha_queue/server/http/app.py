@@ -17,7 +17,7 @@ from starlette.routing import Route
 from telha_queue import __version__
 from telha_queue.errors import JobError
 from telha_queue.server.address import Exposure
-from telha_queue.server.http import bulk, enqueue, health, limits, queue, schedules, work_items, workers
+from telha_queue.server.http import bulk, enqueue, health, limits, queue, schedules, work_items, workers, workflows
 from telha_queue.server.http.auth import Authenticator
 from telha_queue.server.http.errors import error_response, job_error_response
 from telha_queue.server.http.methods import MethodMiddleware, on_unrouted_method
@@ -48,7 +48,7 @@ def make_app(sessions: SessionFactory, exposure: Exposure, settings: ServerSetti
     )
     app.state.auth = Authenticator(sessions, exposure)
     app.state.site = site
-    for module in (work_items, enqueue, bulk, queue, limits, workers, schedules):
+    for module in (work_items, workflows, enqueue, bulk, queue, limits, workers, schedules):
         app.include_router(module.router)
     app.include_router(health.router)
     app.router.routes.append(Route("/openapi.json", _openapi))

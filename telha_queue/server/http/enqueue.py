@@ -32,22 +32,21 @@ Items = Annotated[
 Outcome = JobRecord | JobError
 Batch = dict[int, JobSpec]
 """Jobs of one scope, by their index in the request."""
-_DUPLICATE_RESPONSE: dict[str, Any] = {"model": models.Stored, "description": "A job with the same key already exists."}
+DUPLICATE_RESPONSE: dict[str, Any] = {"model": models.Stored, "description": "A job with the same key already exists."}
 
 
 @router.post(
     "/work-items",
     response_model=models.Stored,
     status_code=201,
-    responses=openapi_errors(404, 409, 413, 429) | {200: _DUPLICATE_RESPONSE},
+    responses=openapi_errors(404, 409, 413, 429) | {200: DUPLICATE_RESPONSE},
 )
 def enqueue(session: CurrentSession, body: models.NewWorkItem) -> JSONResponse:
     """Enqueue a job.
 
     Returns 201 for a new job, or 200 with the existing job that has the same idempotency key or unique key.
     """
-    job = session.enqueue(_target_scope(session, body), **_spec_of(body)._asdict())
-    return JSONResponse(_stored_json(job), _success_status(job))
+    return stored_response(session.enqueue(_target_scope(session, body), **_spec_of(body)._asdict()))
 
 
 @router.post("/bulk/enqueue", response_model=models.EnqueueOutcomes, responses=openapi_errors(413))
@@ -145,6 +144,11 @@ def _outcome_json(index: int, outcome: Outcome) -> dict[str, Any]:
         return {"index": index, "status": _success_status(outcome), "job": _stored_json(outcome), "error": None}
     error = {"error": type(outcome).__name__, "message": str(outcome), "outcome": getattr(outcome, "outcome", "none")}
     return {"index": index, "status": status_of(outcome), "job": None, "error": error}
+
+
+def stored_response(job: JobRecord) -> JSONResponse:
+    """Return a new job with status 201, or an existing one with 200."""
+    return JSONResponse(_stored_json(job), _success_status(job))
 
 
 def _success_status(job: JobRecord) -> int:

@@ -93,6 +93,7 @@ class WholeWorkItem(WorkItem):
     durable_continuation_base64: str | None
     events: list[Event]
     events_dropped: int = Field(description="Number of events omitted after the first event.")
+    parent_id: str | None = Field(None, description="Only in the child of a workflow: that workflow's id.")
 
 
 class ListedWorkItem(WorkItem):

@@ -21,12 +21,13 @@ from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import KindPrefix, Listing, key_of, keyed_page
 from telha_queue.server.http.route import ApiRoute
 from telha_queue.server.session import Session
+from telha_queue.workflows import parent_id
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1/work-items", tags=["work items"])
 
 JobId = Annotated[str, Path(description="A job's UUID, bare or as `work_item:UUID`.")]
 _OCTET_STREAM = "application/octet-stream"
-_BINARY_RESPONSE: dict[str, Any] = {"content": {_OCTET_STREAM: {"schema": {"type": "string", "format": "binary"}}}}
+BINARY_RESPONSE: dict[str, Any] = {"content": {_OCTET_STREAM: {"schema": {"type": "string", "format": "binary"}}}}
 _EMPTY_RESPONSE: dict[str, Any] = {"description": "The job has no result."}
 
 
@@ -52,20 +53,18 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
 def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Get a job with its payload and event trail."""
     job = session.find(parse.job_id_of(job_id))
-    return JSONResponse(describe.as_json(job, job.scope, job.payload))
+    document, parent = describe.as_json(job, job.scope, job.payload), parent_id(job)
+    return JSONResponse(document if parent is None else {**document, "parent_id": str(parent)})
 
 
 @router.get(
     "/{job_id}/result",
     response_class=Response,
-    responses=openapi_errors(404) | {200: _BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
+    responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
 )
 def result(session: CurrentSession, job_id: JobId) -> Response:
     """Download a job's result. Returns 204 if it has none."""
-    data = session.find(parse.job_id_of(job_id)).result
-    if data is None:
-        return Response(status_code=204)
-    return Response(data, media_type=_OCTET_STREAM, headers={"Content-Disposition": "attachment"})
+    return download_response(session.find(parse.job_id_of(job_id)).result)
 
 
 @router.get("/{job_id}/waiting", response_model=models.WaitReasons, responses=openapi_errors(404))
@@ -92,31 +91,39 @@ def dependents(
 @router.post("/{job_id}/retry", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def retry(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Requeue a dead job and reset its attempt count. Does not wait for the job to run."""
-    return _job_response(session.retry(*_locate_job(session, job_id), actor=session.principal.name))
+    return job_response(session.retry(*locate_job(session, job_id), actor=session.principal.name))
 
 
 @router.post("/{job_id}/cancel", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def cancel(session: CurrentSession, job_id: JobId, body: models.Cancellation | None = None) -> JSONResponse:
     """Cancel a pending or leased job. The lease holder gets LeaseConflict on its next call."""
     reason = "" if body is None else body.reason
-    return _job_response(session.cancel(*_locate_job(session, job_id), reason, actor=session.principal.name))
+    return job_response(session.cancel(*locate_job(session, job_id), reason, actor=session.principal.name))
 
 
 @router.post("/{job_id}/reschedule", response_model=models.WorkItem, responses=openapi_errors(404, 409))
 def reschedule(session: CurrentSession, job_id: JobId, body: models.Rescheduling) -> JSONResponse:
     """Change a pending job's priority, delay or both."""
-    return _job_response(
-        session.reschedule(*_locate_job(session, job_id), priority=body.priority, delay_secs=body.delay_secs)
+    return job_response(
+        session.reschedule(*locate_job(session, job_id), priority=body.priority, delay_secs=body.delay_secs)
     )
 
 
-def _locate_job(session: Session, job_id: str) -> tuple[Scope, UUID]:
+def locate_job(session: Session, job_id: str) -> tuple[Scope, UUID]:
     """Return a job's scope and id. Raises JobNotFound for unknown and inaccessible jobs alike."""
     uuid = parse.job_id_of(job_id)
     return session.scope_of_job(uuid), uuid
 
 
-def _job_response(job: JobRecord) -> JSONResponse:
+def download_response(data: bytes | None) -> Response:
+    """Return bytes that a browser must not render, or 204 for None."""
+    if data is None:
+        return Response(status_code=204)
+    return Response(data, media_type=_OCTET_STREAM, headers={"Content-Disposition": "attachment"})
+
+
+def job_response(job: JobRecord) -> JSONResponse:
+    """Return a job without its payload and trail."""
     return JSONResponse(describe.as_json(job, job.scope))
 
 

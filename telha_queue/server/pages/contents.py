@@ -8,6 +8,7 @@ from typing import NamedTuple
 from telha_queue._internal.json_objects import decode_without_duplicates
 from telha_queue.render.describe import as_text
 from telha_queue.render.text import size
+from telha_queue.render.workflows import Value
 
 MAX_CHARS = 4_000
 MAX_JSON_BYTES = 64 * 1024
@@ -35,6 +36,11 @@ def contents_of(data: bytes) -> Contents:
     text, format_name = (text, "text") if pretty is None else (pretty, "JSON")
     is_truncated = len(text) > MAX_CHARS or (pretty is None and len(text.encode()) < len(data))
     return Contents(size(len(data)), format_name, text[:MAX_CHARS], is_truncated)
+
+
+def value_contents(value: Value) -> Contents:
+    """Build the preview of a step's or signal's value, of which only the start was kept."""
+    return contents_of(value.head)._replace(size=size(value.size_bytes))
 
 
 def _pretty_json(data: bytes) -> str | None:

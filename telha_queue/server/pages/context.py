@@ -107,6 +107,10 @@ class PageContext:
         path, _, query = url.partition("?")
         return self.link(path, **{name: value for name, value in parse_qsl(query) if name not in NOTICES} | params)
 
+    def job(self) -> JobRecord:
+        """Return the job that the URL's path names."""
+        return self.session.find(parse.job_id_of(self.param("job_id")))
+
     def job_link(self, job: JobRecord) -> str:
         """Return the URL of a job's page."""
         return self.link(f"/jobs/{job.job_id}")

@@ -10,7 +10,6 @@ from telha_queue.errors import InvalidArgument, JobError, short_repr
 from telha_queue.job import UNTIL, JobRecord, Unique
 from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages.context import Page, PageContext, Redirect
-from telha_queue.server.pages.jobs import requested_job
 from telha_queue.server.pages.payload_field import (
     MAX_EDITABLE_BYTES,
     EditablePayload,
@@ -23,13 +22,13 @@ from telha_queue.server.pages.payload_field import (
 def copy_form(ctx: PageContext) -> Page:
     """Show the form, filled in from the original job."""
     ctx.session.principal.require_operation("enqueue")  # Do not offer a form that cannot be submitted.
-    job = requested_job(ctx)
+    job = ctx.job()
     return _form(job, _fields_of(job))
 
 
 def enqueue_copy(ctx: PageContext) -> Page | Redirect:
     """Enqueue the copy. If it is rejected, show the form again with the user's input."""
-    job = requested_job(ctx)
+    job = ctx.job()
     original = _fields_of(job)
     fields = {name: ctx.param(name, value) for name, value in original.items()}
     values = {

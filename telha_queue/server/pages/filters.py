@@ -9,9 +9,10 @@ from markupsafe import Markup
 
 from telha_queue.causes import headline
 from telha_queue.job import listed_at
-from telha_queue.render import kinds, limits, pauses, schedules, scopes, waiting, workers
+from telha_queue.render import kinds, limits, pauses, schedules, scopes, waiting, workers, workflows
 from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
+from telha_queue.server.pages.contents import value_contents
 
 _PIECE_CHARS = 4096
 
@@ -76,4 +77,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "status_note": status_note,
     "error_line": error_line,
     "headline": headline,
+    "step_note": workflows.step_note,
+    "children_summary": workflows.children_summary,
+    "value_contents": value_contents,
 }

@@ -7,10 +7,13 @@ from uuid import UUID
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.render import describe, parse, waiting
+from telha_queue.render.workflows import other_reasons, wait_of
+from telha_queue.server.pages import workflows
 from telha_queue.server.pages.contents import contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import timeline_of
+from telha_queue.workflows import parent_id
 
 CONTENTS = ("payload", "result", "continuation", "durable_continuation")
 PAGE_RELATED_JOBS = 10
@@ -19,19 +22,23 @@ PAGE_RELATED_JOBS = 10
 
 def show(ctx: PageContext) -> Page:
     """Show a job's state, error, timeline, event trail, related jobs and contents."""
-    job, now_us = requested_job(ctx), ctx.session.now_us()
+    job, now_us = ctx.job(), ctx.session.now_us()
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
     waits_for = set(job.waits_for)
     blocking_first = sorted(job.depends_on, key=lambda job_id: job_id not in waits_for)
     dependencies = page_of(ctx, "dependencies_page", blocking_first, PAGE_RELATED_JOBS)
     dependents = _dependents(ctx, job)
     may_reschedule = ctx.may_write and job.state == JobState.PENDING
+    workflow = workflows.variables_of(ctx, job)
     return Page(
         "job.html",
         {
             "job": job,
             "error": shown_error(job),
-            "reasons": waiting.reasons_of(ctx.session, job),
+            "reasons": other_reasons(workflow["workflow"], waiting.reasons_of(ctx.session, job)),
+            "wait": wait_of(workflow["workflow"]),
+            "parent_id": parent_id(job),
+            **workflow,
             "unblocked": waiting.UNBLOCKED,
             "timeline": timeline_of(job, now_us),
             "trail": describe.trail(job),
@@ -51,7 +58,7 @@ def show(ctx: PageContext) -> Page:
 
 def download(ctx: PageContext) -> Download:
     """Download a job's full payload, result or checkpoint."""
-    job, field = requested_job(ctx), ctx.param("what")
+    job, field = ctx.job(), ctx.param("what")
     data = getattr(job, field) if field in CONTENTS else None
     if data is None:
         raise JobNotFound(job.job_id)
@@ -60,33 +67,28 @@ def download(ctx: PageContext) -> Download:
 
 def retry(ctx: PageContext) -> Redirect:
     """Requeue a dead job."""
-    job = requested_job(ctx)
+    job = ctx.job()
     return Redirect(ctx.job_link(ctx.session.retry(job.scope, job.job_id, actor=ACTOR)))
 
 
 def cancel(ctx: PageContext) -> Redirect:
     """Cancel a pending or leased job."""
-    job = requested_job(ctx)
+    job = ctx.job()
     return Redirect(ctx.job_link(ctx.session.cancel(job.scope, job.job_id, ctx.typed("reason"), actor=ACTOR)))
 
 
 def run_now(ctx: PageContext) -> Redirect:
     """End a pending job's delay or backoff."""
-    job = requested_job(ctx)
+    job = ctx.job()
     return Redirect(ctx.job_link(ctx.session.reschedule(job.scope, job.job_id, delay_secs=0)))
 
 
 def set_priority(ctx: PageContext) -> Redirect:
     """Change a pending job's priority."""
-    job, priority = requested_job(ctx), ctx.integer("priority")
+    job, priority = ctx.job(), ctx.integer("priority")
     if priority is None:
         raise InvalidArgument("priority is empty; enter a number from 0 to 255")
     return Redirect(ctx.job_link(ctx.session.reschedule(job.scope, job.job_id, priority=priority)))
-
-
-def requested_job(ctx: PageContext) -> JobRecord:
-    """Return the job that the URL's path names."""
-    return ctx.session.find(parse.job_id_of(ctx.param("job_id")))
 
 
 def _dependents(ctx: PageContext, job: JobRecord) -> list[JobRecord]:

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable
 from starlette.concurrency import run_in_threadpool
 
 from telha_queue.errors import JobError
-from telha_queue.render import parse, waiting
+from telha_queue.render import parse, waiting, workflows
 from telha_queue.server.pages.context import PageContext
 
 POLL_SECS = 1.0
@@ -23,7 +23,8 @@ def fingerprint(ctx: PageContext) -> object:
     """Return a value that changes when the page would: a job and its wait reasons, or the counts and last sample."""
     if job_id := ctx.param("job"):
         job = ctx.session.find(parse.job_id_of(job_id))
-        related = ctx.session.counts(job.scope) if job.depends_on or job.has_dependents else None
+        has_related = job.depends_on or job.has_dependents or workflows.has_rows(ctx.session, job)
+        related = ctx.session.counts(job.scope) if has_related else None  # children and signals are jobs too
         return job.key, job.value, waiting.reasons_of(ctx.session, job), related
     return ctx.session.counts(ctx.scope), ctx.histories.samples(ctx.scope)[-1]
 

@@ -39,6 +39,7 @@ from telha_queue.server.pages import (
     pauses,
     schedules,
     workers,
+    workflows,
 )
 from telha_queue.server.pages.causes import RECENT_US
 from telha_queue.server.pages.context import NOTICES, Download, Page, PageContext, Redirect, local_url
@@ -57,7 +58,8 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
     "/find": (listing.find, ("q",)),
     "/filter": (filter_form.apply, filter_form.PARAMETERS),
     "/jobs": (listing.job_list, ("state", "status", *FIELDS, "order", "after")),
-    "/jobs/{job_id}": (jobs.show, ("dependencies_page", "dependents_after")),
+    "/jobs/{job_id}": (jobs.show, ("dependencies_page", "dependents_after", *workflows.PARAMETERS)),
+    "/jobs/{job_id}/steps/{number}/value": (workflows.download_value, ()),
     "/jobs/{job_id}/copy": (copies.copy_form, ()),
     "/jobs/{job_id}/contents": (jobs.download, ("what",)),
     "/dead": (dead.dead_letters, (*FIELDS, "after", "page")),
@@ -73,6 +75,8 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
 """Read-only views, with the query parameters each accepts in addition to `scope` and `NOTICES`."""
 POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
     "/jobs/{job_id}/retry": jobs.retry,
+    "/jobs/{job_id}/steps/{number}/retry": workflows.retry_from_step,
+    "/jobs/{job_id}/signal": workflows.signal,
     "/jobs/{job_id}/cancel": jobs.cancel,
     "/jobs/{job_id}/run": jobs.run_now,
     "/jobs/{job_id}/priority": jobs.set_priority,

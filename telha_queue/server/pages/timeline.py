@@ -18,7 +18,7 @@ class Segment(NamedTuple):
     """A period that a job spent in one phase."""
 
     phase: str
-    """`waiting`, `running`, or `dead` (before a manual retry)."""
+    """In a job's bar: `waiting`, `running`, or `dead` (before a manual retry)."""
     duration_us: int
     x: float
     width: float
@@ -34,18 +34,23 @@ class Timeline(NamedTuple):
 
 def timeline_of(job: JobRecord, now_us: int) -> Timeline:
     """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished."""
-    periods = [(phase, duration_us) for phase, duration_us in _periods(job, now_us) if duration_us > 0]
-    total = sum(duration_us for _, duration_us in periods)
-    widths = [max(duration_us / total * WIDTH, _MIN_WIDTH) for _, duration_us in periods]
-    scale, x, segments = WIDTH / (sum(widths) or 1), 0.0, []
-    for (phase, duration_us), width in zip(periods, widths, strict=True):
-        segments.append(Segment(phase, duration_us, round(x, 1), round(width * scale, 1)))
-        x += width * scale
+    segments = segments_of([(phase, duration_us) for phase, duration_us in _periods(job, now_us) if duration_us > 0])
     totals_us = {
         phase: sum(segment.duration_us for segment in segments if segment.phase == phase)
         for phase in ("waiting", "running", "dead")
     }
     return Timeline(segments, totals_us)
+
+
+def segments_of(periods: list[tuple[str, int]]) -> list[Segment]:
+    """Lay phases with their durations end to end, so that they fill `WIDTH`."""
+    total = sum(duration_us for _, duration_us in periods) or 1
+    widths = [max(duration_us / total * WIDTH, _MIN_WIDTH) for _, duration_us in periods]
+    scale, x, segments = WIDTH / (sum(widths) or 1), 0.0, []
+    for (phase, duration_us), width in zip(periods, widths, strict=True):
+        segments.append(Segment(phase, duration_us, round(x, 1), round(width * scale, 1)))
+        x += width * scale
+    return segments
 
 
 def _periods(job: JobRecord, now_us: int) -> Iterator[tuple[str, int]]:

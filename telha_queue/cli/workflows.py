@@ -1,0 +1,155 @@
+"""`telha jobs signal`, and the parts of `telha jobs show` that describe a workflow or its child.
+
+`telha_queue.workflows` loads the worker runtime, so it is imported only for the jobs that need it.
+"""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any, NamedTuple
+from uuid import UUID
+
+import click
+
+from telha_queue.cli import arguments, exits, tables
+from telha_queue.cli.connection import open_queue
+from telha_queue.cli.hints import command_hint
+from telha_queue.cli.options import queue_options
+from telha_queue.errors import PermissionDenied
+from telha_queue.render import describe, scopes, workflows
+from telha_queue.render.text import duration, size, timestamp
+
+if TYPE_CHECKING:
+    from telha_queue.job import JobRecord
+    from telha_queue.queue import Queue
+    from telha_queue.scope import Scope
+
+_LISTED_CHILDREN = 20
+_VALUE_CHARS = 60
+
+
+class WorkflowParts(NamedTuple):
+    """What `telha jobs show` adds for workflows. All are None for an ordinary job."""
+
+    parent_id: UUID | None
+    status: workflows.WorkflowStatus | None
+    children: workflows.Children | None
+
+    @classmethod
+    def read(cls, queue: Queue, job: JobRecord, step: int | None, first_child: int) -> WorkflowParts:
+        """Read the steps from number `step`, and its children. By default, the last steps and the open one's."""
+        if step is None and job.idempotency_key is None and not workflows.has_rows(queue, job):
+            return cls(None, None, None)
+        from telha_queue.workflows import parent_id
+        from telha_queue.workflows.status import read_children, read_status
+
+        status = read_status(queue, job, step)
+        children = status.children if status else None
+        if step is not None and (status is None or not status.steps):
+            raise exits.CommandError(f"job {job.job_id} has no step {step}; omit --step", exits.REJECTED)
+        if step is not None and status is not None:
+            first = status.steps[0]
+            children = read_children(queue, job, first.number, first_child) if first.type == "gather" else None
+        return cls(parent_id(job), status, children)
+
+    def as_json(self, scope: Scope) -> dict[str, Any]:
+        """Return the fields to add to the job's JSON."""
+        fields: dict[str, Any] = {} if self.parent_id is None else {"parent_id": str(self.parent_id)}
+        if self.status is not None:
+            children = self.children and workflows.children_as_json(self.children, scope)
+            fields["workflow"] = workflows.as_json(self.status) | {"children": children}
+        return fields
+
+    def fields(self) -> list[tuple[str, str]]:
+        """Return the (label, value) rows to add to the job's."""
+        rows = [] if self.parent_id is None else [("parent", str(self.parent_id))]
+        if self.status is not None and self.status.activity and not self.status.is_suspended:
+            rows.append(("workflow", self.status.activity))
+        if self.children is not None:
+            rows.append(
+                ("children", f"of step {self.children.step.number}: {workflows.children_summary(self.children)}")
+            )
+        return rows
+
+    def tables(self, now_us: int) -> list[tables.Table]:
+        """Return the tables of steps, children and signals that have any rows."""
+        if self.status is None:
+            return []
+        steps = [*map(_step_row, self.status.steps)]
+        listed = self.children.rows if self.children else []
+        children = [_child_row(child, now_us) for child in listed[:_LISTED_CHILDREN]]
+        if len(listed) > _LISTED_CHILDREN:
+            children.append(tables.Row((), f"and {len(listed) - _LISTED_CHILDREN} more, which --json lists"))
+        signals = [tables.Row((name, timestamp(at), _summary(value))) for name, at, value in self.status.signals]
+        if self.status.has_more_signals:
+            signals.append(tables.Row((), "and more"))
+        parts = [
+            tables.Table(("#", "TYPE", "NAME", "STATE", "DURATION", "DETAIL"), steps, right=(0, 4), state=3),
+            tables.Table(("CHILD", "ID", "STATE", "KIND"), children, right=(0,), state=2),
+            tables.Table(("UNCONSUMED SIGNAL", "SENT", "VALUE"), signals),
+        ]
+        return [table for table in parts if table.rows]
+
+    def print_hints(self, job_id: UUID) -> None:
+        """Print the commands that show the steps and children that were left out."""
+        hints: dict[str, tuple[object, ...]] = {}
+        if self.status is not None and self.status.steps and (first := self.status.steps[0].number) > 1:
+            hints["earlier steps"] = (max(first - workflows.PAGE_STEPS, 1),)
+        if self.status is not None and self.status.next_step is not None:
+            hints["later steps"] = (self.status.next_step,)
+        if self.children is not None and self.children.next is not None:
+            hints["later children"] = (self.children.step.number, "--child", self.children.next)
+        for label, args in hints.items():
+            click.echo(f"{label}: {command_hint('jobs', 'show', job_id, '--step', *args)}", err=True)
+
+
+def _step_row(step: workflows.StepStatus) -> tables.Row:
+    took = "" if step.duration_us is None else duration(step.duration_us)
+    detail = ", ".join(filter(None, (workflows.step_note(step), step.value and _summary(step.value))))
+    return tables.Row((str(step.number), step.type, step.name, step.state, took, detail), step.error or "")
+
+
+def _child_row(child: workflows.Child, now_us: int) -> tables.Row:
+    if (job := child.job) is None:
+        return tables.Row((str(child.position), "", child.state, ""))
+    note = "; ".join(filter(None, (describe.status_note(job, now_us), describe.error_line(job))))
+    return tables.Row((str(child.position), str(job.job_id), child.state, job.kind), note)
+
+
+def _summary(value: workflows.Value) -> str:
+    return f"{size(value.size_bytes)}: {value.preview(_VALUE_CHARS)}"
+
+
+@click.command()
+@queue_options
+@click.argument("job_id", metavar="ID", type=arguments.job_id)
+@click.argument("name")
+@click.argument("text", metavar="[VALUE]", default="true")
+@click.option(
+    "--scope", metavar="SCOPE", type=arguments.scope, help="The workflow's scope, for a token that may not read jobs."
+)
+@click.option("--idempotency-key", metavar="KEY", help="Send nothing if a job in the scope has this key.")
+def signal(
+    path: str | None,
+    as_json: bool,
+    job_id: UUID,
+    name: str,
+    text: str,
+    scope: Scope | None,
+    idempotency_key: str | None,
+) -> None:
+    """Send a signal to a workflow, and print the ID of the job that delivers it.
+
+    VALUE is JSON other than null, and defaults to true. The workflow's next wait for NAME receives it.
+    """
+    from telha_queue.workflows import send_signal
+
+    value = arguments.json_value(text)
+    with open_queue(path) as queue:
+        try:
+            scope = scope or queue.find(job_id).scope
+        except PermissionDenied as error:
+            raise exits.CommandError(f"{error}; pass the workflow's --scope", exits.REJECTED) from None
+        job = send_signal(queue, scope, job_id, name, value, idempotency_key=idempotency_key)
+        fields = {**describe.as_json(job, scopes.ScopeNames.of(queue)[job.scope]), "is_new": job.is_new}
+    click.echo(json.dumps(fields) if as_json else str(job.job_id))

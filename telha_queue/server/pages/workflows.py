@@ -1,0 +1,80 @@
+"""A workflow's part of its job's page, and the actions on a workflow."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import Any
+from uuid import uuid4
+
+from telha_queue.errors import InvalidArgument, JobNotFound
+from telha_queue.job import JobRecord, JobState
+from telha_queue.render import parse
+from telha_queue.render.workflows import MAX_STEP, PAGE_STEPS, StepStatus
+from telha_queue.server.pages.context import ACTOR, Download, PageContext, Redirect
+from telha_queue.server.pages.paging import page_of
+from telha_queue.server.pages.timeline import Segment, segments_of
+from telha_queue.workflows import retry_from, send_signal
+from telha_queue.workflows.status import read_children, read_status, read_value
+
+PARAMETERS = ("steps_from", "gather", "children_from", "children_page", "sent")
+"""The query parameters of the job's page that this module reads."""
+_PAGE_CHILDREN = 10
+
+
+def variables_of(ctx: PageContext, job: JobRecord) -> dict[str, Any]:
+    """Return the variables of workflow.html. `workflow` is None for a job without steps or signals."""
+    status = read_status(ctx.session, job, ctx.integer("steps_from"))
+    if status is None:
+        return {"workflow": None}
+    children = status.children
+    if (number := ctx.integer("gather")) is not None:
+        start = min(max(ctx.integer("children_from") or 0, 0), MAX_STEP)
+        with suppress(InvalidArgument):  # a retry may have deleted the step since the link was made
+            children = read_children(ctx.session, job, number, start)
+    first = status.steps[0].number if status.steps else status.last_step + 1
+    return {
+        "workflow": status,
+        "bars": _bars(status.steps),
+        "earlier_step": max(first - PAGE_STEPS, 1) if first > 1 else None,
+        "children": children,
+        "child_rows": page_of(ctx, "children_page", children.rows if children else (), _PAGE_CHILDREN),
+        "may_signal": ctx.session.principal.may("enqueue") and job.state is not JobState.COMPLETED,
+        "signal_key": f"signal {uuid4()}",  # submitting the form twice sends one signal
+        "sent": _sent_signal(ctx, job),
+    }
+
+
+def signal(ctx: PageContext) -> Redirect:
+    """Send a signal to a workflow."""
+    job, value = ctx.job(), parse.json_of(ctx.typed("value") or "true")
+    sent = send_signal(
+        ctx.session, job.scope, job.job_id, ctx.param("name"), value, idempotency_key=ctx.param("key") or None
+    )
+    return Redirect(ctx.link(f"/jobs/{job.job_id}", sent=sent.job_id))
+
+
+def retry_from_step(ctx: PageContext) -> Redirect:
+    """Requeue a dead workflow, so that a step and all later ones run again."""
+    job_id, number = parse.job_id_of(ctx.param("job_id")), ctx.integer("number") or 0
+    scope = ctx.session.scope_of_job(job_id)
+    return Redirect(ctx.job_link(retry_from(ctx.session, scope, job_id, number, actor=ACTOR)))
+
+
+def download_value(ctx: PageContext) -> Download:
+    """Download a step's full value."""
+    job, number = ctx.job(), ctx.integer("number") or 0
+    return Download(f"{job.job_id}.step-{number}.json", read_value(ctx.session, job, number))
+
+
+def _bars(steps: list[StepStatus]) -> list[Segment]:
+    """Lay the steps end to end. A wait of days would hide all work, so none is drawn longer than the longest work."""
+    work_us = max((step.duration_us or 0 for step in steps if step.type not in ("wait", "sleep")), default=0)
+    durations = (step.duration_us or 0 for step in steps)
+    return segments_of([("shortened", work_us) if 0 < work_us < us else ("whole", us) for us in durations])
+
+
+def _sent_signal(ctx: PageContext, job: JobRecord) -> JobRecord | None:
+    """Return the job that delivers the signal that the form has just sent."""
+    with suppress(JobNotFound):
+        return ctx.session.get(job.scope, parse.job_id_of(ctx.param("sent"))) if ctx.param("sent") else None
+    return None

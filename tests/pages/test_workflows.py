@@ -1,0 +1,109 @@
+"""A workflow on its job's page: the timeline, children, signals and retrying from a step."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from telha_queue import JobState, Scope
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
+from tests.sample_workflow import ACME, Ingest, hostile_workflow, long_workflow
+
+
+def test_signal_and_retry_from_the_page(client, queue, clock):
+    run = Ingest(queue, clock).run()
+    page = f"/jobs/{run.job_id}"
+    text, html = client.text_of(page), client.get(page).text
+    assert "This workflow waits for signal approved, until" in text
+    assert not re.search("until it is due|Due|Run now|Retry from", text)
+    form = dict(re.findall(r'<input [^>]*name="(key|name|value)"[^>]*value="([^"]*)"', html))
+    assert (form["name"], form["value"]) == ("approved", "true")
+    assert client.submit_form(page, f"{page}/signal", name="approved", value="yes").status_code == 422
+    [sent] = {client.submit_form(page, f"{page}/signal", **form).headers["location"] for _ in range(2)}
+    assert "waits for a worker to deliver it" in client.text_of(sent)
+    run.run()
+    assert re.search("The signal was delivered.* This workflow sleeps until", client.text_of(sent))
+    assert "not consumed" not in client.text_of(page)
+
+    text = client.text_of(f"/jobs/{run.finish().job_id}")
+    assert "Dead: not retryable; failed at step 5 (publish)" in text
+    assert "1 not consumed by a wait approved" in text
+    assert text.count("Retry from here") == 5
+    assert client.submit_form(page, f"{page}/steps/1/retry").headers["location"] == page
+    assert client.text_of(page).count("discarded") == 5
+    run.publish_error = None
+    assert (run.finish().job.state, run.calls) == (JobState.COMPLETED, ["split", "publish"] * 2)
+    assert "Send signal" not in client.text_of(page)
+
+
+def test_bars_are_proportional_and_long_waits_are_shortened(client, queue, clock):
+    html = client.get(f"/jobs/{Ingest(queue, clock, pages=4).finish().job_id}").text
+    bars = re.findall(r'<line class="(\w+)" x1="([\d.]+)%" x2="([\d.]+)%"', html)
+    assert [style for style, _, _ in bars] == ["whole", "whole", "shortened", "shortened", "whole"]
+    assert [(float(start), float(end)) for _, start, end in bars] == [
+        (0, 12.5),
+        (12.5, 25),
+        (25, 50),
+        (50, 75),
+        (75, 100),
+    ]
+
+
+@pytest.mark.matrix
+def test_children_and_parent_link_to_each_other(client, queue, clock):
+    run = Ingest(queue, clock, pages=202)
+    run.bad_pages = {150}
+    page = f"/jobs/{run.run().job_id}"
+    assert "1 dead, 199 completed at positions 0 to 199 of 202" in client.text_of(page)
+    child = client.link(page, "embed")
+    assert "page 150 is blank" in client.text_of(child)
+    assert client.link(child, str(run.job_id)) == page
+    assert "11\N{EN DASH}20 of 200" in client.text_of(client.link(page, "More children"))
+    assert "2 completed at positions 200 to 201" in client.text_of(client.link(page, "Next positions"))
+    assert client.job_ids(client.link(page, "Dead jobs of this kind")) == [child.rpartition("/")[2]]
+    run.bad_pages = set()
+    queue.retry(ACME, run.job_id)
+    assert "Children of" not in client.text_of(f"/jobs/{run.run().job_id}")
+    assert "Children of step 2 200 completed" in client.text_of(client.link(page, "202 children"))
+    for query in ("gather=9", "gather=-1", "gather=2&children_from=-1", f"gather=2&children_from={10**17}"):
+        assert client.get(f"{page}?{query}").status_code == 200
+
+
+@pytest.mark.matrix
+def test_steps_are_paged_and_values_truncated(client, queue):
+    value = b'"%s"' % (b"x" * 100_000)
+    page = f"/jobs/{long_workflow(queue, 60, value).job_id}"
+    assert "36\N{EN DASH}60 of 60" in client.text_of(page)
+    assert client.text_of(page).count("Preview truncated") == 25
+    assert len(client.get(page).text) < 150_000
+    assert client.get(client.link(page, "Download")).content == value
+    first = client.link(page, "First steps")
+    assert "26\N{EN DASH}50 of 60" in client.text_of(client.link(first, "Later steps"))
+    assert "11\N{EN DASH}35 of 60" in client.text_of(client.link(page, "Earlier steps"))
+    assert "Earlier steps" in client.text_of(f"{page}?steps_from={10**17}")
+
+
+def test_texts_are_escaped(client, queue):
+    html = client.get(f"/jobs/{hostile_workflow(queue).job_id}").raise_for_status().text
+    assert r"waits for signal &lt;b&gt;\x1b[2J\ud800" in html
+    assert "<b>" not in html
+    assert "\x1b" not in html
+
+
+@pytest.mark.matrix
+def test_controls_follow_the_token(client, queue, clock, directory):
+    run = Ingest(queue, clock).finish()
+    page, tokens = f"/jobs/{run.job_id}", Tokens(directory)
+    for name, scope, permissions, status in [
+        ("other", Scope.named("globex"), [Permission.READ, Permission.WRITE, Permission.ENQUEUE], 404),
+        ("reader", ACME, [Permission.READ], 403),
+    ]:
+        client.submit_form("/login", "/login", token=tokens.create(name, [scope], permissions))
+        assert client.submit_form("/login", f"{page}/signal", name="a").status_code == status
+        assert client.submit_form("/login", f"{page}/steps/1/retry").status_code == status
+        assert client.get(f"{page}/steps/1/value").status_code == (200 if scope == ACME else 404)
+    assert "page-0.png" in client.text_of(page)
+    assert not re.search("Retry|Send signal", client.text_of(page))
+    assert (run.job.state, queue.counts(ACME)[JobState.PENDING]) == (JobState.DEAD, 0)

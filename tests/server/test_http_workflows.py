@@ -1,0 +1,114 @@
+"""The HTTP routes and the MCP tool for workflows, and who may use them."""
+
+from __future__ import annotations
+
+from uuid import uuid4
+
+import pytest
+
+from telha_queue import JobState
+from telha_queue.server.access import Permission
+from telha_queue.server.http import workflows
+from tests.sample_workflow import Ingest, hostile_workflow
+from tests.server.conftest import ACME, GLOBEX
+from tests.server.test_mcp import call_tools
+
+READ, WRITE, ENQUEUE = Permission.READ, Permission.WRITE, Permission.ENQUEUE
+APPROVAL = {"name": "approved"}
+
+
+def test_tenant_inspects_signals_and_retries_a_workflow(jobs, clock, http_client, make_token):
+    run, http = Ingest(jobs, clock).run(), http_client(make_token("ops", ACME, permissions=[READ, WRITE, ENQUEUE]))
+    url = f"/v1/work-items/{run.job_id}"
+    first = http.get(f"{url}/steps?limit=2").json()
+    assert workflows.WorkflowSteps.model_validate(first).model_dump() == first
+    assert first["activity"].startswith("waits for signal approved, until ")
+    assert [(step["name"], step["duration_us"]) for step in first["steps"]] == [("split", 2e6), ("embed", 1.5e6)]
+    last = http.get(f"{url}/steps?start={first['next']}").json()
+    assert ([step["signals"] for step in last["steps"]], last["next"]) == ([["approved"]], None)
+
+    value = http.get(f"{url}/steps/1/value")
+    assert (value.text, value.headers["content-disposition"]) == (first["steps"][0]["value_preview"], "attachment")
+    assert [http.get(f"{url}/steps/{number}/value").status_code for number in (3, 4)] == [204, 422]
+    children = http.get(f"{url}/steps/2/children?start=1&limit=1").json()
+    assert workflows.WorkflowChildren.model_validate(children).model_dump() == children
+    [child] = children["items"]
+    assert (child["position"], child["job"]["state"], children["total"], children["next"]) == (1, "completed", 3, 2)
+    assert http.get(f"/v1/work-items/{child['job']['job_id']}").json()["parent_id"] == str(run.job_id)
+    assert "parent_id" not in http.get(url).json()
+    assert http.get(f"/v1/work-items/{child['job']['job_id']}/steps").json()["steps"] == []
+
+    body = {**APPROVAL, "value": {"by": "ada"}, "idempotency_key": "once"}
+    assert [http.post(f"{url}/signals", json=body).status_code for _ in range(2)] == [201, 200]
+    run.run()
+    assert http.get(f"{url}/steps/3/value").json() == {"by": "ada"}
+    assert http.post(f"{url}/steps/1/retry").status_code == 409
+    clock.advance(3600)
+    run.run().publish_error = None
+    assert http.post(f"{url}/steps/6/retry").status_code == 422
+    assert http.post(f"{url}/steps/1/retry").json()["state"] == "pending"
+    assert run.job.events[-1].detail == "by ops"
+    assert (run.finish().job.state, run.calls) == (JobState.COMPLETED, ["split", "publish"] * 2)
+    assert http.post(f"{url}/signals", json=APPROVAL).status_code == 409
+
+
+def test_another_tenant_learns_and_changes_nothing(jobs, clock, http_client, make_token):
+    run = Ingest(jobs, clock).finish()
+    http = http_client(make_token("other", GLOBEX, permissions=[READ, WRITE, ENQUEUE]))
+    before = jobs.counts(None)
+    for job_id in (run.job_id, uuid4()):
+        url = f"/v1/work-items/{job_id}"
+        responses = [http.get(f"{url}/steps{path}") for path in ("", "/1/value", "/2/children")]
+        responses.append(http.post(f"{url}/steps/1/retry"))
+        responses += [http.post(f"{url}/signals", json=APPROVAL | to) for to in ({}, {"scope": "globex"})]
+        assert {response.status_code for response in responses} == {404}
+        assert http.post(f"{url}/signals", json=APPROVAL | {"scope": "acme"}).status_code == 403
+    assert jobs.counts(None) == before
+
+
+def test_tokens_with_few_rights(jobs, clock, http_client, make_token):
+    run = Ingest(jobs, clock).finish()
+    url = f"/v1/work-items/{run.job_id}"
+
+    def statuses(name, *scopes, permissions, **body):
+        http = http_client(make_token(name, *scopes, permissions=permissions))
+        signal = http.post(f"{url}/signals", json={"name": name, **body})
+        return [
+            response.status_code for response in (http.get(f"{url}/steps"), http.post(f"{url}/steps/1/retry"), signal)
+        ]
+
+    assert statuses("reader", ACME, permissions=[READ]) == [200, 403, 403]
+    assert statuses("writer", ACME, permissions=[WRITE]) == [403, 403, 403]
+    assert statuses("producer", ACME, permissions=[ENQUEUE]) == [403, 403, 201]
+    assert statuses("stranger", GLOBEX, permissions=[ENQUEUE]) == [403, 403, 201]
+    assert statuses("two", ACME, GLOBEX, permissions=[ENQUEUE]) == [403, 403, 422]
+    assert statuses("all", permissions=[ENQUEUE]) == [403, 403, 422]
+    assert statuses("scoped", permissions=[ENQUEUE], scope="acme") == [403, 403, 201]
+    Ingest(jobs, clock, scope=GLOBEX).run()
+    assert run.run().job.state is JobState.DEAD
+    signals = http_client(make_token("check")).get(f"{url}/steps").json()["signals"]
+    assert [(each["name"], each["value_preview"]) for each in signals] == [("producer", "true"), ("scoped", "true")]
+
+
+@pytest.mark.matrix
+def test_invalid_signal_is_rejected(jobs, clock, http_client):
+    run, http = Ingest(jobs, clock), http_client()
+    values = ("null", "NaN", '{"a": [1e999]}', "[" * 5000 + "]" * 5000)
+    bodies = ['{"name": "a", "value": %s}' % value for value in values]  # noqa: UP031
+    for body in (*bodies, "{}", '{"name": "\\u0000"}', '{"name": "\\ud800"}', '{"name": "a", "valu": 1}'):
+        response = http.post(
+            f"/v1/work-items/{run.job_id}/signals", content=body, headers={"Content-Type": "application/json"}
+        )
+        assert response.status_code == 422, body
+    assert jobs.counts(ACME)[JobState.PENDING] == 1
+
+
+@pytest.mark.matrix
+def test_malformed_rows_over_http_and_mcp(jobs, http_client, serve):
+    job, server = hostile_workflow(jobs), serve()
+    assert len(http_client(server=server).get(f"/v1/work-items/{job.job_id}/steps").json()["steps"]) == 5
+    _, [shown] = call_tools(server, None, ("show_work_item", {"id": str(job.job_id)}))
+    workflow = shown.structured_content["workflow"]
+    assert workflow["steps"][-1]["signals"][0] == r"<b>\x1b[2J\ud800"
+    assert workflow["steps"][-1]["started_at_iso"] == "1970-01-01T00:00:00.000001Z"
+    assert workflow["activity"].startswith(r"waits for signal <b>\x1b")
