@@ -11,7 +11,7 @@ from uuid import uuid4
 
 import pytest
 
-from telha_queue import JobState, Queue, Scope
+from telha_queue import JobState, Queue, Scope, connect
 from telha_queue.cli import exits
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -141,3 +141,27 @@ def test_tokens(telha, queue, clock, path, monkeypatch):
     sign_in("operator", ACME, Permission.READ, Permission.WRITE)
     words(telha("jobs", "retry", run.job_id, "--from-step", 1))
     assert run.job.events[-1].detail == "by operator"
+
+
+@pytest.mark.matrix
+def test_directory_without_a_server(telha, open_queue, clock):
+    with open_queue() as queue:
+        run = Ingest(queue, clock)
+        run.bad_pages = {2}
+        run.run()
+    assert "children of step 2: 1 dead, 2 completed" in words(telha("jobs", "show", run.job_id))
+    children = json.loads(telha("jobs", "show", run.job_id, "--json").stdout)["workflow"]["children"]
+    assert [child["position"] for child in children["items"]] == [2, 0, 1]
+
+
+@pytest.mark.matrix
+def test_postgres(telha, postgres_url, clock, monkeypatch):
+    monkeypatch.setenv("TELHA_SERVER", postgres_url)
+    with connect(postgres_url, create=True) as queue:
+        run = Ingest(queue, clock).run()
+        assert "waits for signal approved" in words(telha("jobs", "show", run.job_id))
+        words(telha("jobs", "signal", run.job_id, "approved"))
+        assert "sleeps until" in words(telha("jobs", "show", run.run().job_id))
+        queue.cancel(ACME, run.job_id)
+        words(telha("jobs", "retry", run.job_id, "--from-step", "split"))
+        assert run.run().calls == ["split"] * 2
