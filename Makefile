@@ -34,7 +34,7 @@ system-packages:
 	@touch $@
 
 .venv/.cli: pyproject.toml .venv/.made
-	@$(INSTALL) ".[cli]"
+	@$(INSTALL) ".[cli,typed]"
 	@touch $@
 
 .venv/.installed: pyproject.toml .venv/.made
@@ -56,8 +56,8 @@ compile: .venv/.made
 
 build: compile .venv/.installed ## Set up .venv and compile the extensions in place (TELHA_ROCKSDB=auto|system|bundled)
 
-demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folder] [ARGS=...]
-	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)") $(ARGS)
+demo: compile .venv/.cli ## Ingest a folder of real files: make demo [DOCS=folder]
+	@$(PY) demo/ingest.py $(if $(DOCS),"$(DOCS)")
 
 # Dashboard tests need a browser. They are skipped if no Chromium package is available.
 .venv/.browser: .venv/.installed
