@@ -118,6 +118,12 @@ bench-tasks: rocksdb build .venv/.peers ## Benchmark tasks and compare with othe
 	@bench/peers/servers.sh
 	@$(PY) -m bench.tasks $(ARGS)
 
+.PHONY: bench-workflows
+bench-workflows: export TELHA_ROCKSDB = bundled
+bench-workflows: rocksdb build .venv/.peers ## Benchmark workflows and compare with DBOS (5 minutes): make bench-workflows [ARGS=--quick]
+	@$(SYSTEM) bundled postgresql
+	@$(PY) -m bench.workflows $(ARGS)
+
 .PHONY: bench-postgres
 bench-postgres: build .venv/.peers ## Benchmark the PostgreSQL engine (3 minutes): make bench-postgres [ARGS=--quick]
 	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql

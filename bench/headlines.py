@@ -9,6 +9,7 @@ import re
 import sys
 import textwrap
 from collections.abc import Callable
+from itertools import product
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -110,6 +111,27 @@ def _tasks() -> list[str]:
         _table(["tasks per second", "`task.enqueue`", "`Worker`"], *overheads),
         f"After five million jobs, a worker uses {tasks.span('worker memory .*')} times as much memory as after one "
         f"million. {tasks.source()}",
+    ]
+
+
+def _workflows() -> list[str]:
+    workflows = Results("workflows")
+    if not workflows.is_published():
+        return ["No results are published. `make bench-workflows` [measures them](../../bench/results/workflows.md)."]
+    rows = []
+    for engine, load in product(("directory", "PostgreSQL"), ("one at a time", "many at once")):
+        label = f"{engine}, ten steps, {load}, vs DBOS"
+        ratios = (workflows.value(f"{label} {system}") for system in ("queued", "direct"))
+        rows.append([f"{engine}, {load}", workflows.rate(f"{label} queued"), *ratios])
+    growth = "directory, .* sleeping, growth of the"
+    return [
+        _table(["ten steps", "telha-queue", "advantage over a DBOS queue", "over `DBOS.start_workflow`"], *rows),
+        "Sleeping workflows hold no worker slot. On a directory, going from 1,000 to 100,000 of them changes the idle "
+        f"CPU use of the worker and the owner by {workflows.span(f'{growth} .* idle CPU')}% of a core, and the "
+        f"worker's memory by {workflows.value(f'{growth} worker.s memory')}. The owner's changes by "
+        f"{workflows.value(f'{growth} owner.s memory')}, or {workflows.value(f'{growth} .* restart')} once it has "
+        f"restarted. A gather of 100,000 children takes {workflows.value('directory, gather .*')}. "
+        f"{workflows.source()}",
     ]
 
 
@@ -222,7 +244,7 @@ def render() -> dict[Path, str]:
     """Return the up-to-date text of each page. Exits if a page lacks the markers of one of its sections."""
     sections: dict[Path, list[Callable[[], list[str]]]] = {
         README: [_task_overview, _overview],
-        PAGE: [_tasks, _throughput, _large_queues, _limits, _dashboard, _peers, _postgres, _celery],
+        PAGE: [_tasks, _workflows, _throughput, _large_queues, _limits, _dashboard, _peers, _postgres, _celery],
     }
     pages = {}
     for page, functions in sections.items():

@@ -28,8 +28,8 @@ def running(
     log: Path,
     *,
     stop: int = signal.SIGTERM,
-) -> Iterator[None]:
-    """Start a server, yield once it is ready, and stop it on exit.
+) -> Iterator[subprocess.Popen[bytes]]:
+    """Start a server, yield its process once it is ready, and stop it on exit.
 
     The server runs in a new session, so it does not receive Ctrl-C and the clients can shut down first.
     """
@@ -44,7 +44,7 @@ def running(
         )
     try:
         wait_until_ready(process, Path(command[0]).name, is_ready, log)
-        yield
+        yield process
     finally:
         stop_process(process, stop)
 

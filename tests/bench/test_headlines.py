@@ -12,6 +12,8 @@ from bench.load import Measurement, Options, PairedTimings
 from bench.peers.report import replace_part
 from bench.tasks import comparison, memory, overhead
 from bench.tasks.systems import PEERS, SUBJECT
+from bench.workflows import comparison as dbos
+from bench.workflows import sleeping
 
 
 @pytest.fixture
@@ -68,6 +70,22 @@ def test_publishing_the_tasks_updates_both_pages(results, tmp_path, monkeypatch)
     assert "| TYPED with results | 4,000 (0.50) | 2,000 (0.25) |" in page
     assert "uses 1.67 times as much memory" in page
     assert "9,000/s without. That is 3.00 and 3.00 times" in " ".join(headlines.README.read_text().split())
+
+
+def test_publishing_the_workflows_updates_the_page(results):
+    secs = {dbos.SUBJECT: 0.002, "queued": 0.016, "direct": 0.006}
+    rounds = [{system: dict.fromkeys(("one at a time", "many at once"), each) for system, each in secs.items()}]
+    rows = [row for engine in dbos.TARGETS for row in dbos.summarize(engine, rounds)]
+    growth = {("worker", sleeping.CPU): -0.02, ("owner", sleeping.CPU): 0.01, ("worker", sleeping.MEMORY): 1}
+    growth |= {("owner", sleeping.MEMORY): 70, ("owner", sleeping.RESTARTED): 3}
+    rows += sleeping.summarize("directory", (1000, 100_000), dict.fromkeys(growth, 0), growth)
+    rows.append(Measurement("directory, gather of 100,000 children", 25, None, unit="s"))
+    report.replace_section(results / "workflows.md", "\n".join([*report.table(rows), "", "4 x Some CPU, Linux 6", ""]))
+    page = " ".join(headlines.PAGE.read_text().split())
+    assert "| directory, one at a time | 2.0 ms | 8.00 x | 3.00 x |" in page
+    assert "| PostgreSQL, many at once | 500/s | 8.00 x | 3.00 x |" in page
+    assert "by -0.02 to 0.01% of a core, and the worker's memory by 1.00 MB" in page
+    assert "by 70.00 MB, or 3.00 MB once it has restarted. A gather of 100,000 children takes 25.00 s" in page
 
 
 def test_readme_follows_the_results(results):

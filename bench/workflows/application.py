@@ -1,0 +1,65 @@
+"""The measured workflows, and the queues and worker processes that run them."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from bench.peers.protocol import expect
+from bench.peers.server import running
+from bench.report import ROOT
+from bench.workflows import LIMIT_SECS, STEPS
+from telha_queue import App, Flow, Queue
+
+SLEEP_SECS = 7 * 86_400
+
+
+def increment(number: int) -> int:
+    return number + 1
+
+
+class Workflows:
+    """An `App` with default settings."""
+
+    def __init__(self, location: Path | str) -> None:
+        self.app = app = App(location)
+        child = app.task()(increment)
+
+        @app.workflow()
+        def chain(flow: Flow, number: int) -> int:
+            for _ in range(STEPS):
+                number = flow.step("increment", increment, number)
+            return number
+
+        @app.workflow()
+        def sleeper(flow: Flow) -> None:
+            flow.sleep("sleep", SLEEP_SECS)
+
+        @app.workflow()
+        def parent(flow: Flow, children: int) -> bool:
+            return flow.gather("all", map(child.spec, range(children))) == [*range(1, children + 1)]
+
+        self.chain, self.sleeper, self.parent = chain, sleeper, parent
+
+
+@contextmanager
+def serving(location: Path | str, directory: Path) -> Iterator[tuple[Workflows, int]]:
+    """Start a default `telha worker` for a directory or a PostgreSQL URL. Yield a client and the worker's pid."""
+    workflows = Workflows(location)
+    command = ["env", *(f"-u{name}" for name in os.environ if name.startswith("TELHA"))]
+    command += [f"PYTHONPATH={ROOT}", f"BENCH_QUEUE={location}", sys.executable, "-m", "telha_queue.cli"]
+    try:
+        expect(workflows.app.queue.config.durability == "sync", "the queue does not fsync every write")
+        with running([*command, "worker", f"{__name__}:app"], lambda: True, directory / "worker.log") as worker:
+            workflows.chain.enqueue(0).result(LIMIT_SECS / 30)
+            yield workflows, worker.pid
+    finally:
+        workflows.app.close()
+        if isinstance(location, Path):
+            Queue.open(location).close()  # stops the idle owner
+
+
+app = Workflows(os.environ.get("BENCH_QUEUE", "queue")).app
