@@ -20,25 +20,31 @@ class QueueSource:
         self.scope = scope
         self.inline: InlineQueue | None = None
         """Replaces the queue during `App.testing`."""
+        self.recent: Queue | None = None
+        """The directory's queue that was last returned. It may be closed, or inherited, which shared mode allows."""
         self.waiters = Waiters()
-        self.queues = QueueCache()
-        self.open = location.open
+        self._queues = QueueCache()
 
     def queue(self) -> Queue:
         """Return this process's queue."""
-        return self.inline or self.queues.get(None, self.open)
+        if self.inline is not None:
+            return self.inline
+        queue = self._queues.get(None, self.location.open)
+        self.recent = queue if self.location.is_directory else None
+        return queue
 
     def relocate(self, location: Location, queue: Queue | None = None) -> None:
         """Replace the location. `queue` is one that the caller has opened there."""
         if queue is not None or location != self.location:
             self.close()
-            self.location, self.open = location, location.open
+            self.location = location
         if queue is not None:
-            self.queues.get(None, lambda: queue)
+            self._queues.get(None, lambda: queue)
 
     def close(self) -> None:
         """Close this process's queue, if it is open."""
-        self.queues.close()
+        self.recent = None
+        self._queues.close()
 
     def default_scope(self, kind: str) -> Scope:
         """Return the running job's scope, or else the app's. Raises InvalidArgument if there is neither."""

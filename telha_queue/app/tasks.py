@@ -59,8 +59,10 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
             if self._transaction is not None and source.inline is None:
                 queue = queue.using(self._transaction[0], notify=self._transaction[1])
             record = task._enqueue(queue, scope, payload)
-        else:  # the same without three calls, which would add 5% to the cost
-            record = (source.inline or source.queues.get(None, source.open)).enqueue(source.scope, task.kind, payload)
+        else:  # the same with fewer calls, which would add over 5% to the cost on a directory
+            recent = source.inline or source.recent
+            queue = source.queue() if recent is None or recent._is_closed else recent
+            record = queue.enqueue(source.scope, task.kind, payload)
         handle: H = self._handle_class(source, task, record)
         return handle
 
