@@ -39,6 +39,8 @@ class Rows:
         """Holds the number of the first step that an operator has asked to run again."""
         self.open_step = self.step(2**32 - 1)
         """Holds the step that is waiting or has failed."""
+        self.mailbox = self._job + b"m"
+        """The prefix of all signals that no wait has consumed."""
 
     def step(self, number: int) -> bytes:
         """Return the key of a stored step. The first has number 1."""
@@ -53,8 +55,8 @@ class Rows:
         return self.results(number) + position.to_bytes(4)
 
     def signals(self, name: str) -> bytes:
-        """Return the prefix of the signals of this name that no wait has consumed, oldest first."""
-        return self._job + b"m" + name.encode() + b"\0"
+        """Return the prefix of the signals of this name, which sort oldest first."""
+        return self.mailbox + name.encode() + b"\0"
 
     def signal(self, name: str, sender: JobRecord) -> bytes:
         """Return the key of the signal that a job carries."""

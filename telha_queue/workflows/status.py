@@ -140,7 +140,7 @@ class _Reader:
             after = page[-1][0]
 
     def _signals(self) -> Iterator[Signal]:
-        prefix = self._rows.signals("").removesuffix(b"\0")
+        prefix = self._rows.mailbox
         for key, value in self._rows.scan(prefix, _LISTED_SIGNALS + 1):
             name, _, order = key.removeprefix(prefix).partition(b"\0")
             yield Signal(_text(name.decode(errors="replace")), int.from_bytes(order[:8]), _value(value))
