@@ -63,7 +63,10 @@ MUTATING: dict[str, tuple[Permission, Prepare, str]] = {
 READ_ONLY = {
     *("jobs list", "jobs export", "jobs show", "jobs graph", "jobs result", "jobs wait", "jobs watch"),
     *("top", "workers", "stats", "changes", "paused", "limits list", "limits weights", "config show"),
+    *("schedules list", "schedules show"),
 }
+SCHEDULE_CHANGES = {f"schedules {name}" for name in ("add", "edit", "pause", "resume", "run", "remove")}
+"""These need several permissions, which tests/schedules/test_permissions.py checks."""
 LONG_RUNNING = {"worker", "mcp"}
 
 
@@ -91,7 +94,7 @@ def commands(group: click.Command, *names: str) -> Iterator[str]:
 
 def test_every_server_command_is_classified() -> None:
     covered = {name for name in commands(root) if any(f"{args} ".startswith(f"{name} ") for args in MUTATING)}
-    assert covered | READ_ONLY | LONG_RUNNING == set(commands(root))
+    assert covered | SCHEDULE_CHANGES | READ_ONLY | LONG_RUNNING == set(commands(root))
 
 
 @pytest.mark.parametrize("args", MUTATING)
