@@ -16,15 +16,19 @@ from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.config import MAX_INLINE_BYTES
 from telha_queue.engines.interface import (
     MAX_LEASE_BYTES,
+    DataWrite,
     FailureInfo,
     FinishResult,
+    JobGroup,
     JobRecords,
+    JobUpdate,
     Kinds,
     LeaseTerms,
     LeaseToken,
     NewJob,
     Outcomes,
     Results,
+    TransactionResult,
 )
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
@@ -119,6 +123,23 @@ class HotPaths(Leasing, Operations):
 
     def release(self, token: LeaseToken, delay_us: int, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.RELEASE, delay_us=delay_us), now_us)
+
+    def transact(
+        self, changes: Sequence[JobUpdate], groups: Sequence[JobGroup], puts: Sequence[DataWrite], now_us: int
+    ) -> TransactionResult:
+        if changes and not groups and all(change.command.worker_id for change in changes):  # as in a workflow's step
+            scopes, job_ids, commands, results = zip(*changes, strict=True)
+            tokens = [
+                LeaseToken(scope, job_id, command.worker_id, command.lease_generation)
+                for scope, job_id, command in zip(scopes, job_ids, commands, strict=True)
+            ]
+            write = Write(now_us)
+            write.data.update(puts)
+            if jobs := self._stage(write, tokens, commands, results):
+                if self._commit(write):
+                    return jobs, []
+                self._leases.update((), job_ids)
+        return super().transact(changes, groups, puts, now_us)
 
     def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
         return cast("JobRecord", self._fenced_many((token,), (command,), True, now_us)[0])
