@@ -27,7 +27,8 @@ from telha_queue.errors import JobError
 
 READY, FINISHED = "ready", "finished"
 POLL_SECS = 1.0
-_NOTIFY_INTERVAL_SECS = 0.02
+_NOTIFY_INTERVAL_SECS = 0.01
+"""A process that has another event within this time waits twice as long, and sends its events together."""
 _RECONNECT_SECS = 1
 _SEND_SECS = 2
 _LISTEN_WAIT_MS = 60_000
@@ -135,6 +136,8 @@ class Notifications:
             self._has_unsent.clear()
             self._send_pending()
             self._closing.wait(_NOTIFY_INTERVAL_SECS)
+            if self._unsent:
+                self._closing.wait(_NOTIFY_INTERVAL_SECS)
 
     def _send_pending(self) -> None:
         def send(session: Session) -> None:
