@@ -18,7 +18,7 @@ from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, SupportsIndex, TypeVar
 
-from telha_queue.config import HARD_PAYLOAD_BYTES, SCHEDULE_KIND
+from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, SCHEDULE_KIND
 from telha_queue.worker import tracing
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
@@ -81,7 +81,7 @@ class Invoker:
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
         """Run a synchronous handler in the calling thread, and return one outcome per job."""
-        if self._has_hooks or task.limits.batch is not None:
+        if (self._has_hooks and task.kind not in CONTROL_KINDS) or task.limits.batch is not None:
             return _run_without_loop(self._call_in_stacks(task, jobs), job_context())
         return [job_context().run(self._call_directly, task, jobs[0])]
 

@@ -22,6 +22,8 @@ class Permanent(Exception):
 class Retry(Exception):
     """Raise in a handler to retry after `delay_secs`, or after the normal backoff. Uses up an attempt."""
 
+    delay_secs: float | None = None  # for a subclass that does not call __init__
+
     def __init__(self, message: str = "", *, delay_secs: float | None = None) -> None:
         super().__init__(message or "asked for another attempt")
         self.delay_secs = None if delay_secs is None else _check_delay(delay_secs)
@@ -29,6 +31,8 @@ class Retry(Exception):
 
 class Released(Exception):
     """Raise in a handler to return the job to the queue, due after `delay_secs`. Does not use up an attempt."""
+
+    delay_secs: float = 0
 
     def __init__(self, message: str = "", *, delay_secs: float = 0) -> None:
         super().__init__(message or "given back")

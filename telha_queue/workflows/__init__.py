@@ -7,7 +7,7 @@ value without running. To wait, it releases the job; a signal, its children or t
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_of, parent_id
 from telha_queue.workflows.control import CONTROL_TASKS
 from telha_queue.workflows.flow import AsyncFlow, Flow, run_workflow, run_workflow_async
-from telha_queue.workflows.replay import StepMismatch
+from telha_queue.workflows.replay import InvalidStep, StepMismatch
 from telha_queue.workflows.signals import send_signal
 from telha_queue.workflows.steps import Step, read_steps, retry_from
 
@@ -16,6 +16,7 @@ __all__ = [
     "CONTROL_TASKS",
     "ChildFailed",
     "Flow",
+    "InvalidStep",
     "Step",
     "StepMismatch",
     "TaskSpec",

@@ -13,7 +13,7 @@ from telha_queue.worker import Job
 from telha_queue.workflows import waits
 from telha_queue.workflows.children import TaskSpec
 from telha_queue.workflows.gather import gather
-from telha_queue.workflows.replay import Misuse, Replay, StepMismatch
+from telha_queue.workflows.replay import InvalidStep, Replay, StepMismatch
 from telha_queue.workflows.steps import Step
 from telha_queue.workflows.values import explain, format_of_return
 
@@ -38,37 +38,37 @@ class _BaseFlow:
 
         Use it as `if flow.added("scan"): flow.step("scan", scan, path)`.
         """
-        return self._replay.is_next(name) is not False
+        return self._replay.next_name in (name, None)
 
     def removed(self, name: str) -> None:
         """Take the place of a step that a deploy has removed. It is skipped if the workflow has stored it."""
-        if self._replay.is_next(name):
+        if self._replay.next_name == name:
             self._replay.skip()
 
     def _begin_step(self, name: str, function: Callable[..., Any]) -> tuple[Step, TypedFormat]:
         step = self._replay.begin("step", name)
         with self._replay.halting():
             if not callable(function):
-                raise Misuse(
+                raise InvalidStep(
                     f"step {name!r} needs a function, not {type(function).__name__}; pass it without calling it"
                 )
             try:
                 return step, format_of_return(function)
             except ConfigError as error:
-                raise Misuse(f"the value of step {name!r} cannot be stored: {error}") from None
+                raise InvalidStep(f"the value of step {name!r} cannot be stored: {error}") from None
 
     def _end_step(self, step: Step, value_format: TypedFormat, value: object) -> Step:
         with self._replay.halting():
             if inspect.iscoroutine(value):
                 value.close()
-                raise Misuse(f"step {step.name!r} returned a coroutine; declare the workflow with async def")
+                raise InvalidStep(f"step {step.name!r} returned a coroutine; declare the workflow with async def")
             try:
                 encoded = value_format.encode(value)
             except Exception as error:  # noqa: BLE001  # serializers are user code
                 reason = explain(error) if isinstance(error, ValueError) else repr(error)
-                raise Misuse(
+                raise InvalidStep(
                     f"the value of step {step.name!r} cannot be stored: {reason}; "
-                    "it must match the function's return annotation, or be JSON data if that has none"
+                    "unless it is JSON data, call a function of your own whose return annotation matches it"
                 ) from None
             return self._replay.end(step._replace(value=encoded))
 

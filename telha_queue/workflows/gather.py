@@ -12,7 +12,7 @@ from telha_queue.errors import BacklogFull, InvalidTransition, InvalidType
 from telha_queue.job import MAX_DEPENDENCIES, JobRecord, JobSpec, JobState, shown_error
 from telha_queue.workflows.children import ChildFailed, TaskSpec, child_key, child_of, was_cancelled_with_parent
 from telha_queue.workflows.control import RECHECK_SECS, wake_after, watch
-from telha_queue.workflows.replay import POLL_SECS, Misuse, Replay, StepMismatch
+from telha_queue.workflows.replay import POLL_SECS, InvalidStep, Replay, StepMismatch
 from telha_queue.workflows.rows import batches
 from telha_queue.workflows.steps import Step
 from telha_queue.workflows.values import explain
@@ -44,6 +44,10 @@ class _Gather:
         self._unfinished: list[UUID] = []
         self._dead: list[JobRecord] = []
         self._results: dict[int, bytes] = {}
+        trail = enumerate(self._parent.events, self._parent.events_dropped)
+        retry_event = max((index for index, event in trail if event.transition == "retried"), default=0)
+        self._is_retried = retry_event > step.retry_event
+        step = step._replace(retry_event=max(retry_event, step.retry_event))
         if step.generation:
             rows = replay.rows.scan(replay.rows.results(step.number))
             self._results = {int.from_bytes(key[-4:]): result for key, result in rows}
@@ -57,9 +61,11 @@ class _Gather:
             if not isinstance(spec, JobSpec):
                 raise InvalidType(f"each child must be a task's spec(...), not {type(spec).__name__}")
             if spec.idempotency_key is not None or spec.unique is not None:
-                raise Misuse(f"a child of gather {name!r} has an idempotency or unique key; remove it")
+                raise InvalidStep(f"a child of gather {name!r} has an idempotency or unique key; remove it")
             if isinstance(spec, TaskSpec) and spec.scope not in (None, self._parent.scope):
-                raise Misuse(f"a child of gather {name!r} has scope {spec.scope}; children run in the workflow's scope")
+                raise InvalidStep(
+                    f"a child of gather {name!r} has scope {spec.scope}; children run in the workflow's scope"
+                )
 
     def advance(self) -> ChildFailed | None:
         """End the step if every child has completed, or return the failure if all have ended. Otherwise suspend."""
@@ -101,7 +107,7 @@ class _Gather:
                 yield position, child.result or b""
             elif child.state is not JobState.DEAD:
                 self._unfinished.append(child.job_id)
-            elif self._replay.is_retried or was_cancelled_with_parent(child):
+            elif self._is_retried or was_cancelled_with_parent(child):
                 with suppress(InvalidTransition):  # an operator was faster
                     self._replay.queue.retry(child.scope, child.job_id)
                 self._unfinished.append(child.job_id)
@@ -113,8 +119,8 @@ class _Gather:
         child = child_of(self._replay.queue, self._parent, self.step, position)
         if child is not None:
             return child
-        if not self._replay.is_retried:
-            raise Misuse(
+        if not self._is_retried:
+            raise InvalidStep(
                 f"child {position} of gather {self.step.name!r} was purged before the workflow had its result; "
                 "retry the workflow to run that child again"
             )

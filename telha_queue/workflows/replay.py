@@ -13,15 +13,18 @@ from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import BacklogFull, InvalidArgument, JobError, PayloadTooLarge
 from telha_queue.job import JobSpec
 from telha_queue.transaction import Transaction
-from telha_queue.worker import Job, Permanent, Released, Retry
+from telha_queue.worker import ErrorRules, Job, Permanent, Released, Retry
+from telha_queue.worker.outcome import error_message, summarize
 from telha_queue.workflows.children import cancel_children
-from telha_queue.workflows.failures import rebuild_error, with_error
+from telha_queue.workflows.failures import describe_error, rebuild_error
 from telha_queue.workflows.rows import MAX_NAME_BYTES, Rows, batches
 from telha_queue.workflows.steps import Step, encode_step, load_steps
 
 POLL_SECS = 10
 """How often a workflow runs while a full backlog rejects its children, or the job that would wake it."""
 _EXPIRY_MARGIN_SECS = 1
+_MAX_ERROR_CHARACTERS = 1000
+_KNOWN_TRANSIENT = ErrorRules(unknown="dead")
 
 
 class StepMismatch(Retry):
@@ -31,8 +34,8 @@ class StepMismatch(Retry):
     """
 
 
-class Misuse(Permanent):
-    """A workflow's code is at fault. It ends the workflow even if that catches it."""
+class InvalidStep(Permanent):
+    """A step cannot run as written, or its value cannot be stored. The workflow dies even if it catches this."""
 
 
 class Suspended(BaseException):
@@ -50,15 +53,14 @@ class Replay:
         self.job = job
         self.queue = job.queue
         self.rows = Rows(job.queue, job.scope, job.job_id)
-        events = job.record.events
-        self.is_retried = len(events) > 1 and events[-2].transition == "retried"
-        """Whether this is the first run since an operator's retry."""
         self._stored: deque[Step] = deque()
         """The steps that remain to be replayed. The last may be waiting."""
         self._last_number = 0
         self._has_open_row = False
         self._active: str | None = None
-        self._failed: Step | None = None
+        self._failed: tuple[Step, Exception] | None = None
+        self._handled: list[tuple[Step, Exception]] = []
+        """The steps that are stored with an error, which no attempt runs again."""
         self._halt: BaseException | None = None
         if job.record.lease_generation > 1:
             self._load()
@@ -73,7 +75,7 @@ class Replay:
                 self._stored.append(step)
                 self._last_number = step.number
             elif step.type != "step":  # nothing of a failed step is stored, so a corrected deploy may replace it
-                self._stored.append(step._replace(error=None, error_class=None))
+                self._stored.append(step._replace(error=None))
         if rewound:
             self._delete(rewound)
 
@@ -97,9 +99,10 @@ class Replay:
                 for key in batch:
                     tx.delete(STEPS_FAMILY, key)
 
-    def is_next(self, name: str) -> bool | None:
-        """Whether the next stored step has this name, or None if all have been replayed."""
-        return self._stored[0].name == name if self._stored else None
+    @property
+    def next_name(self) -> str | None:
+        """The name of the next stored step, or None if all have been replayed."""
+        return self._stored[0].name if self._stored else None
 
     def skip(self) -> None:
         """Pass over the next stored step."""
@@ -115,23 +118,30 @@ class Replay:
                 raise self._halt
             check.name("a step's name", name, MAX_NAME_BYTES)
             if self._active is not None:
-                raise Misuse(
+                raise InvalidStep(
                     f"step {name!r} cannot start, because {self._active!r} has not ended; "
                     "steps run one at a time, so use gather for parallel work, and put timeouts inside a step"
                 )
             if self.job.lost:
                 raise Released("the lease has ended")
-            if self._failed is not None:  # the workflow has handled the error
-                self.end(self._failed)
+            if self._failed is not None:
+                self._pass_failure(*self._failed)
             step = self._next(step_type, name)
             if step.ended_at is None:
                 self._active = name
-            if step.error is None:
+            if step.exception is None:
                 return step
-            if (error := rebuild_error(step)) is None:
-                raise StepMismatch(f"step {name!r} raised {step.error_class}, which this worker has not imported")
-        error.add_note(f"in step {name!r} of an earlier run")
+            error = rebuild_error(step.exception)
+        error.add_note(f"in step {step.name!r}")
+        self._handled.append((step, error))
         raise error
+
+    def _pass_failure(self, step: Step, error: Exception) -> None:
+        """Let the workflow go on after a step's error, unless another attempt at that step may succeed."""
+        has_attempts = self.job.attempt < (self.job.record.max_attempts or self.queue.config.max_attempts)
+        if isinstance(error, Released) or (has_attempts and _KNOWN_TRANSIENT.passes(error)):
+            raise error
+        self._handled.append((self.end(step._replace(exception=describe_error(error))), error))
 
     def _next(self, step_type: str, name: str) -> Step:
         if not self._stored:
@@ -158,7 +168,7 @@ class Replay:
                 if consumed_key is not None:
                     tx.delete(STEPS_FAMILY, consumed_key)
         except PayloadTooLarge as error:
-            raise Misuse(
+            raise InvalidStep(
                 f"the value of step {step.name!r} cannot be stored: {error}; store it elsewhere and return a reference"
             ) from None
         self._last_number, self._has_open_row, self._active, self._failed = step.number, False, None, None
@@ -167,9 +177,10 @@ class Replay:
     def fail(self, step: Step, error: Exception, consumed_key: bytes | None = None) -> None:
         """Record a step's error for operators. The step is stored with it only if the workflow goes on to another."""
         error.add_note(f"in step {step.name!r}")
-        self._active, self._failed = None, with_error(step, error)
+        step = step._replace(error=error_message(error)[:_MAX_ERROR_CHARACTERS])
+        self._active, self._failed = None, (step, error)
         with suppress(JobError), self.writing() as tx:  # the step's own error matters more
-            self.put_open(tx, self._failed)
+            self.put_open(tx, step)
             if consumed_key is not None:
                 tx.delete(STEPS_FAMILY, consumed_key)
 
@@ -212,7 +223,7 @@ class Replay:
                 yield
             except InvalidArgument as error:
                 where = "" if self._active is None else f"step {self._active!r}: "
-                raise Misuse(f"{where}{error}") from error
+                raise InvalidStep(f"{where}{error}") from error
         except BaseException as error:
             self._halt = self._halt or error
             raise
@@ -224,6 +235,13 @@ class Replay:
             return True
         if halt is not None and halt is not error:
             raise halt
+        handled, self._handled, self._failed = self._handled, [], None
+        for step, stored_error in handled:
+            if stored_error is error:  # every further attempt would end the same way
+                raise Permanent(
+                    f"{summarize(stored_error)}; later steps have handled this error, so to run step {step.name!r} "
+                    f"again, retry from step {step.number}"
+                ) from error
         if error is None and self._stored:
             raise self._mismatch("returned")
         return False

@@ -67,9 +67,10 @@ class Rows:
         value: bytes | None = self._data.get(key)
         return value
 
-    def scan(self, prefix: bytes, page_rows: int = MAX_SCAN) -> Iterator[tuple[bytes, bytes]]:
+    def scan(
+        self, prefix: bytes, page_rows: int = MAX_SCAN, after: bytes | None = None
+    ) -> Iterator[tuple[bytes, bytes]]:
         """Yield the rows with this prefix in key order, reading a page at a time."""
-        after = None
         while page := self._data.scan(prefix, after=after, limit=page_rows):
             yield from page
             after = page[-1][0]

@@ -130,14 +130,11 @@ class _Reader:
         return low + bisect_left(range(low, high), True, key=is_last)
 
     def _stored(self, first: int, page_rows: int) -> Iterator[StepStatus]:
-        after = self._rows.step(first - 1)
-        while page := self._data.scan(self._rows.steps, after=after, limit=page_rows):
-            for key, row in page:
-                if key >= self._rows.open_step:
-                    return
-                number = int.from_bytes(key.removeprefix(self._rows.steps)[:4].ljust(4, b"\0"))
-                yield self._describe(number, _decode(row) if key == self._rows.step(number) else None)
-            after = page[-1][0]
+        for key, row in self._rows.scan(self._rows.steps, page_rows, self._rows.step(first - 1)):
+            if key >= self._rows.open_step:
+                return
+            number = int.from_bytes(key.removeprefix(self._rows.steps)[:4].ljust(4, b"\0"))
+            yield self._describe(number, _decode(row) if key == self._rows.step(number) else None)
 
     def _signals(self) -> Iterator[Signal]:
         prefix = self._rows.mailbox

@@ -42,10 +42,12 @@ class Step(NamedTuple):
     """How many of them had completed when the workflow last ran."""
     generation: int = 0
     """The lease that began a gather. It distinguishes its children from those of a run that was rewound."""
+    retry_event: int = 0
+    """The position in the job's trail of the latest operator's retry that a gather has applied to its children."""
     error: str | None = None
     """The message of the exception that the step raised."""
-    error_class: str | None = None
-    """That exception's class, as MODULE:NAME."""
+    exception: dict[str, Any] | None = None
+    """What later runs need to raise it again, once the workflow has handled it."""
     value: bytes = b""
     """The JSON of a step's return value, or of the signal that a wait received."""
 
@@ -72,13 +74,14 @@ def decode_step(row: bytes) -> Step:
 
 def _is_valid(step: Step) -> bool:
     """Any program can write to the family, and operators' views must not fail on what it wrote."""
-    counts = step.number, step.children, step.enqueued, step.completed
+    counts = step.number, step.children, step.enqueued, step.completed, step.retry_event
     large = step.started_at, step.ended_at or 0, step.until or 0, step.generation
-    texts = step.type, step.name, step.received or "", step.error or "", step.error_class or "", *step.signals
+    texts = step.type, step.name, step.received or "", step.error or "", *step.signals
     return (
         all(type(each) is int and 0 <= each < 2**32 for each in counts)
         and all(type(each) is int and 0 <= each < 2**64 for each in large)
         and all(type(each) is str for each in texts)
+        and isinstance(step.exception, dict | None)
     )
 
 

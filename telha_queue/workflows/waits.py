@@ -3,18 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from telha_queue._internal import arguments as check
 from telha_queue.config import SIGNAL_KIND
-from telha_queue.errors import InvalidArgument
+from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import Exact, JobRecord, JobState
+from telha_queue.queue import MAX_LIST
 from telha_queue.worker import BadPayload, Job
 from telha_queue.workflows.control import RECHECK_SECS, oldest_signal, wake_after
 from telha_queue.workflows.replay import Replay, StepMismatch
 from telha_queue.workflows.rows import MAX_NAME_BYTES
 from telha_queue.workflows.steps import Step, encode_step
 from telha_queue.workflows.values import explain, format_of
+
+if TYPE_CHECKING:
+    from telha_queue.worker.typed_format import TypedFormat
 
 MAX_SIGNALS = 32
 """In one wait."""
@@ -41,7 +45,7 @@ def wait(
     step = replay.begin("wait", name)
     is_replayed = step.ended_at is not None
     with replay.halting():
-        value_format, key = format_of(value_type), None
+        value_format, key = _signal_format(value_type), None
         if not is_replayed:
             if not step.signals and timeout_secs is not None:
                 step = step._replace(until=step.started_at + check.duration_us("timeout_secs", timeout_secs))
@@ -61,6 +65,15 @@ def wait(
     failure = BadPayload(f"{problem}; send another, and retry the workflow")
     replay.fail(step._replace(received=None, value=b""), failure, key)
     raise failure
+
+
+def _signal_format(value_type: Any) -> TypedFormat:
+    if isinstance(value_type, (int, float)):
+        raise InvalidArgument(f"value_type must be a type; for a timeout, write timeout_secs={value_type}")
+    try:
+        return format_of(value_type)
+    except ConfigError as error:
+        raise InvalidArgument(str(error)) from None
 
 
 def _check_signals(signals: Sequence[str]) -> tuple[str, ...]:
@@ -86,11 +99,15 @@ def _receive(replay: Replay, step: Step) -> tuple[Step, bytes | None]:
 
 
 def _undelivered(job: Job, until: int) -> JobRecord | None:
-    """Return an unfinished job of a signal that was sent by the deadline. Only the scope's oldest are read."""
-    kind = Exact(SIGNAL_KIND)
+    """Return an unfinished job that may carry a signal sent to this workflow by the deadline."""
+    kind, job_id = Exact(SIGNAL_KIND), str(job.job_id).encode()
     counts = job.queue.counts(job.scope, kind)
     for state in (JobState.PENDING, JobState.LEASED):
-        for sender in job.queue.list(job.scope, state=state, kinds=kind, limit=1) if counts[state] else ():
-            if sender.created_at <= until:
-                return sender
+        limit = min(counts[state], MAX_LIST)  # a longer page would scan the whole backlog
+        oldest = job.queue.list(job.scope, state=state, kinds=kind, limit=limit) if limit else []
+        in_time = [sender for sender in oldest if sender.created_at <= until]
+        if len(in_time) == MAX_LIST:
+            return in_time[-1]
+        if own := next((sender for sender in in_time if job_id in sender.payload.lower()), None):
+            return own
     return None

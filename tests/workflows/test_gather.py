@@ -79,6 +79,7 @@ def test_dead_child_ends_the_workflow_and_a_retry_runs_only_that_child(queue, ca
         assert record.dead_reason == "not_retryable"
         assert f"(echo) is dead, not_retryable: Permanent: {message}\n1 of 3 children are dead" in record.last_error
         run.retry()
+        queue.release(queue.lease_next(ACME, "flow", worker_id="stopping"))
     assert (run.result(), calls) == (["a", "b", "c"], ["a", "b", "c", "b", "b"])
 
 
@@ -86,15 +87,15 @@ def test_handled_failure_is_replayed(queue, clock, calls, echo):
     def flow_function(flow):
         try:
             return gathers(echo, "a")(flow)
-        except ChildFailed:
+        except ChildFailed as error:
             flow.sleep("pause", 1)
-            return "handled"
+            return queue.get(ACME, error.job_id).dead_reason
 
     calls.errors["a"] = [Permanent()]
     run = Run(queue, flow_function, echo)
     run.run()
     clock.advance(1)
-    assert (run.result(), calls) == ("handled", ["a"])
+    assert (run.result(), calls) == ("not_retryable", ["a"])
 
 
 def test_cancelling_cancels_all_descendants_and_a_retry_resumes_them(queue, calls, echo):

@@ -6,14 +6,18 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from subprocess import CalledProcessError
+from urllib.error import HTTPError, URLError
 
 import pytest
+from pydantic import TypeAdapter, ValidationError
 
 from telha_queue import JobState
 from telha_queue.data import STEPS_FAMILY
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidTransition
-from telha_queue.worker import Permanent
+from telha_queue.worker import Permanent, Released, Retry
 from telha_queue.workflows import retry_from
+from telha_queue.workflows.failures import describe_error, rebuild_error
 from telha_queue.workflows.rows import Rows
 from tests.workflows.harness import ACME, Calls, Run
 
@@ -173,7 +177,7 @@ def test_nested_step_is_rejected(queue):
 
 
 def test_handled_error_is_replayed(queue, clock):
-    class LocalError(TimeoutError):
+    class LocalError(LookupError):
         pass
 
     calls, caught = Calls(charge=[LocalError("card declined")]), []
@@ -181,7 +185,7 @@ def test_handled_error_is_replayed(queue, clock):
     def flow_function(flow):
         try:
             flow.step("charge", calls, "charge")
-        except TimeoutError as error:
+        except LookupError as error:
             caught.append(str(error))
             flow.step("refund", calls, "refund")
         flow.sleep("pause", 1)
@@ -191,6 +195,83 @@ def test_handled_error_is_replayed(queue, clock):
     clock.advance(1)
     run.result()
     assert (calls, caught) == (["charge", "refund"], ["card declined"] * 2)
+
+
+@pytest.mark.parametrize(
+    ("error", "attribute"),
+    [
+        (HTTPError("http://example.invalid", 404, "Not Found", None, None), "code"),
+        (URLError("no route"), "reason"),
+        (CalledProcessError(3, "convert"), "returncode"),
+        (FileNotFoundError(2, "No such file"), "errno"),
+        (Retry("later", delay_secs=5), "delay_secs"),
+        (UnicodeDecodeError("utf-8", b"\xff", 0, 1, "invalid start byte"), None),
+        (KeyError("page"), None),
+    ],
+)
+def test_replayed_error_has_its_message_and_simple_attributes(queue, clock, error, attribute):
+    calls, seen = Calls(a=[error]), []
+
+    def flow_function(flow):
+        try:
+            flow.step("a", calls, "a")
+        except type(error) as caught:
+            seen.append((str(caught), attribute and getattr(caught, attribute)))
+        flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function, max_attempts=1)
+    run.run()
+    clock.advance(1)
+    run.result()
+    assert seen[1:] == seen[:1]
+
+
+def test_group_and_validation_error_are_replayed_with_their_classes(queue, clock):
+    calls, seen = Calls(a=[ExceptionGroup("several", [KeyError("page")])]), []
+
+    def flow_function(flow):
+        try:
+            flow.step("a", calls, "a")
+        except* KeyError:
+            seen.append("group")
+        try:
+            flow.step("b", lambda: TypeAdapter(int).validate_python("x"))
+        except ValidationError:
+            seen.append("validation")
+        flow.sleep("pause", 1)
+
+    run = Run(queue, flow_function)
+    run.run()
+    clock.advance(1)
+    run.result()
+    assert seen == ["group", "validation"] * 2
+
+
+def test_error_of_a_module_that_is_not_loaded_is_replayed_as_its_base():
+    description = describe_error(type("Lazy", (KeyError,), {"__module__": "not_loaded"})("page"))
+    assert isinstance(rebuild_error(description), KeyError)
+
+
+@pytest.mark.parametrize("error", [ConnectionError(), Retry(delay_secs=1), Released(delay_secs=1)])
+@pytest.mark.parametrize("failures", [1, 2])
+def test_transient_error_is_retried_before_the_cleanup_runs(queue, clock, error, failures):
+    calls = Calls(a=[error] * failures)
+
+    def flow_function(flow):
+        try:
+            flow.step("a", calls, "a")
+        finally:
+            flow.step("cleanup", calls, "cleanup")
+
+    run = Run(queue, flow_function, max_attempts=2)
+    for _ in range(3):
+        record = run.run()
+        clock.advance(10)
+    if failures == 2 and not isinstance(error, Released):
+        assert calls == ["a", "a", "cleanup"]
+        assert (record.dead_reason, "retry from step 1" in record.last_error) == ("not_retryable", True)
+    else:
+        assert (record.state, calls) == (JobState.COMPLETED, ["a"] * (failures + 1) + ["cleanup"])
 
 
 def test_changed_code_runs_nothing_until_it_is_corrected(queue, clock):

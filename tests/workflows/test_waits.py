@@ -1,7 +1,7 @@
 """Sleeps and signals."""
 
 import logging
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from dataclasses import dataclass
 from datetime import date
 from uuid import uuid4
@@ -132,13 +132,20 @@ def test_signal_sent_in_time_counts_although_it_is_delivered_late(queue, clock, 
     assert run.result() == "in time"
 
 
-def test_signal_for_another_workflow_only_postpones_a_timeout(queue, clock):
+def test_undelivered_signal_for_another_workflow_does_not_postpone_a_timeout(queue, clock):
     run, other = Run(queue, lambda flow: flow.wait("go", timeout_secs=60)), Run(queue, waits_for_go, delay_secs=999)
     run.run()
     other.signal("go")
     clock.advance(60)
-    assert run.run(tasks=[]).state is JobState.PENDING
-    assert run.result() is None
+    assert run.run(tasks=[]).result == b"null"
+
+
+def test_middleware_does_not_see_control_jobs(queue):
+    kinds = []
+    run = Run(queue, waits_for_go)
+    run.signal("go")
+    assert run.run(middleware=[lambda job: nullcontext(kinds.append(job.kind))]).state is JobState.COMPLETED
+    assert kinds == ["flow"]
 
 
 @pytest.mark.parametrize("invalid", [{"by": 1}, {"by": "x" * 1900, "day": "2026-01-02"}])
@@ -151,6 +158,12 @@ def test_invalid_signal_is_discarded_and_can_be_replaced(make_queue, invalid):
     assert run.run().state is JobState.PENDING
     run.signal("review", Review("ops", date(2026, 1, 2)))
     assert run.result() == 2026
+
+
+def test_timeout_in_place_of_the_type_is_explained(queue):
+    record = Run(queue, lambda flow: flow.wait("go", 60)).run()
+    assert record.dead_reason == "not_retryable"
+    assert "step 'go': value_type must be a type; for a timeout, write timeout_secs=60" in record.last_error
 
 
 def test_rejected_signals(queue):
