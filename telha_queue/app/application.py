@@ -8,23 +8,22 @@ from collections.abc import Callable, Coroutine, Generator, Iterable
 from contextlib import contextmanager
 from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar, Unpack, overload
 
-from telha_queue.app.handlers import skip_handler, task_handler, workflow_handler
+from telha_queue.app.handlers import call_directly, task_handler, workflow_handler
 from telha_queue.app.inline_queue import InlineQueue
 from telha_queue.app.location import Location
 from telha_queue.app.options import TaskOptions, WorkflowOptions
-from telha_queue.app.permissions import require_workflow_permissions, scope_for_token
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.app.tasks import AppTask, AsyncAppTask, AsyncWorkflow, BoundTask, Workflow
 from telha_queue.config import CONTROL_KINDS, QueueConfig
 from telha_queue.errors import ConfigError, InvalidArgument, short_repr
 from telha_queue.job import JobRecord
 from telha_queue.queue import Queue
-from telha_queue.schedules import may_run_schedules
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
 from telha_queue.worker.backoff import Backoff
 from telha_queue.worker.cron import Recurrence
+from telha_queue.worker.permissions import may_enqueue, require_workflow_permissions, scope_for_token
 from telha_queue.worker.task import AnyTask
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
 
@@ -142,7 +141,7 @@ class App:
             if self._has_workflows:
                 require_workflow_permissions(queue, scope)
             if "stored_schedules" not in options:
-                options["stored_schedules"] = may_run_schedules(queue, scope)
+                options["stored_schedules"] = may_enqueue(queue, scope)
         return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager
@@ -210,7 +209,7 @@ class App:
             declared = task(chosen, **options)(handler)
             declared.limits.backoff = backoff
             if adapt is task_handler and declared.limits.batch is None:
-                skip_handler(declared, function)
+                call_directly(declared, function)
             bound = self._declared[chosen] = classes[declared.limits.is_async](self._source, declared, function)
             return bound
 

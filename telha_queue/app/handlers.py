@@ -6,13 +6,14 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from functools import update_wrapper
 from inspect import Parameter
-from typing import Any
+from types import UnionType
+from typing import Annotated, Any, Union, get_args, get_origin
 
 from telha_queue.errors import ConfigError, JobError
 from telha_queue.worker.job import Job
-from telha_queue.worker.signatures import is_async_handler, signature_of
+from telha_queue.worker.signatures import evaluate, is_async_handler, signature_of
 from telha_queue.worker.task import Task
-from telha_queue.workflows import run_workflow, run_workflow_async
+from telha_queue.workflows import AsyncFlow, Flow, run_workflow, run_workflow_async
 
 _JOB = Parameter("__job", Parameter.POSITIONAL_ONLY)
 
@@ -52,7 +53,7 @@ def task_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     return handler
 
 
-def skip_handler(task: Task[..., Any], function: Callable[..., Any]) -> None:
+def call_directly(task: Task[..., Any], function: Callable[..., Any]) -> None:
     """Let a task of single jobs call the function itself. Going through `task_handler` would add 3% to a job's cost."""
     arguments = task._arguments
 
@@ -78,4 +79,25 @@ def workflow_handler(function: Callable[..., Any]) -> Callable[..., Any]:
     first = next(iter(signature_of(function).parameters.values()), None)
     if first is None or first.kind not in (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD):
         raise ConfigError(f"workflow {handler.__qualname__} must take its flow first, as in def run(flow: Flow)")
+    try:
+        hint = Any if first.annotation is first.empty else evaluate(function, {"flow": first.annotation})["flow"]
+    except (NameError, AttributeError):  # imported only for type checkers, or not yet defined
+        hint = Any
+    if not _admits_flow(hint):
+        raise ConfigError(
+            f"workflow {handler.__qualname__} must take its flow first, not {first}; "
+            f"add flow: {'AsyncFlow' if is_async_handler(function) else 'Flow'} before it"
+        )
     return handler
+
+
+def _admits_flow(hint: Any) -> bool:
+    """Return False only if the annotation certainly excludes flows."""
+    origin = get_origin(hint) or hint
+    if origin is Annotated:
+        return _admits_flow(get_args(hint)[0])
+    if origin in (Union, UnionType):
+        return any(map(_admits_flow, get_args(hint)))
+    if origin is Any or not isinstance(origin, type) or getattr(origin, "_is_protocol", False):
+        return True
+    return issubclass(Flow, origin) or issubclass(AsyncFlow, origin)

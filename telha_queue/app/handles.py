@@ -9,11 +9,12 @@ from uuid import UUID
 
 from telha_queue._internal import arguments as check
 from telha_queue.app.source import QueueSource
-from telha_queue.errors import InvalidType, JobFailed
+from telha_queue.errors import InvalidType, JobFailed, NotEnded
 from telha_queue.job import JobRecord, JobState, shown_error
 from telha_queue.scope import Scope
 from telha_queue.worker.task import Task
 from telha_queue.workflows import Step, read_steps, retry_from, send_signal
+from telha_queue.workflows.status import read_status
 
 R_co = TypeVar("R_co", covariant=True)
 
@@ -47,6 +48,13 @@ class Handle(Generic[R_co]):
         Raises JobFailed if the job is dead, and NotEnded on timeout, which leaves the job unchanged. Raises
         InvalidArgument if it completed without a result, unless the function may return None.
         """
+        try:
+            return self._result(timeout_secs)
+        except NotEnded as error:
+            self._explain(error)
+            raise
+
+    def _result(self, timeout_secs: float) -> R_co:
         record = self._source.queue().wait(self.scope, self.job_id, timeout_secs)
         if record.state is JobState.DEAD:
             raise JobFailed(
@@ -62,7 +70,13 @@ class Handle(Generic[R_co]):
         check.duration_us("timeout_secs", timeout_secs)
         if self._source.inline is not None:
             return await asyncio.to_thread(self.result, timeout_secs)
-        return await self._source.waiters.wait(self.result, timeout_secs)
+        return await self._wait_async(timeout_secs)
+
+    async def _wait_async(self, timeout_secs: float) -> R_co:
+        return await self._source.waiters.wait(self._result, timeout_secs)
+
+    def _explain(self, error: NotEnded) -> None:
+        """Add a note that says why the job has not ended, if that is known."""
 
     def record(self) -> JobRecord:
         """Return the job's current record, with its state, attempts, progress and events."""
@@ -91,7 +105,7 @@ class Handle(Generic[R_co]):
 
 
 class WorkflowHandle(Handle[R_co]):
-    """The handle of a workflow."""
+    """The handle of a workflow. When `result` times out, a note on NotEnded says what the workflow waits for."""
 
     __slots__ = ()
 
@@ -115,3 +129,16 @@ class WorkflowHandle(Handle[R_co]):
         if from_step is None:
             return self._source.queue().retry(self.scope, self.job_id)
         return retry_from(self._source.queue(), self.scope, self.job_id, from_step)
+
+    async def _wait_async(self, timeout_secs: float) -> R_co:
+        try:
+            return await super()._wait_async(timeout_secs)
+        except NotEnded as error:
+            await asyncio.to_thread(self._explain, error)
+            raise
+
+    def _explain(self, error: NotEnded) -> None:
+        with suppress(Exception):  # a failed read must not replace the timeout
+            status = read_status(self._source.queue(), self.record(), limit=1)
+            if status is not None and status.activity:
+                error.add_note(f"the workflow {status.activity}")

@@ -18,7 +18,7 @@ from telha_queue.job import FINISHED_STATES, JobRecord
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.testing import ManualClock
-from telha_queue.worker.logs import current_job
+from telha_queue.worker.logs import current_job as running_record
 
 
 class InlineQueue(Queue):
@@ -56,7 +56,7 @@ class InlineQueue(Queue):
         else:  # an async handler needs its own event loop, and a thread can run only one
             with ThreadPoolExecutor(1) as thread:
                 return thread.submit(copy_context().run, self._run_until, duration_us, is_done).result()
-        is_in_handler = current_job.get() is not None
+        is_in_handler = running_record.get() is not None
         deadline_us, records = self.now_us() + duration_us, []
         with nullcontext() if is_in_handler else self._run_lock:
             while True:

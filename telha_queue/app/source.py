@@ -9,7 +9,7 @@ from telha_queue.app.waiting import Waiters
 from telha_queue.errors import InvalidArgument, InvalidType
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
-from telha_queue.worker.logs import current_job
+from telha_queue.worker.logs import current_job as running_record
 
 
 class QueueSource:
@@ -48,7 +48,7 @@ class QueueSource:
 
     def default_scope(self, kind: str) -> Scope:
         """Return the running job's scope, or else the app's. Raises InvalidArgument if there is neither."""
-        record = current_job.get()
+        record = running_record.get()
         scope = self.scope if record is None else record.scope
         if scope is None:
             raise InvalidArgument(f"the app has no default scope, so task {kind!r} needs options(scope=...)")

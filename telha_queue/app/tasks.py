@@ -18,7 +18,7 @@ from telha_queue.job import JobSpec
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
 from telha_queue.worker.codecs import ResultCodec
-from telha_queue.worker.logs import current_job
+from telha_queue.worker.logs import current_job as running_record
 from telha_queue.worker.task import Task, TaskWrapper
 from telha_queue.workflows import AsyncFlow, Flow, TaskSpec
 
@@ -53,8 +53,12 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def enqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> H:
         """Enqueue a job and return its handle. Raises TypeError if the arguments do not match the function."""
         source, task = self._source, self.task
-        payload = task.codec.encode(task._binder.bind(args, kwargs))
-        if self._has_options or source.scope is None or current_job.get() is not None or tracing.is_enabled():
+        try:
+            arguments = task._binder.bind(args, kwargs)
+        except TypeError as error:
+            raise self._named(error) from None
+        payload = task.codec.encode(arguments)
+        if self._has_options or source.scope is None or running_record.get() is not None or tracing.is_enabled():
             scope, queue = self._scope or source.default_scope(task.kind), source.queue()
             if self._transaction is not None and source.inline is None:
                 queue = queue.using(self._transaction[0], notify=self._transaction[1])
@@ -73,8 +77,11 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def spec(self, /, *args: P.args, **kwargs: P.kwargs) -> TaskSpec[R]:
         """Describe a job for `Flow.gather` or `Queue.enqueue_many`, without enqueuing it."""
         task = self.task
-        spec = task._spec(task.codec.encode(task._binder.bind(args, kwargs)))
-        return TaskSpec.of(spec, self._decode_result, self._scope)
+        try:
+            arguments = task._binder.bind(args, kwargs)
+        except TypeError as error:
+            raise self._named(error) from None
+        return TaskSpec.of(task._spec(task.codec.encode(arguments)), self._decode_result, self._scope)
 
     def options(self, **options: Unpack[JobOptions]) -> Self:
         """Return a copy that uses these options. `depends_on` also takes handles."""
@@ -116,6 +123,9 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     async def handle_async(self, job_id: UUID | str) -> H:
         """Like `handle`."""
         return await asyncio.to_thread(self.handle, job_id)
+
+    def _named(self, error: TypeError) -> TypeError:
+        return TypeError(f"{self.kind}({', '.join(self.task._signature.parameters)}): {error}")
 
     def _decode_result(self, result: bytes) -> R:
         return cast("R", cast("ResultCodec", self.task.codec).decode_result(result))

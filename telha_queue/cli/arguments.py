@@ -126,3 +126,8 @@ def time_bound(text: str) -> str:
     except InvalidArgument as error:
         raise click.BadParameter(str(error)) from None
     return text
+
+
+def step(text: str) -> int | str:
+    """Parse the number or name of a workflow's step."""
+    return int(text) if re.fullmatch("[0-9]{1,10}", text) else text

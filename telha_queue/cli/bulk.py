@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
@@ -147,8 +146,7 @@ def retry(
             return queue.retry(scope, job_id, actor=actor)
         from telha_queue.workflows import retry_from
 
-        is_number = re.fullmatch("[0-9]{1,10}", from_step)
-        return retry_from(queue, scope, job_id, int(from_step) if is_number else from_step, actor=actor)
+        return retry_from(queue, scope, job_id, arguments.step(from_step), actor=actor)
 
     if from_step is not None and not job_ids:
         raise CommandError("--from-step requires job IDs, and cannot be used with a filter")

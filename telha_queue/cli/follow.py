@@ -37,10 +37,8 @@ _UNUSED_POLLS = 5
 @queue_options
 @click.argument("job_id", metavar="ID", type=arguments.job_id)
 @click.option("--output", type=click.Path(allow_dash=True), metavar="FILE", help="Write to FILE instead of stdout.")
-@click.option(
-    "--step", metavar="N", type=arguments.integer("--step", 1), help="Write the value of a workflow's step N."
-)
-def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, step: int | None) -> None:
+@click.option("--step", metavar="STEP", help="Write the value of the workflow's step with this number or name.")
+def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, step: str | None) -> None:
     """Write a completed job's result as raw bytes."""
     if as_json and output is not None:
         raise exits.CommandError("pass --json or --output, not both")
@@ -51,7 +49,7 @@ def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, st
         else:
             from telha_queue.workflows.status import read_value
 
-            if not (data := read_value(queue, job, step)):
+            if not (data := read_value(queue, job, _step_number(queue, job, arguments.step(step)))):
                 raise exits.CommandError(f"step {step} of job {job_id} has no value", exits.REJECTED)
     if data is None:
         raise exits.CommandError(f"job {job_id} has no result; it is {describe.state_of(job)}", exits.REJECTED)
@@ -66,6 +64,20 @@ def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, st
             if error.filename is None:  # a failed write
                 raise
             raise click.FileError(error.filename, error.strerror) from None
+
+
+def _step_number(queue: Queue, job: JobRecord, step: int | str) -> int:
+    from telha_queue.workflows import read_steps
+
+    if isinstance(step, int):
+        return step
+    numbers = [each.number for each in read_steps(queue, job.scope, job.job_id) if each.name == step]
+    if len(numbers) != 1:
+        raise exits.CommandError(
+            f"job {job.job_id} has {len(numbers) or 'no'} steps named {step!r}; give a number from telha jobs show",
+            exits.REJECTED,
+        )
+    return numbers[0]
 
 
 @click.command()

@@ -248,7 +248,7 @@ def show(
             fields += [("waiting", phrase) for phrase in phrases]
         head = tables.Table(("", ""), [tables.Row(field) for field in fields], min_last_width=tables.ID_CHARS)
         trail = [tables.Row(step) for step in describe.trail_rows(job)]
-        events = tables.Table(("TIME", "SINCE", "STEP", "DETAIL"), trail, right=(1,), state=2)
+        events = tables.Table(("TIME", "SINCE", "EVENT", "DETAIL"), trail, right=(1,), state=2)
         tables.show(head, *parts.tables(now_us()), events)
         parts.print_hints(job_id)
         if job.is_held:

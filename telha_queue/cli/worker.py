@@ -154,8 +154,8 @@ def _open(stack: ExitStack, app: App | None, path: str | None, create: bool, tar
 
 
 def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[str, Any], flags: list[str]) -> Worker:
-    from telha_queue.schedules import may_run_schedules
     from telha_queue.worker import BytesTask, Task, Worker
+    from telha_queue.worker.permissions import may_enqueue
 
     if isinstance(source, (BytesTask, Task)):
         source = [source]
@@ -165,7 +165,7 @@ def _build_worker(queue: Queue, app: App | None, source: object, settings: dict[
         if app is not None:
             return app.worker(tasks=source, **settings)
         if "stored_schedules" not in settings:  # without tasks, the target is a mistake that Worker must report
-            settings["stored_schedules"] = bool(source) and may_run_schedules(queue, settings.get("scope"))
+            settings["stored_schedules"] = bool(source) and may_enqueue(queue, settings.get("scope"))
         return Worker(queue, tasks=source, **settings)
     if flags:
         raise CommandError(

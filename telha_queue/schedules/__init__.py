@@ -9,7 +9,6 @@ Every function takes a `Queue` or a server `Session`, which then decides the per
 from telha_queue.schedules.changes import (
     add_schedule,
     edit_schedule,
-    may_run_schedules,
     pause_schedule,
     remove_schedule,
     resume_schedule,
@@ -26,7 +25,6 @@ __all__ = [
     "edit_schedule",
     "get_schedule",
     "list_schedules",
-    "may_run_schedules",
     "pause_schedule",
     "remove_schedule",
     "resume_schedule",

@@ -11,6 +11,7 @@ from contextlib import contextmanager, suppress
 from typing import Any, TypeVar, cast
 from uuid import UUID
 
+from telha_queue._internal import arguments as check
 from telha_queue.config import SCHEDULE_KIND
 from telha_queue.errors import (
     BacklogFull,
@@ -64,14 +65,24 @@ def set_schedule(
 
 
 def add_schedule(
-    queue: Source, scope: Scope, name: str, job: JobSpec, *, paused: bool = False, **timing: Any
+    queue: Source,
+    scope: Scope,
+    name: str,
+    job: JobSpec,
+    *,
+    cron: str | None = None,
+    every_secs: float | None = None,
+    zone: str = "UTC",
+    misfire: str = "one",
+    skips_overlap: bool = False,
+    paused: bool = False,
 ) -> StoredSchedule:
     """Like `set_schedule`, but raise ScheduleExists if the name is taken. `paused` creates it paused."""
 
     def add(current: _Current) -> StoredSchedule:
         if current.job is not None:
             raise ScheduleExists(f"scope {scopes.label(scope)} already has a schedule named {name!r}; edit it instead")
-        return current.define(Definition(job, **timing), paused)
+        return current.define(Definition(job, cron, every_secs, zone, misfire, skips_overlap), paused)
 
     return _change(queue, scope, name, add)
 
@@ -84,6 +95,10 @@ def edit_schedule(
     `job` may be a function that derives the new job from the current one. `cron` replaces an interval, and `every_secs`
     replaces a cron expression and its zone.
     """
+    if unknown := sorted(changes.keys() - Definition._fields):
+        raise TypeError(
+            f"edit_schedule() got an unexpected keyword argument {unknown[0]!r}; use {', '.join(Definition._fields)}"
+        )
     if changes.get("every_secs") is not None:
         changes = {"cron": None, "zone": "UTC", **changes}
     elif changes.get("cron") is not None:
@@ -120,25 +135,15 @@ def remove_schedule(queue: Source, scope: Scope, name: str) -> None:
     _change(queue, scope, name, _Current.remove)
 
 
-def may_run_schedules(queue: Source, scope: Scope | None) -> bool:
-    """Return False if the server denies a worker of this scope the permission to enqueue. Stores no job."""
-    if isinstance(queue, Queue) and not queue._engine.capabilities.remote:
-        return True
-    try:
-        _holder(queue, scope or Scope.SYSTEM, "permission check")
-    except JobError as error:
-        return not isinstance(error, PermissionDenied)
-    return True
-
-
 class _Outdated(Exception):
     """The schedule's job was replaced after it was read."""
 
 
 def _change(queue: Source, scope: Scope, name: str, apply: Callable[[_Current], T]) -> T:
+    check.scope_key(scope)
     for _ in range(_MAX_TRIES):
         with suppress(_Outdated, JobNotFound, InvalidTransition), _as_invalid_argument():
-            return apply(_Current(queue, scope, name))
+            return apply(_Current(cast("Queue", queue), scope, name))  # a session has the same methods
     raise TooBusy(f"the schedule {name!r} keeps being changed by others; try again")
 
 
@@ -151,7 +156,7 @@ def _as_invalid_argument() -> Iterator[None]:
         raise InvalidArgument(str(error)) from None
 
 
-def _holder(queue: Source, scope: Scope, name: str) -> JobRecord | None:
+def _holder(queue: Queue, scope: Scope, name: str) -> JobRecord | None:
     """Return the job that holds a schedule's key, in one atomic lookup.
 
     Only an enqueue looks up a unique key. This one depends on a job that does not exist, so it never stores anything.
@@ -165,7 +170,7 @@ def _holder(queue: Source, scope: Scope, name: str) -> JobRecord | None:
 class _Current:
     """A schedule's job as it was read, and the changes that apply only if it is still the current one."""
 
-    def __init__(self, queue: Source, scope: Scope, name: str) -> None:
+    def __init__(self, queue: Queue, scope: Scope, name: str) -> None:
         self._queue, self._scope, self._name = queue, scope, name
         self.job: JobRecord | None = None
         self._missing: JobError = not_found(scope, name)
@@ -193,6 +198,12 @@ class _Current:
 
     def define(self, definition: Definition, is_paused: bool | None = None) -> StoredSchedule:
         """Store a definition. With `is_paused` None, a paused schedule stays paused."""
+        job_scope = getattr(definition.job, "scope", None)  # set by options(scope=...) on an App's task
+        if isinstance(job_scope, Scope) and job_scope != self._scope:
+            raise InvalidArgument(
+                f"the job has scope {scopes.label(job_scope)}, but a schedule enqueues in its own scope, "
+                f"{scopes.label(self._scope)}; store the schedule in the job's scope, or remove that option"
+            )
         definition, old = validated(self._name, definition), self._valid_record()
         next_at: int | None = next(definition.ticks().after(self._now_us))
         if is_paused or (is_paused is None and old is not None and old.next_at is None):
@@ -202,7 +213,7 @@ class _Current:
         new = (old or ScheduleRecord(self._name, definition, None))._replace(definition=definition, next_at=next_at)
         if self.job is not None and new == old and not self._is_stopped:
             return describe(self._queue, self.job)
-        new.require_room(cast("Queue", self._queue).config.max_payload_bytes)
+        new.require_room(self._queue.config.max_payload_bytes)
         return self._store(new)
 
     def pause(self) -> StoredSchedule:
@@ -218,7 +229,7 @@ class _Current:
     def _pause_in_place(self, job: JobRecord, record: ScheduleRecord) -> StoredSchedule:
         """A full backlog admits no new job, but is a reason to pause. Cancelling and retrying ends any lease."""
         paused = record.spec(self._now_us)
-        with cast("Queue", self._queue).transaction() as tx:
+        with self._queue.transaction() as tx:
             if not self._is_stopped:
                 tx.cancel(self._scope, job.job_id, SUPERSEDED)
             tx.retry(self._scope, job.job_id)
@@ -264,7 +275,7 @@ class _Current:
 
     def _replace(self, specs: list[JobSpec]) -> list[JobRecord]:
         """Atomically replace the schedule's job with `specs`, then purge what is obsolete. Returns the new jobs."""
-        queue, scope, old = cast("Queue", self._queue), self._scope, self._valid_record()
+        queue, scope, old = self._queue, self._scope, self._valid_record()
         with queue.transaction() as tx:
             if self.job is not None:
                 if self._is_stopped:  # fails if the schedule was resumed or removed meanwhile

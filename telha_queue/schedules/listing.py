@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import NamedTuple
 
+from telha_queue._internal import arguments as check
 from telha_queue._internal.operations import Operations
 from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import CorruptRecord, InvalidArgument, JobNotFound, ScheduleNotFound
@@ -67,6 +68,7 @@ def list_schedules(queue: Source, scope: Scope | None = None) -> list[StoredSche
 
 def get_schedule(queue: Source, scope: Scope, name: str) -> StoredSchedule:
     """Return one stored schedule. Raises ScheduleNotFound."""
+    check.scope_key(scope)
     key_of(name)
     for _ in range(_MAX_READS):
         if job := _live_jobs(queue, scope).get((scope, name)) or stopped_job(queue, scope, name):
@@ -79,7 +81,10 @@ def get_schedule(queue: Source, scope: Scope, name: str) -> StoredSchedule:
 
 def not_found(scope: Scope, name: str) -> ScheduleNotFound:
     """Return the error for a missing schedule."""
-    return ScheduleNotFound(f"scope {scopes.label(scope)} has no stored schedule named {name!r}")
+    return ScheduleNotFound(
+        f"scope {scopes.label(scope)} has no stored schedule named {name!r}; "
+        "pass its scope, which telha schedules lists"
+    )
 
 
 def describe(queue: Source, job: JobRecord, record: ScheduleRecord | None = None) -> StoredSchedule:

@@ -283,7 +283,9 @@ class Worker:
                 self._health.start()
             self._is_started = True
             on_error.pop_all()
-        log.info("worker %s works on %s", self.worker_id, ", ".join(self.counters.kinds))
+        kinds = [*self.counters.kinds]
+        more = f" and {len(kinds) - _LOGGED_KINDS} more" if len(kinds) > _LOGGED_KINDS else ""
+        log.info("worker %s works on %s%s", self.worker_id, ", ".join(kinds[:_LOGGED_KINDS]), more)
 
     def _require_new(self) -> None:
         if self._is_started or self._is_stopped:
@@ -552,6 +554,7 @@ class Worker:
         self.store_error = error
 
 
+_LOGGED_KINDS = 10
 _started_workers: set[Worker] = set()
 os.register_at_fork(after_in_child=_started_workers.clear)
 

@@ -38,7 +38,8 @@ def test_the_life_of_a_schedule(telha, open_queue):
 
     assert telha("schedules", "remove", *NIGHTLY).stdout == "removed: nightly\n"
     missing = telha("schedules", "show", *NIGHTLY)
-    assert (missing.exit_code, missing.stderr) == (1, "telha: scope acme has no stored schedule named 'nightly'\n")
+    message = "scope acme has no stored schedule named 'nightly'; pass its scope, which telha schedules lists"
+    assert (missing.exit_code, missing.stderr) == (1, f"telha: {message}\n")
 
 
 @pytest.mark.parametrize(

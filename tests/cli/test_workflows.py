@@ -61,6 +61,7 @@ def test_inspect_signal_and_retry(telha, queue, clock):
     assert workflow["activity"].startswith("sleeps until")
     assert [(each["name"], each["value_preview"]) for each in workflow["signals"]] == [("note", '{"by":"ada"}')]
     assert telha("jobs", "result", run.job_id, "--step", 3).stdout == "true"
+    assert telha("jobs", "result", run.job_id, "--step", "approved").stdout == "true"
 
     for step in ("1", "split"):
         shown = words(telha("jobs", "show", run.finish().job_id))
@@ -115,6 +116,7 @@ def test_invalid_requests(telha, queue, clock):
         (("show", job_id, "--step", 10**30), "has no step"),
         (("show", job_id, "--child", 1), "requires --step"),
         (("result", job_id, "--step", 4), "has no value"),
+        (("result", job_id, "--step", "spilt"), "has no steps named 'spilt'"),
     ]:
         result = telha("jobs", *args)
         assert (result.exit_code in (1, 2), message in result.stderr) == (True, True), (args, result.stderr)

@@ -12,7 +12,6 @@ from telha_queue.schedules import (
     edit_schedule,
     get_schedule,
     list_schedules,
-    may_run_schedules,
     pause_schedule,
     remove_schedule,
     resume_schedule,
@@ -56,7 +55,6 @@ def test_a_change_needs_read_write_and_enqueue(queue, rows, granted):
     for change in CHANGES:
         with pytest.raises(PermissionDenied):
             change(caller, ACME)
-    assert may_run_schedules(caller, ACME) == ("enqueue" in granted)
     assert rows(queue) == before
 
 

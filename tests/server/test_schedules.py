@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from telha_queue import Exact, JobSpec, JobState
 from telha_queue.client import connect
-from telha_queue.schedules import may_run_schedules, set_schedule
+from telha_queue.schedules import set_schedule
 from telha_queue.server.access import Permission
 from telha_queue.server.http import schedules as routes
 from telha_queue.worker import Worker
+from telha_queue.worker.permissions import may_enqueue
 from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
 
@@ -56,9 +57,9 @@ def test_a_worker_needs_only_lease_and_enqueue(jobs, serve, make_token, clock, c
     clock.advance(3600)
     [listener] = serve(grpc="127.0.0.1:0", http=None).listeners
     with connect(listener.address, token=make_token("lease", ACME, permissions=[LEASE])) as client:
-        assert not may_run_schedules(client, ACME)
+        assert not may_enqueue(client, ACME)
     with connect(listener.address, token=make_token("both", ACME, permissions=[LEASE, ENQUEUE])) as client:
-        assert may_run_schedules(client, ACME)
+        assert may_enqueue(client, ACME)
         with Worker(client, tasks=[], scope=ACME, stored_schedules=True) as worker:
             wait_until(lambda: worker.counters.total("completed") == 1)
     assert jobs.counts(ACME, "report")[JobState.PENDING] == 1

@@ -28,21 +28,30 @@ def scope_for_token(queue: Queue, default: Scope | None) -> Scope | None:
     return default
 
 
+def may_enqueue(queue: Queue, scope: Scope | None) -> bool:
+    """Return False if a server denies a worker of this scope the permission to enqueue, which stored schedules need."""
+    return not queue._engine.capabilities.remote or _denial(_probes(queue, scope)[Permission.ENQUEUE]) is None
+
+
 def require_workflow_permissions(queue: Queue, scope: Scope | None) -> None:
     """Raise ConfigError unless the token may lease jobs, store steps and enqueue children."""
     if denial := _denial(lambda: queue.ready_ticket(scope)):  # first, since the scope may be at fault
         raise ConfigError(str(denial))
-    probed = Scope((scope or Scope.SYSTEM).key)  # without its name, which an enqueue would store
-    probes: dict[Permission, Callable[[], object]] = {
-        Permission.READ: lambda: queue.get(probed, _NO_JOB),
-        Permission.WRITE: lambda: queue.retry(probed, _NO_JOB),
-        Permission.ENQUEUE: lambda: queue.enqueue(probed, SIGNAL_KIND, depends_on=[_NO_JOB]),
-    }
+    probes = _probes(queue, scope)
     if missing := [permission for permission, probe in probes.items() if _denial(probe)]:
         raise ConfigError(
             f"the token lacks {' and '.join(missing)}, but a worker with workflows needs {', '.join(probes)} and "
             f"{Permission.LEASE}; create one that has all four with telha token create"
         )
+
+
+def _probes(queue: Queue, scope: Scope | None) -> dict[Permission, Callable[[], object]]:
+    probed = Scope((scope or Scope.SYSTEM).key)  # without its name, which an enqueue would store
+    return {
+        Permission.READ: lambda: queue.get(probed, _NO_JOB),
+        Permission.WRITE: lambda: queue.retry(probed, _NO_JOB),
+        Permission.ENQUEUE: lambda: queue.enqueue(probed, SIGNAL_KIND, depends_on=[_NO_JOB]),
+    }
 
 
 def _denial(call: Callable[[], object]) -> PermissionDenied | None:
