@@ -23,7 +23,12 @@ from telha_queue.testing import ManualClock, run_due
 from telha_queue.worker import TYPED, Worker, task
 from telha_queue.worker.backoff import Backoff
 from telha_queue.worker.cron import Recurrence
-from telha_queue.worker.permissions import may_enqueue, require_workflow_permissions, scope_for_token
+from telha_queue.worker.permissions import (
+    may_enqueue,
+    require_workflow_permissions,
+    require_workflow_support,
+    scope_for_token,
+)
 from telha_queue.worker.task import AnyTask
 from telha_queue.workflows import CONTROL_TASKS, AsyncFlow, Flow
 
@@ -131,7 +136,7 @@ class App:
 
         Without `scope` it serves all scopes, or the app's if its token is limited to some. `tasks` adds tasks that
         were declared with `@task`. It runs stored schedules unless the token cannot enqueue. Raises ConfigError if the
-        token lacks a permission that workflows need.
+        token lacks a permission that workflows need, or if the server or the queue's owner is too old for them.
         """
         if not self._declared and not options.get("tasks"):
             raise ConfigError("the app has no tasks; import the modules that declare them before starting a worker")
@@ -142,6 +147,8 @@ class App:
                 require_workflow_permissions(queue, scope)
             if "stored_schedules" not in options:
                 options["stored_schedules"] = may_enqueue(queue, scope)
+        if self._has_workflows:
+            require_workflow_support(queue, scope)
         return Worker(queue, **self._worker_options(scope=scope, **options))
 
     @contextmanager

@@ -19,6 +19,14 @@ from telha_queue.workflows.status import read_status
 R_co = TypeVar("R_co", covariant=True)
 
 
+def may_return_none(task: Task[..., Any]) -> bool:
+    """Return whether None can stand for the result of a job that stored none."""
+    with suppress(InvalidType, AttributeError):  # the annotation excludes None, or the codec has no results
+        task.encoded(None)
+        return True
+    return False
+
+
 class Handle(Generic[R_co]):
     """A job and the type of its result. It caches nothing; every method calls the app's queue.
 
@@ -60,7 +68,7 @@ class Handle(Generic[R_co]):
             raise JobFailed(
                 record.job_id, kind=record.kind, dead_reason=record.dead_reason or "", error=shown_error(record)
             )
-        if record.result is None and self._may_return_none():
+        if record.result is None and may_return_none(self._task):
             return None  # type: ignore[return-value]
         result: R_co = self._task.result_of(record)
         return result
@@ -93,12 +101,6 @@ class Handle(Generic[R_co]):
     async def cancel_async(self, reason: str = "") -> JobRecord:
         """Like `cancel`."""
         return await asyncio.to_thread(self.cancel, reason)
-
-    def _may_return_none(self) -> bool:
-        with suppress(InvalidType, AttributeError):  # the annotation excludes None, or the codec has no results
-            self._task.encoded(None)
-            return True
-        return False
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {self.job_id} ({self._task.kind})>"

@@ -9,12 +9,12 @@ from functools import update_wrapper
 from typing import Any, Generic, ParamSpec, Self, TypeVar, Unpack, cast
 from uuid import UUID
 
-from telha_queue.app.handles import Handle, WorkflowHandle
+from telha_queue.app.handles import Handle, WorkflowHandle, may_return_none
 from telha_queue.app.location import Location
 from telha_queue.app.options import JobOptions
 from telha_queue.app.source import QueueSource, as_scope
 from telha_queue.errors import InvalidArgument, JobNotFound, short_repr
-from telha_queue.job import JobSpec
+from telha_queue.job import JobSpec, Unique
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
 from telha_queue.worker.codecs import ResultCodec
@@ -86,6 +86,12 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
     def options(self, **options: Unpack[JobOptions]) -> Self:
         """Return a copy that uses these options. `depends_on` also takes handles."""
         changed, overrides = copy(self), cast("dict[str, Any]", options)
+        unique = overrides.get("unique")
+        if self._handle_class is WorkflowHandle and isinstance(unique, Unique) and unique.on_conflict == "coalesce":
+            raise InvalidArgument(
+                f"workflow {self.kind} cannot use on_conflict='coalesce', which would change the arguments of a "
+                "half-finished run; use 'return', 'raise' or 'replace'"
+            )
         if "scope" in overrides:
             changed._scope = as_scope(overrides.pop("scope"))
         if parents := overrides.get("depends_on"):
@@ -128,6 +134,8 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         return TypeError(f"{self.kind}({', '.join(self.task._signature.parameters)}): {error}")
 
     def _decode_result(self, result: bytes) -> R:
+        if not result and may_return_none(self.task):  # a gather stores a missing result as an empty one
+            return cast("R", None)
         return cast("R", cast("ResultCodec", self.task.codec).decode_result(result))
 
     def _enter_process(self, state: Location) -> None:

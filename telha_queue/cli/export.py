@@ -18,7 +18,7 @@ from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.cli.progress import ProgressBar
-from telha_queue.config import SCHEDULE_KIND
+from telha_queue.config import SCHEDULE_KIND, SIGNAL_KIND, WAKE_KIND
 from telha_queue.errors import CorruptRecord, JobError, JobNotFound
 from telha_queue.job import FINISHED_STATES, JobRecord, JobState
 from telha_queue.render.text import plural, size
@@ -26,6 +26,7 @@ from telha_queue.search import JobFilter
 
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
+    from telha_queue.render.workflows import WorkflowStatus
 
 _LOOKUP_PARAMS = ("id_prefix", "idempotency_key")
 
@@ -84,13 +85,30 @@ def export(
             "job whose dependencies are neither in the file nor in the target queue",
             err=True,
         )
+    if exporter.has_workflows:
+        click.echo(
+            "warning: the export has unfinished workflows or signals; after an import, the workflows start again and "
+            "the signals are not delivered; telha copy moves them whole",
+            err=True,
+        )
     if exporter.failed:
         raise click.exceptions.Exit(exits.STORAGE)
 
 
 def _is_current(job: JobRecord) -> bool:
-    """Whether a job is not a finished one of a stored schedule. Importing that would bring back an old schedule."""
-    return job.kind != SCHEDULE_KIND or job.state not in FINISHED_STATES
+    """False for a wake job, which names an old id, and a schedule's finished job, which would restore that schedule."""
+    return job.kind != WAKE_KIND and (job.kind != SCHEDULE_KIND or job.state not in FINISHED_STATES)
+
+
+def _workflow_status(queue: Queue, job: JobRecord) -> WorkflowStatus | None:
+    """Return an unfinished workflow's status. Waits release a job and steps extend it, so other jobs need no read."""
+    if job.state in FINISHED_STATES or not job.lease_generation:
+        return None
+    if not any(event.transition in ("released", "extended") for event in job.events):
+        return None
+    from telha_queue.workflows.status import read_status  # slow to import
+
+    return read_status(queue, job, limit=1)
 
 
 def _waits_for(queue: Queue, job: JobRecord) -> list[UUID]:
@@ -126,6 +144,7 @@ class _Exporter:
 
     def __init__(self, queue: Queue, stream: IO[bytes] | None, now_us: int) -> None:
         self.blocked = self.failed = 0
+        self.has_workflows = False
         self._jobs = self._payload_bytes = 0
         self._states: Counter[JobState] = Counter()
         self._queue = queue
@@ -138,9 +157,10 @@ class _Exporter:
 
         for job in jobs:
             try:
-                waits_for = _waits_for(self._queue, job)
+                waits_for, workflow = _waits_for(self._queue, job), _workflow_status(self._queue, job)
                 if self._stream is not None:
-                    self._stream.write(format_line(job, self._now_us, waits_for))
+                    keeps_delay = workflow is None or not workflow.is_suspended  # the copy starts before its wait
+                    self._stream.write(format_line(job, self._now_us, waits_for, keeps_delay))
             except JobNotFound:  # purged since it was listed
                 continue
             except CorruptRecord as error:
@@ -151,6 +171,7 @@ class _Exporter:
             self._states[job.state] += 1
             self._payload_bytes += job.payload_bytes
             self.blocked += bool(waits_for)
+            self.has_workflows |= workflow is not None or (job.kind == SIGNAL_KIND and job.state not in FINISHED_STATES)
             bar.update(self._jobs, f"{self._jobs:,} jobs")
         if self._stream is not None:
             self._stream.flush()

@@ -132,7 +132,7 @@ def _unique_of(document: dict[str, Any]) -> Unique:
     return Unique(**{name: value for name, value in document.items() if value is not None})
 
 
-def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = ()) -> bytes:
+def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), keeps_delay: bool = True) -> bytes:
     """Return the ASCII line that enqueues a copy of a job. `source` holds its history and whatever refers to old ids.
 
     `waits_for` names the dependencies without which the copy must not run.
@@ -140,7 +140,7 @@ def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = ()) -> 
     # A finished job is exported to be run again, but an unfinished one that has expired must never run.
     has_expiry = job.expires_at is not None and (job.expires_at > now_us or job.state not in FINISHED_STATES)
     unique = _unique_field(job, now_us)
-    is_delayed = job.state == JobState.PENDING and (job.not_before or 0) > now_us
+    is_delayed = keeps_delay and job.state == JobState.PENDING and (job.not_before or 0) > now_us
     source = {
         "job_id": str(job.job_id),
         "state": describe.state_of(job),

@@ -1,4 +1,4 @@
-"""Finds out what a worker's token allows, with calls that change nothing."""
+"""Finds out what a worker's token and queue allow, with calls that change nothing."""
 
 from __future__ import annotations
 
@@ -7,7 +7,8 @@ from uuid import UUID
 
 from telha_queue._internal.operations import Permission
 from telha_queue.config import SIGNAL_KIND
-from telha_queue.errors import ConfigError, JobError, PermissionDenied
+from telha_queue.errors import ConfigError, JobError, PermissionDenied, UnsupportedByEngine
+from telha_queue.job import Lease
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 
@@ -43,6 +44,16 @@ def require_workflow_permissions(queue: Queue, scope: Scope | None) -> None:
             f"the token lacks {' and '.join(missing)}, but a worker with workflows needs {', '.join(probes)} and "
             f"{Permission.LEASE}; create one that has all four with telha token create"
         )
+
+
+def require_workflow_support(queue: Queue, scope: Scope | None) -> None:
+    """Raise ConfigError if the server or the queue's owner cannot store steps. Otherwise a step would run first."""
+    try:
+        with queue.transaction() as tx:
+            tx.extend(Lease(Scope((scope or Scope.SYSTEM).key), _NO_JOB, "probe", 1))
+    except JobError as error:  # normally because the job does not exist
+        if isinstance(error, UnsupportedByEngine):
+            raise ConfigError(f"this queue cannot run workflows: {error}") from None
 
 
 def _probes(queue: Queue, scope: Scope | None) -> dict[Permission, Callable[[], object]]:

@@ -9,10 +9,11 @@ from typing import Annotated, Any, Protocol
 
 import pytest
 
-from telha_queue import App, Flow, JobSpec, Scope, schedules
+from telha_queue import App, Flow, JobSpec, Scope, Unique, schedules
 from telha_queue.app import handles
-from telha_queue.errors import ConfigError, InvalidArgument, InvalidScope, NotEnded
+from telha_queue.errors import ConfigError, InvalidArgument, InvalidScope, NotEnded, UnsupportedByEngine
 from telha_queue.testing import memory_queue
+from telha_queue.transaction import Transaction
 from telha_queue.worker import Worker
 from tests.polling import wait_until
 
@@ -74,6 +75,40 @@ def test_timeout_says_what_a_workflow_waits_for(live_app: App, monkeypatch: pyte
         wait_until(lambda: notes() == [["the workflow waits for signal approved"]] * 2)
     monkeypatch.setattr(handles, "read_status", fail)
     assert notes() == [[], []]
+
+
+def test_worker_rejects_a_queue_that_cannot_store_steps(app: App, monkeypatch: pytest.MonkeyPatch) -> None:
+    def unsupported(*args: object) -> None:
+        raise UnsupportedByEngine("the server is too old")
+
+    monkeypatch.setattr(Transaction, "extend", unsupported)
+    app.task()(add)
+    with app.testing():
+        app.worker()
+        app.workflow()(approve)
+        with pytest.raises(ConfigError, match="cannot run workflows: the server is too old"):
+            app.worker()
+
+
+def test_only_a_task_can_coalesce(app: App) -> None:
+    unique, workflow = Unique("key", on_conflict="coalesce"), app.workflow()(approve)
+    app.task()(add).options(unique=unique)
+    workflow.options(unique=Unique("key"))
+    with pytest.raises(InvalidArgument, match="workflow approve cannot use on_conflict='coalesce'"):
+        workflow.options(unique=unique)
+
+
+def test_gather_returns_none_for_a_child_that_keeps_no_result(app: App) -> None:
+    @app.task(keeps_result=False)
+    def notify() -> None:
+        pass
+
+    @app.workflow()
+    def notify_all(flow: Flow) -> list[None]:
+        return flow.gather("notify", [notify.spec()])
+
+    with app.testing():
+        assert notify_all.enqueue().result(0) == [None]
 
 
 def annotated(hint: object) -> Any:

@@ -167,3 +167,15 @@ def test_postgres(telha, postgres_url, clock, monkeypatch):
         queue.cancel(ACME, run.job_id)
         words(telha("jobs", "retry", run.job_id, "--from-step", "split"))
         assert run.run().calls == ["split"] * 2
+
+
+def test_export_lets_a_waiting_workflow_start_again(telha, queue, clock):
+    queue.enqueue(ACME, "plain")
+    queue.release(queue.lease_next(ACME, "plain", worker_id="w"), delay_secs=86_400)
+    assert "warning" not in telha("jobs", "export").stderr
+    Ingest(queue, clock).run()
+    assert sum(queue.counts(ACME, "telha.wake").values())
+    result = telha("jobs", "export")
+    delays = {line["kind"]: "not_before" in line for line in map(json.loads, result.stdout.splitlines())}
+    assert delays == {"plain": True, "ingest": False, "embed": False}
+    assert result.stderr.count("the workflows start again") == 1
