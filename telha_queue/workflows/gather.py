@@ -158,6 +158,8 @@ class _Gather:
             try:
                 values.append(spec.decode_result(result) if isinstance(spec, TaskSpec) else result)
             except ValueError as error:
+                if not result:
+                    raise InvalidStep(f"a child of gather {self.step.name!r} needs keeps_result: {spec.kind}") from None
                 raise StepMismatch(
                     f"the result of child {position} of gather {self.step.name!r} does not match the return "
                     f"annotation of {spec.kind}: {explain(error)}"

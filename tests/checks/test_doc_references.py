@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from telha_queue import errors
+from telha_queue import errors, workflows
 from telha_queue._internal import arguments
 from telha_queue._internal.aliases import MOVED_MODULES
 from telha_queue.config import QueueConfig
@@ -50,7 +50,7 @@ def test_targets_settings_and_errors_exist(path: Path) -> None:
     variables = {name.lower() for name in re.findall(r"\bTELHA_JOBS_([A-Z_]+[A-Z])\b", text)}
     assert variables <= set(QueueConfig._fields)
     error_names = re.findall(r"`(Store\w+|Storage\w+|Lease\w+t|Invalid\w+|Corrupt\w+)`", text)
-    assert [name for name in sorted(error_names) if not hasattr(errors, name)] == []
+    assert [name for name in sorted(error_names) if not hasattr(errors, name) and not hasattr(workflows, name)] == []
 
 
 @each_page

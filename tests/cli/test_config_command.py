@@ -76,7 +76,7 @@ def test_a_workers_variable_yields_to_a_stored_ttl_but_its_flag_does_not(path, m
     options = {}
     monkeypatch.setattr(Worker, "__init__", lambda self, queue, tasks, **settings: options.update(settings))
     with Queue.open(path) as queue:
-        worker_command._build_worker(queue, [], {"lease_ttl_secs": 60}, flags)
+        worker_command._build_worker(queue, None, [], {"lease_ttl_secs": 60}, flags)
         assert ttl_of_next_lease() == 60
         queue.configure(lease_ttl_secs=7)
         assert ttl_of_next_lease() == ttl_secs

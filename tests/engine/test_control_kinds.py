@@ -74,14 +74,15 @@ def test_waiting_applies(queue, by):
         add(queue, "c", kind=SIGNAL_KIND if by == "kind" else "sync", group="g")
 
 
-def test_crashes_do_not_kill_a_stored_schedule(queue, clock):
+def test_crashes_do_not_kill_a_control_job(queue, clock):
     queue.configure(max_crashes=1)
     add(queue, "schedule", kind=SCHEDULE_KIND)
     add(queue, "wake", kind=WAKE_KIND)
-    queue.lease_many(ACME, 2, worker_id="w", lease_ttl_secs=10)
+    add(queue, "ordinary")
+    queue.lease_many(ACME, 3, worker_id="w", lease_ttl_secs=10)
     clock.advance(secs=1000)
     queue.reap_expired()
-    assert [job.dead_reason for job in queue.list()] == [None, "poison"]
+    assert [job.dead_reason for job in queue.list()] == [None, None, "poison"]
 
 
 def test_pause_applies(queue):

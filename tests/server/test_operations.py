@@ -68,4 +68,4 @@ def test_check_covers_scope_lease_and_identity_parameters(name: str) -> None:
 def test_undeclared_queue_methods_are_not_on_a_session() -> None:
     undeclared = {name for name in dir(Queue) if not name.startswith("_")} - OPERATIONS.keys()
     assert "close" in undeclared
-    assert {name for name in undeclared if hasattr(Session, name)} == {"config", "failure", "transaction"}
+    assert {name for name in undeclared if hasattr(Session, name)} == {"config", "data", "failure", "transaction"}

@@ -24,6 +24,7 @@ STRUCTURED_ERRORS = [
     errors.UniqueConflict(JOB_ID, state=0),
     errors.BacklogFull("backlog", waiting=3),
     errors.NotEnded(JOB_ID, state=1, waited_secs=0.5),
+    errors.JobFailed(JOB_ID, kind="mail", dead_reason="attempts", error="OSError: down"),
     errors.StorageError("the disk is gone", outcome="unknown"),
     errors.StorageFull("the disk is full", outcome="unknown"),
     errors.StoreLocked("/queue", 4711),
