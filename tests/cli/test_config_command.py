@@ -74,7 +74,7 @@ def test_a_workers_variable_yields_to_a_stored_ttl_but_its_flag_does_not(path, m
         return queue.lease_next(Scope.SYSTEM, worker_id="w", **options).lease_ttl_us / 1_000_000
 
     options = {}
-    monkeypatch.setattr(Worker, "__init__", lambda self, queue, tasks, **settings: options.update(settings))
+    monkeypatch.setattr(Worker, "__init__", lambda self, queue, tasks, stored_schedules, **rest: options.update(rest))
     with Queue.open(path) as queue:
         worker_command._build_worker(queue, None, [], {"lease_ttl_secs": 60}, flags)
         assert ttl_of_next_lease() == 60
