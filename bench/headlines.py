@@ -126,9 +126,9 @@ def _workflows() -> list[str]:
     growth = "directory, .* sleeping, growth of the"
     return [
         _table(["ten steps", "telha-queue", "advantage over a DBOS queue", "over `DBOS.start_workflow`"], *rows),
-        "Sleeping workflows hold no worker slot. On a directory, going from 1,000 to 100,000 of them changes the idle "
-        f"CPU use of the worker and the owner by {workflows.span(f'{growth} .* idle CPU')}% of a core, and the "
-        f"worker's memory by {workflows.value(f'{growth} worker.s memory')}. The owner's changes by "
+        "Sleeping workflows hold no worker slot. On a directory, going from 1,000 to 100,000 of them changes the "
+        f"worker's idle CPU use by {workflows.value(f'{growth} worker.s idle CPU')} and its memory by "
+        f"{workflows.value(f'{growth} worker.s memory')}. The owner's memory changes by "
         f"{workflows.value(f'{growth} owner.s memory')}, or {workflows.value(f'{growth} .* restart')} once it has "
         f"restarted. A gather of 100,000 children takes {workflows.value('directory, gather .*')}. "
         f"{workflows.source()}",
