@@ -16,7 +16,7 @@ LIMIT_COLUMNS = "name, scope, kinds, per, running, rate_count, rate_us, ordered,
 def limit_values(spec: LimitSpec) -> tuple[Any, ...]:
     """Return the values of `LIMIT_COLUMNS`."""
     kinds = None if spec.kinds is None else [(b"=" if exact else b"^") + text.encode() for text, exact in spec.kinds]
-    return spec.name.encode(), spec.scope, kinds, *spec[3:], kind_bounds(spec.kinds)
+    return spec.name.encode(), spec.scope, kinds, *spec[3:], [*kind_bounds(spec.kinds)]  # COPY needs a list
 
 
 def read_limit(values: Sequence[Any]) -> LimitSpec:
