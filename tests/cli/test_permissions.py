@@ -14,8 +14,9 @@ from click.testing import Result
 from telha_queue import connect
 from telha_queue.cli import exits
 from telha_queue.cli.app import telha as root
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobSpec
 from telha_queue.queue import Queue
+from telha_queue.schedules import set_schedule
 from telha_queue.scope import Scope
 from telha_queue.server import Server, ServerSettings
 from telha_queue.server.access import Permission
@@ -164,6 +165,11 @@ def test_tenant_reads_own_jobs_without_scope_flag(
         queue.set_weight(Scope.named(name), 2)
     monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [ACME], [Permission.READ]))
     id_args = [job.job_id] if args.removeprefix("jobs ") in ("show", "graph", "result", "wait", "watch") else []
+    if args.startswith("schedules"):
+        for scope, kind in ((ACME, "mail"), (Scope.named("globex"), "secret")):
+            set_schedule(queue, scope, "hourly", JobSpec(kind), every_secs=3600)
+        queue.announce_worker(ACME, "telha.schedule", worker_id="w", started_at=1)
+        id_args = ["hourly", "--scope", "acme"] if args == "schedules show" else []  # a name is not unique
     result = telha(*args.split(), *id_args)
     notices = {
         "paused": "nothing is paused\n",
