@@ -84,7 +84,7 @@ def test_publishing_the_workflows_updates_the_page(results):
     page = " ".join(headlines.PAGE.read_text().split())
     assert "| directory, one at a time | 2.0 ms | 8.00 x | 3.00 x |" in page
     assert "| PostgreSQL, many at once | 500/s | 8.00 x | 3.00 x |" in page
-    assert "by -0.02 to 0.01% of a core, and the worker's memory by 1.00 MB" in page
+    assert "idle CPU use by -0.02 % of a core and its memory by 1.00 MB" in page
     assert "by 70.00 MB, or 3.00 MB once it has restarted. A gather of 100,000 children takes 25.00 s" in page
 
 
