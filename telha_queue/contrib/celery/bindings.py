@@ -5,11 +5,14 @@ from __future__ import annotations
 import json
 from typing import NamedTuple
 
-from telha_queue import Queue, Scope
+from telha_queue import Queue
+from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.store import ExpiringStore
 
 TRANSIENT_SECS = 30
-"""How long the bindings of an auto-delete queue outlive its consumer, and how long messages wait in such a queue."""
+"""How long the bindings of an auto-delete queue for control messages or events outlive their last renewal."""
+TRANSIENT_TASK_SECS = 600
+"""The same for other queues. A task that holds the GIL, or does not yield in a green pool, delays renewals."""
 
 
 class Binding(NamedTuple):
@@ -25,15 +28,16 @@ class Binding(NamedTuple):
 class Bindings:
     """The bindings of one scope."""
 
-    def __init__(self, queue: Queue, scope: Scope) -> None:
+    def __init__(self, queue: Queue, options: Options) -> None:
         self._store = ExpiringStore(queue, "celery.bindings")
-        self._scope = scope
+        self._options = options
 
     def add(self, binding: Binding) -> None:
         """Store a binding, or restart the lifetime of a transient one."""
         key, value = self._key(*binding[:3]), json.dumps(binding).encode()
         if binding.is_transient:
-            self._store.put({key: value}, TRANSIENT_SECS)
+            is_control = self._options.scope_of(binding.queue) == self._options.control_scope
+            self._store.put({key: value}, TRANSIENT_SECS if is_control else TRANSIENT_TASK_SECS)
         elif self._store.get(key) != value:
             self._store.put({key: value}, None)
 
@@ -46,4 +50,4 @@ class Bindings:
         return [Binding(*json.loads(value)) for _, value in self._store.items(prefix)]
 
     def _key(self, *names: str) -> bytes:
-        return self._scope.key + "".join(map(json.dumps, names)).encode()
+        return self._options.scope.key + "".join(map(json.dumps, names)).encode()

@@ -16,7 +16,9 @@ from telha_queue.contrib.celery.consumers import Consumers
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.periodic import Periodic
+from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
+from telha_queue.contrib.celery.transient import drop_abandoned
 from telha_queue.errors import ConfigError, JobError
 
 
@@ -27,7 +29,8 @@ class Channel(virtual.Channel):
         self._queue: Queue = connection.open_queue()
         super().__init__(connection, **kwargs)
         self._options: Options = connection.options
-        self._bindings = Bindings(self._queue, self._options.scope)
+        self._bindings = Bindings(self._queue, self._options)
+        self._revocations = Revocations(self._queue, self._options.scope)
         self._process_id = os.getpid()
         self._transient: dict[str, set[Binding]] = {}
         """The auto-delete and exclusive queues that this channel has declared, with their bindings."""
@@ -62,6 +65,8 @@ class Channel(virtual.Channel):
     def queue_bind(self, queue: str, exchange: str | None = None, routing_key: str = "", **kwargs: Any) -> None:
         exchange = exchange or "amq.direct"
         binding = Binding(exchange, routing_key or "", queue, self.typeof(exchange).type, queue in self._transient)
+        if binding.is_transient and all(other.queue != queue for other in self._bindings.find()):
+            drop_abandoned(self._queue, self._options.scope_of(queue), kind_prefix(queue))  # a predecessor's messages
         self._bindings.add(binding)
         if binding.is_transient:
             self._transient[queue].add(binding)
@@ -95,10 +100,13 @@ class Channel(virtual.Channel):
         """Enqueue a job for each matching queue. As in AMQP, a message that matches none is dropped."""
         message["properties"]["delivery_info"].update(exchange=exchange, routing_key=routing_key)
         message["properties"].pop("body_encoding", None)  # `celery migrate` copies it, but decodes the body
+        if exchange and exchange.endswith(".pidbox") and not exchange.startswith("reply."):
+            self._revocations.record(message)
         routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
         for name, is_transient in routes.items():
-            ttl_secs = TRANSIENT_SECS if is_transient else None
-            job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), ttl_secs)
+            job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), is_transient)
+            if job.not_before:
+                self._revocations.note_eta(message, job.not_before)
             self._queue.enqueue(
                 self._options.scope_of(name),
                 job.kind,

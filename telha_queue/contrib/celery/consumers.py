@@ -9,12 +9,15 @@ from functools import partial
 from typing import Any
 
 from telha_queue import Queue, Scope
+from telha_queue.contrib.celery.bindings import Bindings
 from telha_queue.contrib.celery.deliveries import Deliveries, worker_id
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, prefix_of, to_message
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.recovery import Recovery
+from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback, Subscription
+from telha_queue.contrib.celery.transient import Sweeper
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.search import JobFilter
 
@@ -35,6 +38,7 @@ class Consumers:
         self._options = options
         self._new_message = new_message
         self._notify = notify
+        self._revocations = Revocations(queue, options.scope)
         self._subscriptions: dict[tuple[Scope, bool], tuple[Subscription, ExitStack]] = {}
         """By scope and `no_ack`, each with its cleanup."""
 
@@ -130,11 +134,14 @@ class Consumers:
         except (ValueError, LookupError, TypeError, AttributeError) as error:
             self.deliveries.reject(tag, f"the payload is not a kombu message: {error!r}", requeue=False)
             return None
+        self._revocations.enforce(job, message.headers)
         if no_ack:
             self.deliveries.acknowledge(tag)
         return message
 
     def _start_upkeep(self, subscription: Subscription, no_ack: bool, cleanup: ExitStack) -> None:
+        sweeper = Sweeper(self._queue, subscription.scope, Bindings(self._queue, self._options))
+        cleanup.callback(Periodic("delete abandoned messages", sweeper.run, _UPKEEP_SECS).stop)
         if subscription.scope == self._options.control_scope:
             cleanup.callback(Periodic("purge control messages", self._purge_control_messages, _UPKEEP_SECS).stop)
         if no_ack:

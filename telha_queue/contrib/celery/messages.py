@@ -16,6 +16,9 @@ from telha_queue.config import MAX_KIND_BYTES, MAX_SECS
 RawMessage = dict[str, Any]
 """A message as kombu's virtual channels represent it."""
 
+TRANSIENT_HEADER = "transient"
+"""Marks a job that is deleted when the consumer of its queue is gone."""
+
 _MAX_QUEUE_CHARS = 80  # leaves room in the kind for a task's name
 _MAX_TASK_ID_CHARS = 200
 _MIN_EXPIRY_SECS = 0.001
@@ -35,23 +38,27 @@ def prefix_of(job: JobRecord) -> str:
     return job.kind[: job.kind.find(":") + 1]
 
 
-def to_job(queue_name: str, message: RawMessage, max_attempts: int, now_us: int, ttl_secs: float | None) -> JobSpec:
-    """Build the job for a message. `ttl_secs` applies if the message has no expiration of its own."""
+def to_job(queue_name: str, message: RawMessage, max_attempts: int, now_us: int, is_transient: bool) -> JobSpec:
+    """Build the job for a message."""
     headers, properties = message["headers"], message["properties"]
     task, task_id = headers.get("task"), headers.get("id")
     is_task = isinstance(task, str)
     not_before = _eta_us(headers.get("eta"), now_us) if is_task else None
+    ttl_secs = None
     # An expired task must still reach a worker, which marks it as revoked and notifies its chord.
     if "expiration" in properties and not (is_task and headers.get("expires")):
         ttl_secs = min(max(float(properties["expiration"]) / 1000, _MIN_EXPIRY_SECS), MAX_SECS)
     has_id = is_task and isinstance(task_id, str) and task_id.isprintable() and len(task_id) <= _MAX_TASK_ID_CHARS
+    job_headers = {"task_id": task_id} if has_id else {}
+    if is_transient:
+        job_headers[TRANSIENT_HEADER] = "true"
     return JobSpec(
         _kind(queue_name, task if is_task else "message"),
         json.dumps(message, separators=(",", ":")).encode(),
         priority=min(max(int(properties.get("priority") or 0), 0), 255),
         not_before=not_before,
         max_attempts=max_attempts,
-        headers={"task_id": task_id} if has_id else None,
+        headers=job_headers or None,
         expires_secs=None if not_before else ttl_secs,
     )
 
