@@ -40,6 +40,8 @@ MAX_PROCESSES = 512
 @create_option
 @click.option("--scope", metavar="SCOPE", type=arguments.scope, help="Lease only jobs in this scope.")
 @click.option("--processes", type=int, metavar="N", help="Run N worker processes, and restart any that exit.")
+@click.option("--batch", is_flag=True, help="Exit when no job is running or due.")
+@click.option("--max-tasks", type=int, metavar="N", help="Exit after running N jobs.")
 @click.option("--concurrency", default=16, show_default=True, help="Maximum number of running jobs per process.")
 @click.option("--prefetch", default=0, show_default=True, help="Jobs to lease in advance; useful when writes are slow.")
 @click.option(
@@ -70,6 +72,8 @@ def worker(
     path: str | None,
     create: bool,
     processes: int | None,
+    batch: bool,
+    max_tasks: int | None,
     log_format: str,
     target: str,
     **options: Any,
@@ -88,6 +92,10 @@ def worker(
 
     configure_logging(log_format)
     QueueConfig.from_env()  # reject misspelled variables, which connecting to a server would not check
+    if max_tasks is not None and max_tasks < 1:
+        raise CommandError(f"--max-tasks must be at least 1, not {max_tasks}")
+    if processes is not None and (batch or max_tasks):
+        raise CommandError("--processes restarts workers that exit; omit it to use --batch or --max-tasks")
     link = SupervisorLink.inherit()
     if processes is not None and link is None:
         raise click.exceptions.Exit(_supervise(processes))
@@ -100,7 +108,7 @@ def worker(
         queue = _open(stack, app, path, create, target)
         instance = _build_worker(queue, app, source, settings, _explicit_flags(options))
         current_link.set(None)
-        code = instance.run() if link is None else _run_supervised(instance, link)
+        code = instance.run(until_idle=batch, max_jobs=max_tasks) if link is None else _run_supervised(instance, link)
         instance._prepare_exit()
     raise click.exceptions.Exit(code)
 

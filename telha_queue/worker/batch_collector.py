@@ -136,11 +136,12 @@ class BatchCollector:
             self._slots.release(batch)
 
     def _top_up(self, batch: RunningBatch) -> int:
-        jobs = self._lease(batch.share, batch.room, [Exact(batch.task.kind)])
+        limit = min(batch.room, self._slots.jobs_left)
+        jobs = self._lease(batch.share, limit, [Exact(batch.task.kind)]) if limit else []
         surplus = [job for job in jobs if not batch.add(job)]
         for job in surplus:  # it needs a batch of its own, and so a slot
             self._release(job)
-        if surplus or not batch.room or batch.due_at <= time.monotonic():
+        if surplus or not batch.room or not self._slots.jobs_left or batch.due_at <= time.monotonic():
             self._close(batch)
         return len(jobs)
 

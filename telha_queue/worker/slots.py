@@ -6,6 +6,7 @@ jobs that have no slot yet wait in their share's backlog. Slots are assigned and
 
 from __future__ import annotations
 
+import sys
 import threading
 import time
 from collections import Counter, deque
@@ -68,6 +69,8 @@ class Slots:
         self._version = 0
         self._is_backlogged = False
         self.jobs_leased = 0
+        self.jobs_left = sys.maxsize
+        """How many more jobs the worker may lease before it exits."""
         self.shares: Sequence[Share] = self._permits.shares
         self.suspend_prefetch(set())
 
@@ -81,7 +84,7 @@ class Slots:
             # Refill in batches, once the backlog is half empty.
             if waiting <= self._prefetch // 2 and share.name not in self._shares_without_prefetch:
                 count += self._prefetch - waiting
-            count = min(count, MAX_BATCH_JOBS)
+            count = min(count, MAX_BATCH_JOBS, self.jobs_left)
             kinds = share.kinds
             if self._limits:
                 kinds, limits = self._open_kinds(share, frozenset(self._reached_limits))
@@ -97,11 +100,12 @@ class Slots:
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
-    def count_leases(self, count: int) -> None:
-        """Record new leases. Each must later be passed to `finish_outcomes`."""
+    def count_leases(self, count: int, ticks: int) -> None:
+        """Record new leases, of which `ticks` are of stored schedules. Each must later reach `finish_outcomes`."""
         with self._lock:
             self._leases += count
             self.jobs_leased += count
+            self.jobs_left -= count - ticks
 
     def add(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""

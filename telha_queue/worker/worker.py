@@ -23,7 +23,7 @@ import socket
 import threading
 import time
 from collections.abc import Iterable, Mapping, Sequence
-from contextlib import ExitStack, closing
+from contextlib import ExitStack, closing, suppress
 from typing import Any, Self, cast
 
 from telha_queue._internal import arguments as check
@@ -75,6 +75,7 @@ MAX_TASKS = MAX_FILTER_KINDS
 GRACE_SECS = 30.0
 EXIT_DRAINED, EXIT_REJECTED, EXIT_NOT_DRAINED, EXIT_UNHEALTHY = 0, 2, 6, 7
 _HEALTH_CHECK_SECS = 0.5
+_DONE_CHECK_SECS = 0.05
 _LIMITED_WAIT_SECS = 3.0
 """How long a stop waits for handlers that occupy a limit, after the grace period."""
 _POLLER_EXIT_SECS = 0.1
@@ -460,8 +461,11 @@ class Worker:
     def __exit__(self, *error: object) -> None:
         self.stop()
 
-    def run(self) -> int:
+    def run(self, *, until_idle: bool = False, max_jobs: int | None = None) -> int:
         """Process jobs until SIGTERM, SIGINT or SIGHUP, then shut down gracefully.
+
+        With `until_idle`, it also ends once the worker is idle as in `wait_idle`. With `max_jobs`, it leases at most
+        that many jobs and ends when they have finished; each attempt counts, and so does each job of a batch.
 
         A further SIGTERM or SIGINT ends the grace period. SIGHUP is left alone if the program handles or ignores it.
         Outside the main thread, it handles no signals and runs until `stop` is called or the queue is closed. Shows a
@@ -472,6 +476,11 @@ class Worker:
             6  running jobs had to be released, or outcomes could not be written
             7  the worker became unhealthy
         """
+        if max_jobs is not None:
+            if type(max_jobs) is not int or max_jobs < 1:
+                raise ConfigError(f"max_jobs must be a positive integer, not {max_jobs!r}")
+            self._require_new()
+            self._slots.jobs_left = max_jobs
         link = self._link
         # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
         self._open_resources()
@@ -480,19 +489,32 @@ class Worker:
                 self.stop()
                 return EXIT_DRAINED
             self.start()
+            is_idle = threading.Event()
+            if until_idle:  # in a thread, because a poll can block for long
+                threading.Thread(target=self._report_idle, args=(is_idle,), name="telha-idle", daemon=True).start()
+            interval_secs = _DONE_CHECK_SECS if until_idle or max_jobs else _HEALTH_CHECK_SECS
             descriptors = [source.fileno() for source in (signals, link) if source is not None]
             is_requested = signals.is_received
             while not is_requested and not self._is_stopped and self.is_healthy:
                 if link is None:
                     status_line.refresh()
-                readable, _, _ = select.select(descriptors, [], [], _HEALTH_CHECK_SECS)
+                readable, _, _ = select.select(descriptors, [], [], interval_secs)
                 signals.drain()
-                is_requested = signals.is_received or bool(link and link.fileno() in readable)
+                is_done = is_idle.is_set() or (not self._slots.jobs_left and self._slots.wait_drained(0))
+                is_signalled = signals.is_received or bool(link and link.fileno() in readable)
+                is_requested = is_signalled or (is_done and self.is_healthy)
             is_unhealthy = not is_requested and not (self._is_stopped and self.is_healthy)
             is_drained = self.stop()
         if is_unhealthy:
             return EXIT_UNHEALTHY if self.refusal is None else EXIT_REJECTED
         return EXIT_DRAINED if is_drained else EXIT_NOT_DRAINED
+
+    def _report_idle(self, is_idle: threading.Event) -> None:
+        while self._poller.is_alive and not (self._is_stopped or self._should_abort() or is_idle.is_set()):
+            with suppress(JobError):  # the poller reports it
+                if self.wait_idle():
+                    is_idle.set()
+            is_idle.wait(_DONE_CHECK_SECS)
 
     # Monitoring
 
