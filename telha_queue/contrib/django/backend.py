@@ -39,7 +39,7 @@ class TelhaBackend(BaseTaskBackend):
 
     @property
     def queue(self) -> Queue:
-        """This process's `Queue`. Do not close it."""
+        """This process's `Queue`. Do not close it. During Django's tests, it is a queue in memory."""
         return self._options.open_queue()
 
     @property
@@ -57,7 +57,7 @@ class TelhaBackend(BaseTaskBackend):
             raise InvalidTask(f"run_after must be at most ten years from now, not {task.run_after}")
         payload, kind = encode_call(task, args, kwargs), self._catalog.kind_of(task)
         queue, database = self.queue, self._options.database
-        if database is not None and not connections[database].get_autocommit():
+        if database is not None and not self._options.is_isolated and not connections[database].get_autocommit():
             queue = queue.using(connections[database])
         handler = self._handler(kind).options(
             priority=PRIORITY_OFFSET - int(task.priority),
@@ -81,6 +81,10 @@ class TelhaBackend(BaseTaskBackend):
         except (JobNotFound, UnknownTask, InvalidTask, worker.BadPayload) as error:
             raise TaskResultDoesNotExist(result_id) from error
 
+    def clear(self) -> None:
+        """Discard all tasks of a test run's isolated queue. Raises ImproperlyConfigured for any other queue."""
+        self._options.clear_test_queue()
+
     def create_worker(self, queue_names: Collection[str] = (), **settings: Any) -> worker.Worker:
         """Create a `Worker`, with these `settings`, for the given queues or else all QUEUES. Raises ConfigError."""
         if "rules" in settings:
@@ -93,6 +97,8 @@ class TelhaBackend(BaseTaskBackend):
         counts = self.queue.counts_by_kind(self.scope)
         unfinished = [kind for kind, count in counts.items() if count[JobState.PENDING] or count[JobState.LEASED]]
         handlers = [self._handler(kind) for kind in self._catalog.worker_kinds(names, unfinished)]
+        for database in connections.settings.values():  # otherwise a dropped connection would fail the next task
+            database["CONN_HEALTH_CHECKS"] = True
         return worker.Worker(self.queue, tasks=handlers, scope=self.scope, rules=self._options.rules, **settings)
 
     def check(self, **kwargs: Any) -> Iterator[checks.CheckMessage]:
@@ -102,6 +108,13 @@ class TelhaBackend(BaseTaskBackend):
         except (ImproperlyConfigured, ImportError) as error:
             yield checks.Error(str(error), id="telha_queue.E001")
             return
+        if (database := self._options.database) is not None and connections[database].vendor != "postgresql":
+            yield checks.Error(
+                f"TASKS[{self.alias!r}]: DATABASE must be PostgreSQL, but {database!r} is "
+                f"{connections[database].display_name}",
+                hint="Name the database that holds the queue, or remove DATABASE and use transaction.on_commit.",
+                id="telha_queue.E003",
+            )
         for name in sorted(self.queues):
             try:
                 self._handler(common_kind(name))

@@ -11,10 +11,11 @@ from inspect import iscoroutinefunction
 from typing import Any
 
 from asgiref.sync import async_to_sync
-from django.db import close_old_connections
+from django.db import close_old_connections, connections
 from django.utils import timezone
 
 from telha_queue.contrib.django.framework import TaskContext, TaskResult, TaskResultStatus, signals
+from telha_queue.contrib.django.options import is_testing
 from telha_queue.contrib.django.results import describe_error, encode_json, parse_error
 from telha_queue.errors import JobError, PayloadTooLarge
 from telha_queue.worker import ErrorRules, Job, Released
@@ -46,6 +47,8 @@ def run_attempt(job: Job, result: TaskResult[Any], rules: ErrorRules, sender: ty
         return encoded
     finally:
         close_old_connections()
+        if is_testing():  # a persistent connection would keep the runner from dropping the test database
+            connections.close_all()
 
 
 def _call(job: Job, result: TaskResult[Any]) -> bytes:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import os
+import sys
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -15,6 +17,7 @@ from telha_queue._internal import arguments as check
 from telha_queue._internal.queue_cache import QueueCache
 from telha_queue.config import MAX_ATTEMPTS
 from telha_queue.errors import JobError
+from telha_queue.testing import memory_queue
 from telha_queue.worker import ErrorRules
 
 _TYPES: dict[str, tuple[type, ...]] = {
@@ -29,11 +32,21 @@ _TYPES: dict[str, tuple[type, ...]] = {
     "MAX_ATTEMPTS": (int,),
     "RETRY_ON": (list, tuple),
     "TASK_MODULES": (list, tuple),
+    "ISOLATE_TESTS": (bool,),
 }
 _CONNECTION_OPTIONS = ("TOKEN", "TLS", "PATIENCE_SECS")
 _LOCATION_OPTIONS = ("PATH", "ADDRESS", "CONFIG", *_CONNECTION_OPTIONS)
 
 _queues = QueueCache()
+_test_queues: defaultdict[str, QueueCache] = defaultdict(QueueCache)
+
+
+def is_testing() -> bool:
+    """Return True between Django's `setup_test_environment` and its teardown, which every test runner calls.
+
+    Django has no public flag for this. `mail.outbox` is no substitute: the locmem backend creates it outside tests too.
+    """
+    return hasattr(getattr(sys.modules.get("django.test.utils"), "_TestState", None), "saved_data")
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,10 +61,27 @@ class Options:
     max_attempts: int | None
     rules: ErrorRules
     task_modules: tuple[str, ...]
+    isolates_tests: bool
+
+    @property
+    def is_isolated(self) -> bool:
+        """Whether a queue in memory currently replaces the configured one."""
+        return self.isolates_tests and is_testing()
 
     def open_queue(self) -> Queue:
         """Return this process's queue, opening it on first use. Thread-safe. It is closed at exit."""
+        if self.is_isolated:
+            return _test_queues[self.alias].get(self.alias, self._create_in_memory, self.location)
         return _queues.get(self.alias, self._connect, self.location)  # override_settings can change the location
+
+    def clear_test_queue(self) -> None:
+        """Discard the queue in memory. Raises ImproperlyConfigured if the configured queue is in use."""
+        if not self.is_isolated:
+            raise ImproperlyConfigured("clear() empties only the isolated queue of a test run; see ISOLATE_TESTS")
+        _test_queues[self.alias].close()
+
+    def _create_in_memory(self) -> Queue:
+        return memory_queue(config=self.location.get("config") or QueueConfig.from_env())
 
     def _connect(self) -> Queue:
         return Queue.open(**self.location, shared=True) if "path" in self.location else connect(**self.location)
@@ -70,6 +100,7 @@ def parse_options(alias: str, options: Mapping[str, Any] | None) -> Options:
             given.get("MAX_ATTEMPTS"),
             ErrorRules(transient=tuple(given.get("RETRY_ON", ())), transient_texts=(), unknown="dead"),
             tuple(given.get("TASK_MODULES", ())),
+            given.get("ISOLATE_TESTS", True),
         )
     except (JobError, ValueError) as error:
         raise ImproperlyConfigured(f"TASKS[{alias!r}]['OPTIONS']: {error}") from None

@@ -295,10 +295,10 @@ def test_stale_connections_are_replaced(backend, database, monkeypatch):
         backend.queue.wait(backend.scope, UUID(result.id), 20)
         return backend.get_result(result.id).return_value
 
+    monkeypatch.setitem(connections.settings["default"], "CONN_HEALTH_CHECKS", False)
     with backend.create_worker(concurrency=1):
         assert next_pid() != next_pid()
-        for name, value in {"CONN_MAX_AGE": None, "CONN_HEALTH_CHECKS": True}.items():
-            monkeypatch.setitem(connections.settings["default"], name, value)
+        monkeypatch.setitem(connections.settings["default"], "CONN_MAX_AGE", None)
         pid = next_pid()
         assert next_pid() == pid
         with connection.cursor() as cursor:

@@ -139,6 +139,8 @@ def test_guide(start, tmp_path):
             source = source.replace("django.tasks", "django_tasks")
         with (tmp_path / name).open("a") as file:
             file.write(source)
+    assert start("manage.py", "test", "shop.tests", cwd=tmp_path, env=None).wait(TIMEOUT_SECS) == 0
+    assert not (tmp_path / "jobs").exists()
     start("manage.py", "telha_worker", cwd=tmp_path, env=None)
     script = """if True:
         from uuid import UUID

@@ -8,6 +8,7 @@ import pytest
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import CommandError, call_command
+from django.db import connections
 from django.test import override_settings
 from shop import tasks
 
@@ -147,6 +148,10 @@ def test_project_that_outgrows_the_limit_on_kinds(location, configure, make_modu
         (["default"], ["--queue=male"], "unknown queue 'male'; QUEUES has default"),
         ([], [], "name the queues"),
         (["default"], ["--backend=other"], "'other' doesn't exist"),
+        (["default"], ["--exclude-queues=male"], "unknown queue 'male'; QUEUES has default"),
+        (["default", "mail"], ["--exclude-queues=mail,default"], "leaves no queue"),
+        (["default"], ["--max-tasks=0"], "at least 1, not 0"),
+        (["default"], ["--worker-id="], "worker"),
         (["default"], ["--concurrency=0"], "concurrency"),
     ],
 )
@@ -154,6 +159,26 @@ def test_command_rejects_invalid_arguments(location, configure, queues, argument
     configure(queues, **location)
     with pytest.raises(CommandError, match=text):
         call_command("telha_worker", *arguments, stdout=StringIO())
+
+
+def test_command_runs_the_selected_tasks_and_exits(backend):
+    def statuses_after(*flags):
+        call_command("telha_worker", *flags, stdout=StringIO())
+        return [backend.get_result(result.id).status for result in results]
+
+    results = [tasks.send_mail.enqueue(), tasks.echo.enqueue(), tasks.echo.using(priority=-1).enqueue()]
+    assert statuses_after("--exclude-queues=mail", "--max-tasks=1") == ["READY", "SUCCESSFUL", "READY"]
+    assert statuses_after("--batch", "--worker-id=nightly") == ["SUCCESSFUL"] * 3
+    assert backend.get_result(results[0].id).worker_ids == ["nightly"]
+
+
+@pytest.mark.parametrize(("engine", "errors"), [("sqlite3", ["telha_queue.E003"]), ("postgresql", [])])
+def test_database_must_be_postgresql(configure, monkeypatch, engine, errors):
+    database = connections.settings["default"] | {"ENGINE": f"django.db.backends.{engine}"}
+    monkeypatch.setitem(connections.settings, engine, database)
+    backend = configure(ADDRESS="postgresql:///shop", DATABASE=engine)
+    assert [message.id for message in backend.check()] == errors
+    del connections[engine]
 
 
 def test_command_rejects_other_backends():

@@ -13,7 +13,7 @@ from telha_queue.contrib.django.backend import TelhaBackend
 from telha_queue.contrib.django.framework import task_backends
 from telha_queue.errors import JobError
 
-_WORKER_SETTINGS = ("concurrency", "grace_secs", "lease_ttl_secs", "health")
+_WORKER_SETTINGS = ("concurrency", "grace_secs", "lease_ttl_secs", "health", "worker_id")
 
 
 class Command(BaseCommand):
@@ -25,6 +25,10 @@ class Command(BaseCommand):
         add = parser.add_argument
         add("--backend", default="default", metavar="ALIAS", help="The key in TASKS. Default: default.")
         add("--queue", action="append", default=[], metavar="NAME", help="Run only this queue. Can be repeated.")
+        add("--exclude-queues", default="", metavar="NAMES", help="Do not run these queues, separated by commas.")
+        add("--batch", action="store_true", help="Exit when no task is running or due.")
+        add("--max-tasks", type=int, metavar="N", help="Exit after running N tasks.")
+        add("--worker-id", metavar="ID", help="The name in results and listings. Must be unique. Default: generated.")
         add("--concurrency", type=int, metavar="N", help="Maximum number of running tasks. Default: 16.")
         add("--grace-secs", type=float, metavar="SECS", help="Time for tasks to finish after SIGTERM. Default: 30.")
         add("--lease-ttl-secs", type=float, metavar="SECS", help="How long tasks stay leased if the worker is killed.")
@@ -38,16 +42,38 @@ class Command(BaseCommand):
                 raise ImproperlyConfigured(
                     f"TASKS[{backend.alias!r}] uses {type(backend).__name__}; select a TelhaBackend with --backend"
                 )
-            worker = backend.create_worker(options["queue"], **settings)
-            connections.close_all()  # the system checks may have opened some, which this thread never uses again
+            if options["max_tasks"] is not None and options["max_tasks"] < 1:
+                raise CommandError(f"--max-tasks must be at least 1, not {options['max_tasks']}")
+            names = _select_queues(backend, options["queue"], options["exclude_queues"])
+            worker = backend.create_worker(names, **settings)
+            if self._called_from_command_line:
+                _close_databases()
             if options["verbosity"]:
-                names = ", ".join(sorted(options["queue"] or backend.queues))
-                self.stdout.write(f"Worker {worker.worker_id} is running the queues: {names}")
+                self.stdout.write(f"Worker {worker.worker_id} is running the queues: {', '.join(names)}")
                 self.stdout.flush()
-            code = worker.run()
+            code = worker.run(until_idle=options["batch"], max_jobs=options["max_tasks"])
             if self._called_from_command_line:  # the caller of call_command may go on using the queue
                 worker._prepare_exit()
         except (ImproperlyConfigured, JobError) as error:
             raise CommandError(str(error)) from error
         if code:
             raise SystemExit(code)
+
+
+def _select_queues(backend: TelhaBackend, included: list[str], exclude_queues: str) -> list[str]:
+    names = set(included or backend.queues)
+    excluded = {name.strip() for name in exclude_queues.split(",")} - {""}
+    if backend.queues and (unknown := excluded.difference(backend.queues)):
+        known = ", ".join(sorted(backend.queues))
+        raise CommandError(f"--exclude-queues: unknown queue {min(unknown)!r}; QUEUES has {known}")
+    if names and names <= excluded:
+        raise CommandError(f"--exclude-queues {exclude_queues} leaves no queue to run; exclude fewer")
+    return sorted(names - excluded)
+
+
+def _close_databases() -> None:
+    """Close what startup has opened: this thread's connections stay unused, and its pools lack health checks."""
+    for connection in connections.all(initialized_only=True):
+        connection.close()
+        if hasattr(connection, "close_pool"):
+            connection.close_pool()
