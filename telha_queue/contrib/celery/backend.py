@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import math
+import threading
 import time
+from collections import UserList
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from celery import exceptions, maybe_signature, states
+from celery import exceptions, maybe_signature, signals, states
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import GroupResult, allow_join_result, result_from_tuple
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
 
-from telha_queue.contrib.celery.chords import Chord, Contents
+from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.deliveries import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
 from telha_queue.contrib.celery.store import ExpiringStore
@@ -30,6 +32,7 @@ class Backend(KeyValueStoreBackend):
     """Stores results as application data. It works with any broker."""
 
     supports_autoexpire = True
+    supports_failure_expires = True
     supports_native_join = True
     supports_result_compression = True
 
@@ -38,6 +41,14 @@ class Backend(KeyValueStoreBackend):
         self._location = Location.parse(url)
         self._patience_secs = app.conf.result_backend_transport_options.get("patience_secs", DEFAULT_PATIENCE_SECS)
         self._stores: dict[str, ExpiringStore] = {}
+        self._failure_secs = self._expiry_setting("result_failure_expires", self.expires)
+        # Redis restarts a chord's lifetime with each part. These rows keep theirs, so the setting only extends it.
+        chord_secs = self._expiry_setting("result_chord_expires", KEEP_SECS)
+        self._chord_secs = max(chord_secs, KEEP_SECS) if chord_secs else None
+
+    def _expiry_setting(self, name: str, default_secs: float | None) -> float | None:
+        value = self.app.conf.get(name)
+        return default_secs if value is None else self.prepare_expires(value)
 
     def __reduce__(self, args: tuple[Any, ...] = (), kwargs: dict[str, Any] | None = None) -> Any:
         return super().__reduce__(args, {**(kwargs or {}), "url": self.url, "expires": self.expires})
@@ -57,8 +68,12 @@ class Backend(KeyValueStoreBackend):
         return [self.get(key) for key in keys]
 
     def set(self, key: bytes, value: str | bytes) -> None:
+        self._set_with_state(key, value, states.SUCCESS)
+
+    def _set_with_state(self, key: bytes, value: str | bytes, state: str) -> None:
+        ttl_secs = self._failure_secs if state == states.FAILURE else self.expires
         with _failing_task_if_too_large():
-            self._store("celery.results").put({key: ensure_bytes(value)}, self.expires)
+            self._store("celery.results").put({key: ensure_bytes(value)}, ttl_secs)
 
     def delete(self, key: bytes) -> None:
         self._store("celery.results").delete(key)
@@ -75,6 +90,15 @@ class Backend(KeyValueStoreBackend):
         return store
 
     # Waiting
+
+    def wait_for_pending(
+        self, result: Any, *, callback: Callable[..., object] | None = None, propagate: bool = True, **options: Any
+    ) -> Any:
+        """Unlike Celery's polling backends, accept `on_message`."""
+        self._ensure_not_eager()
+        [(_, meta)] = self.get_many([result.id], **options)
+        result._maybe_set_cache(meta)
+        return result.maybe_throw(propagate=propagate, callback=callback)
 
     def wait_for(
         self,
@@ -101,19 +125,23 @@ class Backend(KeyValueStoreBackend):
         """Yield results as they become ready.
 
         Polls at a tenth of the time waited so far, within 1 to 100 ms, so the added delay is small next to the task's
-        duration. Reading takes at most half of the time, however many results are outstanding.
+        duration. Reading takes at most half of the time, however many results are outstanding. `on_message` receives
+        each change of state that a poll sees.
         """
         pending, started, rounds = list(dict.fromkeys(task_ids)), time.monotonic(), 0
         deadline = math.inf if timeout is None else started + timeout
+        reported: dict[str, str] = {}
         while True:
             waiting, idle_read_secs = [], 0.0
             for task_id in pending:
                 read_at = time.monotonic()
                 meta = self.get_task_meta(task_id)
+                # A task without a stored state has no "task_id". Exceptions compare by identity, hence the repr.
+                if on_message is not None and "task_id" in meta and repr(meta) != reported.get(task_id):
+                    reported[task_id] = repr(meta)
+                    on_message(meta)
                 if meta["status"] in READY_STATES:
                     self._cache[task_id] = meta
-                    if on_message is not None:
-                        on_message(meta)
                     yield task_id, meta
                 else:
                     waiting.append(task_id)
@@ -131,6 +159,8 @@ class Backend(KeyValueStoreBackend):
     # Chords
 
     def apply_chord(self, header_result_args: tuple[Any, ...], body: Any, **kwargs: Any) -> None:
+        if isinstance(header_result_args[1], UserList):  # Celery's wrapper of a generator, which reading would exhaust
+            return
         header = self.app.GroupResult(*header_result_args)
         members = list(header.results)
         is_nested = any(isinstance(member, GroupResult) for member in members)
@@ -140,7 +170,11 @@ class Backend(KeyValueStoreBackend):
         )
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
-        self._chord(group_id).set_size(chord_size)
+        """Celery calls this just before it publishes the header's last task."""
+        chord = self._chord(group_id)
+        chord.set_size(chord_size)
+        if not chord.is_started():
+            _start_with_next_task(chord, group_id)
 
     def add_to_chord(self, chord_id: str, result: Any) -> None:
         self._chord(chord_id).add_member(str(result.id), is_task=not isinstance(result, GroupResult))
@@ -158,12 +192,15 @@ class Backend(KeyValueStoreBackend):
                     self._start_body(contents, maybe_signature(request.chord, app=self.app))
 
     def _start_body(self, contents: Contents, body: Any) -> None:
+        step = "Join"
         try:
-            body.delay(self._header_results(contents))
+            results = self._header_results(contents)
+            step = "Callback"
+            body.delay(results)
         except Exception as error:  # noqa: BLE001  # any failure must become the chord's result
             log.exception("chord %s failed", body.id)
             if not isinstance(error, exceptions.ChordError):
-                cause, error = error, exceptions.ChordError(f"Join error: {error!r}")
+                cause, error = error, exceptions.ChordError(f"{step} error: {error!r}")
                 error.__cause__ = cause
             self.chord_error_from_stack(body, error)
 
@@ -189,7 +226,20 @@ class Backend(KeyValueStoreBackend):
             return list(resolve(result_from_tuple(self.decode(contents.header)["result"], self.app)))
 
     def _chord(self, group_id: str) -> Chord:
-        return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id))
+        return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id), self._chord_secs)
+
+
+def _start_with_next_task(chord: Chord, group_id: str) -> None:
+    """Learn the id of a generator's last task as this thread publishes it. Without it, each part counts all parts."""
+    thread_id = threading.get_ident()
+
+    def on_publish(headers: dict[str, Any], **_: Any) -> None:
+        if threading.get_ident() == thread_id:
+            signals.before_task_publish.disconnect(on_publish)
+            if headers.get("group") == group_id:  # the first task of a chain is not a part
+                chord.start(str(headers["id"]), None)
+
+    signals.before_task_publish.connect(on_publish, weak=False)
 
 
 def _last_task_id(members: list[Any]) -> str | None:

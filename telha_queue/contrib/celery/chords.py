@@ -15,7 +15,7 @@ from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.errors import InvalidTransition, JobNotFound
 
 KEEP_SECS = 30 * 24 * 3600
-"""The lifetime of the state of a chord that never finishes. It does not depend on `result_expires`."""
+"""The default lifetime of the state of a chord that never finishes. It does not depend on `result_expires`."""
 TAKEOVER_SECS = 30
 _POLL_SECS = 0.1
 _UUID_BYTES = 16
@@ -35,13 +35,17 @@ class Contents(NamedTuple):
 class Chord:
     """The rows of one chord. A part is keyed by its task id, so a redelivered task is counted once."""
 
-    def __init__(self, store: ExpiringStore, key: bytes) -> None:
+    def __init__(self, store: ExpiringStore, key: bytes, keep_secs: float | None = KEEP_SECS) -> None:
         self._store = store
+        self._keep_secs = keep_secs
         self._prefix = key + b"\0"
 
     def start(self, last_task_id: str | None, header: bytes | None) -> None:
         """Store the id of the header's last task and the encoded structure of a nested header, where they exist."""
         self._put({_HEADER: header or b""} | ({_AWAITED + last_task_id.encode(): b""} if last_task_id else {}))
+
+    def is_started(self) -> bool:
+        return self._get(_HEADER) is not None
 
     def set_size(self, size: int) -> None:
         self._put({_SIZE: b"%d" % size})
@@ -114,7 +118,7 @@ class Chord:
         return self._store.get(self._prefix + suffix)
 
     def _put(self, values: dict[bytes, bytes]) -> None:
-        self._store.put({self._prefix + suffix: value for suffix, value in values.items()}, KEEP_SECS)
+        self._store.put({self._prefix + suffix: value for suffix, value in values.items()}, self._keep_secs)
 
     def _count(self, suffix: bytes) -> int:
         return sum(1 for _ in self._store.items(self._prefix + suffix))

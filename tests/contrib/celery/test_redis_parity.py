@@ -1,0 +1,127 @@
+"""Behaviour that applications know from Celery's Redis backend and broker."""
+
+import re
+from datetime import timedelta
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+from celery import Celery, chord, group, signals, states
+from celery.canvas import Signature
+from celery.contrib.migrate import migrate_tasks
+
+from telha_queue.contrib.celery.chords import KEEP_SECS, Chord
+from telha_queue.contrib.celery.location import Location
+from telha_queue.testing import memory_queue
+
+
+@pytest.fixture(autouse=True)
+def jobs(clock, monkeypatch):
+    with memory_queue(clock=clock) as queue:
+        monkeypatch.setattr(Location, "open", lambda *_: queue)
+        yield queue
+
+
+@pytest.fixture
+def sent():
+    """Records each published task as the request that a worker would see."""
+    requests = []
+
+    def record(body, headers, **_):
+        args, _, embedded = body
+        fields = {name: headers[name] for name in ("id", "group", "group_index")}
+        requests.append(SimpleNamespace(args=tuple(args), **embedded, **fields))
+
+    signals.after_task_publish.connect(record)
+    yield requests
+    signals.after_task_publish.disconnect(record)
+
+
+def new_app(**settings):
+    return Celery(broker="telha:///unused", backend="telha:///unused", changes=settings, set_as_current=False)
+
+
+def finish(app, requests):
+    for value, request in enumerate(list(requests)):
+        app.backend.on_chord_part_return(request, states.SUCCESS, value)
+
+
+def test_generator_header_is_published_as_it_is_produced_and_counted_once(sent, monkeypatch):
+    app, published, counts, count = new_app(), [], [], Chord._count
+    monkeypatch.setattr(Chord, "_count", lambda *args: counts.append(1) or count(*args))
+    chord((published.append(len(sent)) or app.signature("part") for _ in range(10)), app.signature("body"), app=app)()
+    assert published[-1] >= 5  # Celery reads a few tasks ahead
+    finish(app, sent)
+    assert [request.args for request in sent[10:]] == [(list(range(10)),)]
+    assert len(counts) == 2
+
+
+@pytest.mark.parametrize("last", ["task", "group", "chain"])
+def test_generator_header_leaves_no_receiver_and_finishes(sent, last):
+    app, receivers = new_app(), list(signals.before_task_publish.receivers)
+    a, b, c = map(app.signature, "abc")
+    members = (a, {"task": b, "group": group(b, c, app=app), "chain": b | c}[last])
+    chord((member for member in members), app.signature("body"), app=app)()
+    assert signals.before_task_publish.receivers == receivers
+    if last == "chain":  # the worker that ran b publishes c
+        app.signature(sent.pop().chain[0]).delay()
+    parts = list(range(len(sent)))
+    finish(app, sent)
+    assert sorted(sent[-1].args[0]) == parts
+
+
+def test_body_that_cannot_be_published_is_a_callback_error(sent, monkeypatch):
+    app = new_app()
+    app.task(name="body", shared=False, typing=False)(finish)
+    result = chord([app.signature("part")], app.signature("body"), app=app)()
+    monkeypatch.setattr(Signature, "delay", lambda *_: 1 / 0)
+    finish(app, sent)
+    assert str(result.result).startswith("Callback error: ZeroDivisionError")
+
+
+@pytest.mark.parametrize(("expires", "is_kept"), [(None, False), (2 * KEEP_SECS, True), (0, True)])
+def test_chord_expires_extends_the_lifetime(sent, clock, expires, is_kept):
+    app = new_app(result_chord_expires=expires)
+    chord([app.signature("part")], app.signature("body"), app=app)()
+    clock.advance(secs=KEEP_SECS)
+    finish(app, sent)
+    assert len(sent) == 1 + is_kept
+
+
+@pytest.mark.parametrize(("expires", "state"), [(None, "PENDING"), (timedelta(hours=1), "FAILURE"), (0, "FAILURE")])
+def test_failures_have_their_own_lifetime(clock, expires, state):
+    backend = new_app(result_expires=60, result_failure_expires=expires).backend
+    backend.mark_as_done("done", 1)
+    backend.mark_as_failure("failed", ValueError())
+    clock.advance(secs=60)
+    assert (backend.get_state("done"), backend.get_state("failed")) == ("PENDING", state)
+
+
+@pytest.mark.parametrize("is_group", [False, True])
+def test_on_message_reports_each_state_once(is_group, monkeypatch):
+    app, messages = new_app(), []
+    updates = iter([(1, "PROGRESS"), None, (2, "PROGRESS"), (ValueError(), "RETRY"), None, (3, "SUCCESS")])
+    result = app.GroupResult("group", [app.AsyncResult("a")]) if is_group else app.AsyncResult("a")
+
+    def update(_secs):
+        if change := next(updates):
+            app.backend.store_result("a", *change)
+
+    monkeypatch.setattr("time.sleep", update)
+    assert result.get(on_message=messages.append) == ([3] if is_group else 3)
+    assert [message["status"] for message in messages] == ["PROGRESS", "PROGRESS", "RETRY", "SUCCESS"]
+
+
+def test_documented_migration_moves_queues_that_exist_only_in_routes(jobs):
+    guide = (Path(__file__).parents[3] / "docs/guides/celery.md").read_text()
+    [queues] = re.findall(r"celery -A shop migrate .* --queues (\S+)", guide)
+    with Celery(broker="memory://", changes={"task_routes": {"send": {"queue": "mail"}}}, set_as_current=False) as old:
+        old.send_task("send")
+        old.send_task("total")
+    app = new_app(task_routes={"send": {"queue": "mail"}})
+    with (
+        app.connection("memory://", transport_options={"polling_interval": 0.01}) as source,
+        app.connection() as target,
+    ):
+        migrate_tasks(source, target, app=app, queues=queues, ack_messages=True, limit=2, timeout=5)
+    assert sorted(job.kind for job in jobs.list()) == ["celery:total", "mail:send"]
