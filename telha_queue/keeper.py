@@ -2,7 +2,7 @@
 
 `LeaseKeeper` validates arguments and delegates to a backend thread. The native backend (ext/keeper/) is used if the
 engine supports it and the queue runs on the system clock. Otherwise `ThreadKeeper` is used, its reference
-implementation, which behaves the same but needs the GIL.
+implementation, which behaves the same but needs the GIL. Under gevent, a remote queue uses `GeventKeeper`.
 """
 
 from __future__ import annotations
@@ -12,13 +12,13 @@ import threading
 import time
 from collections.abc import Callable, Iterable
 from heapq import nsmallest
-from typing import Protocol
+from typing import Any, Protocol
 
 from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import tokens
 from telha_queue._internal._keeper import Keeper
 from telha_queue._internal.clock import Clock
-from telha_queue._internal.green import green_library, poll
+from telha_queue._internal.green import OsCondition, OsThread, green_library, has_gevent_threads, poll, unpatched
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.engines.interface import Engine
 from telha_queue.errors import InvalidType, JobError, JobNotFound, LeaseConflict, StoreClosed, StoreForked
@@ -59,6 +59,14 @@ class KeeperBackend(Protocol):
         """Raises TypeError for an item that is not this backend's type of hold."""
 
     def wait(self, wait_us: int) -> list[Held]: ...
+
+    def close(self) -> None: ...
+
+
+class Connection(Protocol):
+    """The part of a `Queue` that `GeventKeeper` uses."""
+
+    def extend_many(self, leases: list[JobRecord | Lease]) -> Outcomes: ...
 
     def close(self) -> None: ...
 
@@ -114,7 +122,7 @@ class LeaseKeeper:
         once the keeper is closed and has nothing left to report.
         """
         wait_us = check.duration_us("wait_secs", wait_secs)
-        if isinstance(self._backend, Keeper) and (library := green_library()):
+        if isinstance(self._backend, (Keeper, GeventKeeper)) and (library := green_library()):
             return poll(library, lambda: self._live_backend.wait(0), wait_us)
         return self._live_backend.wait(wait_us)
 
@@ -156,13 +164,17 @@ def create_backend(
     now_us: Clock,
     extend_many: Callable[[list[JobRecord | Lease]], Outcomes],
     default_ttl_us: int,
+    connect_again: Callable[[], Connection] | None,
 ) -> KeeperBackend:
     """Choose the backend for a queue. `clock` is the injected clock, if any, and `now_us` is the queue's clock.
 
-    Timeouts use an injected clock so that tests can control them, and the monotonic clock otherwise.
+    Timeouts use an injected clock so that tests can control them, and the monotonic clock otherwise. `connect_again`
+    opens another connection to a remote queue, for use in another OS thread.
     """
     if engine.capabilities.native_keeper and clock is None:
         return Keeper(engine.renewer(), now_us(), default_ttl_us)
+    if connect_again is not None and has_gevent_threads():
+        return GeventKeeper(connect_again, now_us, default_ttl_us)
     keeper = ThreadKeeper(extend_many, now_us, monotonic_us if clock is None else now_us, default_ttl_us)
     subscribe = getattr(clock, "subscribe", None)
     if subscribe is not None:
@@ -233,7 +245,7 @@ class ThreadKeeper:
         """Wakes the renewal thread."""
         self._hold_stopped = threading.Condition(self._lock)
         """Wakes the callers of `wait`."""
-        self._thread: threading.Thread | None = None
+        self._thread: threading.Thread | OsThread | None = None
         self._sleeps_until_us = _NEVER_US
         self._must_recheck = False
         self._is_closed = False
@@ -251,9 +263,7 @@ class ThreadKeeper:
             if self._is_closed:
                 raise StoreClosed("this keeper is closed")
             if self._thread is None:
-                thread = threading.Thread(target=self._run, name="telha-keeper", daemon=True)
-                thread.start()
-                self._thread = thread
+                self._thread = self._start_thread()
             self._holds.update((hold, hold) for hold in holds)
             if monotonic_us() + pause_us < self._sleeps_until_us:
                 self._work_ready.notify()
@@ -302,6 +312,11 @@ class ThreadKeeper:
             thread = self._thread
         if thread is not None and thread is not threading.current_thread():
             thread.join(self.close_secs)
+
+    def _start_thread(self) -> threading.Thread | OsThread:
+        thread = threading.Thread(target=self._run, name="telha-keeper", daemon=True)
+        thread.start()
+        return thread
 
     def _run(self) -> None:
         try:
@@ -372,6 +387,37 @@ class ThreadKeeper:
         if reason != "ended":
             self._unreported[hold] = None
             self._hold_stopped.notify_all()
+
+
+class GeventKeeper(ThreadKeeper):
+    """Renews from an OS thread, so that a green thread that never yields cannot make leases expire.
+
+    gevent's sockets belong to one OS thread, so this one opens its own connection at its first renewal. `wait` must be
+    polled. No green thread yields while it holds the lock.
+    """
+
+    def __init__(self, connect: Callable[[], Connection], now_us: Clock, default_ttl_us: int) -> None:
+        super().__init__(self._extend, now_us, monotonic_us, default_ttl_us)
+        self._connect = connect
+        self._connection: Connection | None = None
+        self._lock = unpatched("RLock")()
+        self._work_ready: Any = OsCondition(self._lock)
+        self._hold_stopped: Any = OsCondition(self._lock)
+
+    def _extend(self, leases: list[JobRecord | Lease]) -> Outcomes:
+        if self._connection is None:
+            self._connection = self._connect()
+        return self._connection.extend_many(leases)
+
+    def _start_thread(self) -> OsThread:
+        return OsThread(self._run)
+
+    def _run(self) -> None:
+        try:
+            super()._run()
+        finally:
+            if self._connection is not None:
+                self._connection.close()
 
 
 def _is_completed(error: JobError) -> bool:

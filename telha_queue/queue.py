@@ -128,6 +128,7 @@ class Queue(QueueBase):
 
     _is_shared = False
     _survives_fork = False
+    _connect_again: Callable[[], Queue] | None = None
 
     # Opening and closing
 
@@ -351,7 +352,9 @@ class Queue(QueueBase):
             if self._is_closed:
                 raise StoreClosed
             reserve_standard_descriptors()
-            backend = create_backend(self._engine, self._clock, self._now_us, self.extend_many, self._lease_ttl_us)
+            backend = create_backend(
+                self._engine, self._clock, self._now_us, self.extend_many, self._lease_ttl_us, self._connect_again
+            )
             keeper = LeaseKeeper(backend, self._keepers.discard)
             self._keepers.add(keeper)
             return keeper

@@ -5,9 +5,11 @@ Both need optional packages, so they are imported on first use.
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from telha_queue._internal.clock import Clock
+from telha_queue._internal.green import grpc_uses_gevent
 from telha_queue._internal.postgres_url import is_postgres_url, may_contain_password
 from telha_queue.config import QueueConfig
 from telha_queue.errors import ConfigError
@@ -48,11 +50,18 @@ def connect(
     if _selects_postgres(address, token, tls, config, clock, create):
         from telha_queue.postgres.queue import PostgresQueue
 
-        return PostgresQueue.connect(address, patience_secs, config, clock, create)
+        queue: Queue = PostgresQueue.connect(address, patience_secs, config, clock, create)
+        if clock is None:
+            queue._connect_again = partial(PostgresQueue.connect, address, patience_secs, config, None, False)
+        return queue
 
     from telha_queue import client
 
-    return client.connect(address, token=token, tls=tls, patience_secs=patience_secs)
+    open_queue = partial(client.connect, address, token=token, tls=tls, patience_secs=patience_secs)
+    queue = open_queue()
+    if not grpc_uses_gevent():
+        queue._connect_again = open_queue
+    return queue
 
 
 def connect_async(

@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from importlib import import_module
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from telha_queue.errors import ConfigError
 
@@ -39,10 +39,66 @@ def reject_green_threads(feature: str, remedy: str) -> None:
         raise ConfigError(f"{feature} cannot run on {library}'s green threads; {remedy}")
 
 
+def grpc_uses_gevent() -> bool:
+    """Return True if grpcio's gevent support is on, which ties its calls to the main thread's event loop."""
+    return bool(getattr(sys.modules.get("grpc._cython.cygrpc"), "g_gevent_activated", False))
+
+
 def grpc_blocks_green_threads() -> bool:
     """Return True if threads are green and grpcio's gevent support is off."""
-    is_cooperative = getattr(sys.modules.get("grpc._cython.cygrpc"), "g_gevent_activated", False)
-    return not is_cooperative and green_library(_THREAD_MODULES) is not None
+    return not grpc_uses_gevent() and green_library(_THREAD_MODULES) is not None
+
+
+def has_gevent_threads() -> bool:
+    """Return True if gevent has made threads green."""
+    return green_library(_THREAD_MODULES) == "gevent"
+
+
+def unpatched(name: str) -> Any:
+    """Return an attribute of `_thread` as it was before gevent patched it."""
+    return sys.modules["gevent.monkey"].get_original("_thread", name)
+
+
+class OsThread:
+    """A daemon thread of the operating system in a program that gevent has patched. It starts at once."""
+
+    def __init__(self, function: Callable[[], None]) -> None:
+        self._has_ended = False
+        self._id = unpatched("start_new_thread")(self._run, (function,))
+
+    def _run(self, function: Callable[[], None]) -> None:
+        try:
+            function()
+        finally:
+            self._has_ended = True
+
+    def join(self, timeout_secs: float) -> None:
+        """Wait for the thread to end, letting green threads run. Does not wait in that thread or in the event loop."""
+        if unpatched("get_ident")() != self._id and yielding_library():
+            poll("gevent", lambda: self._has_ended, round(timeout_secs * 1_000_000))
+
+
+class OsCondition:
+    """A `threading.Condition` for one waiting `OsThread`, which holds `lock` once. Wakeups may be spurious."""
+
+    def __init__(self, lock: Any) -> None:
+        self._lock = lock
+        self._signal = unpatched("allocate_lock")()  # unlocked while a notification is pending
+
+    def wait(self, timeout_secs: float) -> None:
+        """Release the lock until a notification or the timeout."""
+        self._lock.release()
+        try:
+            self._signal.acquire(True, timeout_secs)
+        finally:
+            self._lock.acquire()
+
+    def notify(self) -> None:
+        """Wake the waiter."""
+        with suppress(RuntimeError):  # already pending
+            self._signal.release()
+
+    notify_all = notify
 
 
 def poll(library: str, check: Callable[[], T], wait_us: int) -> T:
