@@ -72,7 +72,7 @@ def arguments_for(telha, path, monkeypatch):
         return calls.pop()
 
     monkeypatch.setattr(Worker, "__init__", record)
-    monkeypatch.setattr(Worker, "run", lambda self: self.stop() and 0)
+    monkeypatch.setattr(Worker, "run", lambda self, **options: self.stop() and 0)
     return run
 
 

@@ -108,7 +108,9 @@ class TelhaBackend(BaseTaskBackend):
         except (ImproperlyConfigured, ImportError) as error:
             yield checks.Error(str(error), id="telha_queue.E001")
             return
-        if (database := self._options.database) is not None and connections[database].vendor != "postgresql":
+        database = self._options.database
+        # The vendor is "unknown" if no database is configured, as during a build.
+        if database is not None and connections[database].vendor not in ("postgresql", "unknown"):
             yield checks.Error(
                 f"TASKS[{self.alias!r}]: DATABASE must be PostgreSQL, but {database!r} is "
                 f"{connections[database].display_name}",
