@@ -29,9 +29,8 @@ cdef inline bool renew_leases(void* context, Renewal* renewals, size_t count, in
         updates.at(i).command = make_command(EXTEND)
         updates.at(i).command.worker_id = renewals[i].worker_id
         updates.at(i).command.lease_generation = renewals[i].lease_generation
-    store.acquire_turn()
+    store.reopen_if_failed()  # takes no write turn, whose holder may be waiting for the GIL
     status = update_jobs(store, updates.at(0), count, False, now_us, &outcomes)
-    store.release_turn()
     if status.ok():
         for i in range(count):
             renewals[i].result = _renew_result(outcomes.at(i), &renewals[i])
