@@ -85,9 +85,13 @@ def test_connect_warns_and_waits_for_server_to_start(
     queue.close()
 
 
-def test_missing_server_error_explains_how_to_start_one(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
+def test_missing_server_error_explains_how_to_start_one(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture, request: pytest.FixtureRequest
+) -> None:
+    reserved = socket.socket()  # bound but not listening, so that no other test's server gets the port
+    request.addfinalizer(reserved.close)
+    reserved.bind(("127.0.0.1", 0))
+    port = reserved.getsockname()[1]
     (tmp_path / "dead.sock").touch()
     with socket.socket(socket.AF_UNIX) as dead:
         dead.bind(str(tmp_path / "left.sock"))
