@@ -135,10 +135,8 @@ class HotPaths(Leasing, Operations):
             ]
             write = Write(now_us)
             write.data.update(puts)
-            if jobs := self._stage(write, tokens, commands, results):
-                if self._commit(write):
-                    return jobs, []
-                self._leases.update((), job_ids)
+            if jobs := self._commit_cached(write, tokens, commands, results):
+                return jobs, []
         return super().transact(changes, groups, puts, now_us)
 
     def _fenced(self, token: LeaseToken, command: Command, now_us: int) -> JobRecord:
@@ -153,12 +151,19 @@ class HotPaths(Leasing, Operations):
         results: Results = None,
     ) -> Outcomes:
         """Apply one command per token."""
-        write = Write(now_us)
+        if jobs := self._commit_cached(Write(now_us), tokens, commands, results):
+            return [*jobs]
+        return self.update_with_rules(fenced_many(tokens, commands, results), atomic, now_us)
+
+    def _commit_cached(
+        self, write: Write, tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results
+    ) -> JobRecords | None:
+        """Commit a write with the updates of cached leases. Returns None, with nothing written, if they need a read."""
         if jobs := self._stage(write, tokens, commands, results):
             if self._commit(write):
-                return [*jobs]
+                return jobs
             self._leases.update((), [token.job_id for token in tokens])
-        return self.update_with_rules(fenced_many(tokens, commands, results), atomic, now_us)
+        return None
 
     def _finish_and_claim(
         self, tokens: Sequence[LeaseToken], commands: Sequence[Command], results: Results, atomic: bool, claim: Claim
