@@ -18,7 +18,7 @@ from contextvars import Context, copy_context
 from types import AsyncGeneratorType, CoroutineType, GeneratorType
 from typing import Any, SupportsIndex, TypeVar
 
-from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES, SCHEDULE_KIND
+from telha_queue.config import CONTROL_KINDS, HARD_PAYLOAD_BYTES
 from telha_queue.worker import tracing
 from telha_queue.worker.event_loop import LoopThread
 from telha_queue.worker.hooks import Hooks, Lifespan, Manager, create_manager
@@ -80,7 +80,10 @@ class Invoker:
         self.lifespan = Lifespan(hooks, loop)
 
     def call(self, task: AnyTask, jobs: Sequence[Job]) -> list[Outcome]:
-        """Run a synchronous handler in the calling thread, and return one outcome per job."""
+        """Run a synchronous handler in the calling thread, and return one outcome per job.
+
+        Control jobs bypass the middleware, whose error could end a schedule or lose a signal.
+        """
         if (self._has_hooks and task.kind not in CONTROL_KINDS) or task.limits.batch is not None:
             return _run_without_loop(self._call_in_stacks(task, jobs), job_context())
         return [job_context().run(self._call_directly, task, jobs[0])]
@@ -139,7 +142,7 @@ class Invoker:
         current_job.set(job.record)
         try:
             attempt.stack.enter_context(tracing.span(job.record, self._worker_id))
-            for middleware in () if task.kind == SCHEDULE_KIND else self._middleware:  # its error could end a schedule
+            for middleware in self._middleware:
                 await self._push(attempt.stack, create_manager(middleware, job), task.limits.is_async)
             if task.limits.batch is not None:
                 _ = job.payload  # a large payload is loaded lazily, which can fail
