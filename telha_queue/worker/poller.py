@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.config import CONTROL_KINDS, MAX_KINDS, SCHEDULE_KIND
+from telha_queue.config import CONTROL_KINDS, MAX_KINDS
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -417,6 +417,5 @@ class Poller:
         holds = self._keeper.hold(records, timeout_secs=UNBOUNDED_SECS)
         jobs = RunningJob.of_leases(self._queue, records, holds, self._tasks, share, self._queue.now_us())
         self._monitor.register(holds, jobs)
-        ticks = [job.task.kind for job in jobs].count(SCHEDULE_KIND) if SCHEDULE_KIND in self._tasks else 0
-        self._slots.count_leases(len(jobs), ticks)
+        self._slots.count_leases(jobs)
         return jobs

@@ -15,7 +15,7 @@ from functools import lru_cache, partial
 from typing import NamedTuple
 
 from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
-from telha_queue.config import MAX_BATCH_JOBS
+from telha_queue.config import MAX_BATCH_JOBS, SCHEDULE_KIND
 from telha_queue.errors import ConfigError
 from telha_queue.job import Exact
 from telha_queue.worker.lanes import Lane, Permits, Share
@@ -24,6 +24,8 @@ from telha_queue.worker.task import AnyTask
 
 MAX_WAITING_OUTCOMES = 1000
 """Backpressure: leasing pauses while this many outcomes are waiting behind the write in progress."""
+
+_UNLIMITED = sys.maxsize
 
 
 class Load(NamedTuple):
@@ -69,8 +71,8 @@ class Slots:
         self._version = 0
         self._is_backlogged = False
         self.jobs_leased = 0
-        self.jobs_left = sys.maxsize
-        """How many more jobs the worker may lease before it exits."""
+        self.jobs_left = _UNLIMITED
+        """How many more jobs the worker may lease before it exits. Ticks of stored schedules do not count."""
         self.shares: Sequence[Share] = self._permits.shares
         self.suspend_prefetch(set())
 
@@ -100,12 +102,13 @@ class Slots:
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
 
-    def count_leases(self, count: int, ticks: int) -> None:
-        """Record new leases, of which `ticks` are of stored schedules. Each must later reach `finish_outcomes`."""
+    def count_leases(self, jobs: Sequence[RunningJob]) -> None:
+        """Record new leases. Each must later reach `finish_outcomes`."""
         with self._lock:
-            self._leases += count
-            self.jobs_leased += count
-            self.jobs_left -= count - ticks
+            self._leases += len(jobs)
+            self.jobs_leased += len(jobs)
+            if self.jobs_left != _UNLIMITED:
+                self.jobs_left -= sum(job.task.kind != SCHEDULE_KIND for job in jobs)
 
     def add(self, share: Share, jobs: Sequence[RunningJob]) -> list[RunningJob]:
         """Append leased jobs to the share's backlog. Returns the jobs that got a slot, in FIFO order."""
