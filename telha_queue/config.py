@@ -27,7 +27,6 @@ MAX_FILTER_KINDS = 1024
 """Kinds in the filter of a lease, a wait or a query."""
 MAX_KINDS = 64
 """Kinds in a stored limit, and in a filter that every release accepts."""
-"""In one kind filter."""
 MAX_WORKER_ID_BYTES = 128
 MAX_IDEMPOTENCY_KEY_BYTES = 255
 MAX_UNIQUE_KEY_BYTES = 255

@@ -25,6 +25,9 @@ if TYPE_CHECKING:
 US_PER_SEC = 1_000_000
 _ACTOR_PREFIX = "by "
 
+MAX_FILTER_BYTES = MAX_FILTER_KINDS * (MAX_KIND_BYTES + 3)
+"""The size of the longest valid `Kinds` message."""
+
 
 def scope_of(message: Any) -> Scope:
     """Decode a scope. Raises InvalidScope."""
@@ -66,7 +69,7 @@ def kinds_of(message: Any) -> Sequence[str] | None:
     """Decode a kind filter into the form that `Queue` accepts."""
     if MAX_KINDS < len(message.prefixes) + len(message.exact) <= MAX_FILTER_KINDS:
         encoded = message.SerializeToString()
-        if len(encoded) <= MAX_FILTER_KINDS * (MAX_KIND_BYTES + 3):
+        if len(encoded) <= MAX_FILTER_BYTES:
             return _long_kinds_of(encoded)
     return [*message.prefixes, *map(Exact, message.exact)] or None
 

@@ -12,16 +12,16 @@ from google.protobuf.descriptor import FieldDescriptor
 from google.protobuf.message import DecodeError
 
 from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
-from telha_queue.config import MAX_BATCH_JOBS, MAX_FILTER_KINDS, MAX_KIND_BYTES
+from telha_queue.config import MAX_BATCH_JOBS, MAX_FILTER_KINDS
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import ID_BYTES
+from telha_queue.wire.values import MAX_FILTER_BYTES
 
 MAX_ITEMS = 25 * MAX_BATCH_JOBS
 """Messages, unknown fields and list items shorter than an id. A job with 16 headers and a unique key has 18."""
 MAX_LIST_ITEMS = MAX_BATCH_JOBS + 1
 """One more than a batch may have, so that `Queue` reports its own limit for a list that is cut to this length."""
 _KIND_LISTS = ("prefixes", "exact", "schedules")
-_MAX_FILTER_BYTES = MAX_FILTER_KINDS * (MAX_KIND_BYTES + 3)
 _UNCHECKED_BYTES = 2 * MAX_BATCH_JOBS
 """A message of this size cannot exceed a limit."""
 _VARINT, _LENGTH_DELIMITED = 0, 2
@@ -62,7 +62,7 @@ def _scan(descriptor: Any, data: bytes, at: int, end: int, remaining: int) -> in
             raise DecodeError
         if field is None or (wire_type == _LENGTH_DELIMITED) != (field.is_text or field.message_type is not None):
             remaining -= max(size, 1) if field is not None and field.is_repeated else 1  # packed numbers, or unknown
-        elif field.name == "kinds" and field.message_type is not None and _UNCHECKED_BYTES < size <= _MAX_FILTER_BYTES:
+        elif field.name == "kinds" and field.message_type is not None and _UNCHECKED_BYTES < size <= MAX_FILTER_BYTES:
             remaining -= 1 + _filter_items(field.message_type, data[at : at + size])
         elif field.message_type is not None:
             remaining = _scan(field.message_type, data, at, at + size, remaining - 1)
