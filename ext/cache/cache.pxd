@@ -333,7 +333,7 @@ cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
         bint may_be_active() noexcept
         bint is_active() noexcept
         bint has_limits() noexcept
-        bint has_reserved_slots() noexcept
+        bint may_have_reserved_slots() noexcept
         void begin_lease(MutexLock& lock) noexcept
         void end_lease() noexcept
         void apply_pauses() noexcept

@@ -18,6 +18,11 @@ namespace telha {
 
 inline std::string_view view_of(const Bytes& bytes) noexcept { return {bytes.data, bytes.size}; }
 
+inline std::string big_endian_text(uint64_t number) noexcept {
+  const uint64_t word = big_endian(number);
+  return {reinterpret_cast<const char*>(&word), sizeof word};
+}
+
 struct TextHash {  // transparent, so that lookups do not allocate
   using is_transparent = void;
   size_t operator()(std::string_view text) const { return std::hash<std::string_view>{}(text); }
@@ -207,7 +212,7 @@ struct Limits {
   static constexpr size_t kMax = 64;
 
   std::list<Limit> all;
-  std::vector<std::string> obsolete_rows;  // keys of start rows that later writes should delete
+  std::vector<std::string> obsolete_rows;  // keys of start and slot rows that later writes should delete
 
   Limit* find(std::string_view name) noexcept {
     const auto found = std::ranges::find(all, name, &Limit::name);

@@ -77,7 +77,7 @@ class Scheduler {
   FairTurns turns;
 
   // Loading, which store/scheduling.hpp performs.
-  bool has_settings = false;  // limits, starts and weights
+  bool has_settings = false;  // limits, starts, reserved slots and weights
   bool has_jobs = false;
   std::string scan_position;
   uint64_t stale_before = 0;  // a job whose enqueue began at a lower cache_version may have changed since
@@ -191,22 +191,26 @@ class Scheduler {
     return true;
   }
 
-  bool has_reserved_slots() const noexcept { return !reserved_.by_lease().empty(); }
+  bool may_have_reserved_slots() const noexcept { return !has_settings || !reserved_.by_lease().empty(); }
 
-  // Counts a cancelled lease as running until `until_us`, if a `running` limit applies to it.
-  void reserve_slot(const std::string& lease, const JobTraits& job, int64_t until_us) noexcept {
+  // Counts a cancelled lease as running until its slot's time is over, if a `running` limit applies to it.
+  void reserve_slot(const std::string& lease, const ReservedSlots::Slot& slot) noexcept {
+    const JobTraits job = slot.traits();
     const auto applies = [&](const Limit& limit) { return limit.running >= 0 && limit.governs(job); };
-    if (std::ranges::none_of(limits.all, applies) || !reserved_.add(lease, job, until_us)) return;
+    if (std::ranges::none_of(limits.all, applies)) return limits.obsolete_rows.push_back(lease);
+    if (!reserved_.add(lease, slot)) return;
     count_running(lane_of(job), 1);
     waiters_->wake_scope(nullptr);  // they may need to shorten their sleep
   }
 
-  void free_slot(const std::string& lease) noexcept {
+  // Returns false if the lease has no slot.
+  bool free_slot(const std::string& lease) noexcept {
     ReservedSlots::Slot slot;
-    if (!reserved_.remove(lease, &slot)) return;
+    if (!reserved_.remove(lease, &slot)) return false;
     Lane& lane = lane_of(slot.traits());
     count_running(lane, -1);
     settle(lane);
+    return true;
   }
 
   // Removes a job whose row is missing or corrupt.
@@ -218,7 +222,8 @@ class Scheduler {
   // Applies the delays, expiries, reservations and rate windows that have ended. `now_us` must never decrease.
   void advance(int64_t now_us) noexcept {
     now_us_ = now_us;
-    while (const std::string* const lease = reserved_.expired(now_us)) free_slot(*lease);
+    while (const std::string* const lease = reserved_.expired(now_us))
+      free_slot(limits.obsolete_rows.emplace_back(*lease));
     while (!index_.timers.is_empty() && index_.timers.front().at_us <= now_us) {
       const Job job = index_.timers.front().job;
       const int64_t expires_at = index_.timed.find(job.order)->expires_at;

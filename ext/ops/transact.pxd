@@ -109,7 +109,7 @@ cdef inline Status transact(
     has_duplicate_jobs = store.locks.acquire_all(lock, ids.items()) < ids.size()
     for i in range(txn.updates_count):
         updated.at(i).row = find_leased(store, &txn.updates[i])
-    if store.scheduler.has_reserved_slots():
+    if store.scheduler.may_have_reserved_slots():
         free_reserved_slots(store, txn.updates, txn.updates_count)
     lock.unlock()
     if status.ok():

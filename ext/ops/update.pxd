@@ -76,14 +76,17 @@ cdef inline bint lock_updates(
     distinct = store.locks.acquire_all(lock, ids.items())
     for i in range(n):
         out.at(i).row = find_leased(store, &updates[i])
-    if store.scheduler.has_reserved_slots():
+    if store.scheduler.may_have_reserved_slots():
         free_reserved_slots(store, updates, n)
     lock.unlock()
     return distinct < n
 
 
 cdef inline void free_reserved_slots(Store* store, const JobUpdate* updates, size_t n) noexcept nogil:
-    """Free the slots of cancelled leases whose outcomes are among `updates`. Requires the mutex and the jobs' locks."""
+    """Free the slots of cancelled leases whose outcomes are among `updates`.
+
+    Requires the jobs' locks and the mutex, which it may release for a time.
+    """
     cdef const Command* command
     cdef size_t i
     for i in range(n):

@@ -16,6 +16,7 @@ from storage.storage cimport (
     status_lease_conflict, status_rejected,
 )
 from store.lookup cimport ID_ROW_BYTES, encode_id_row
+from store.scheduling cimport put_reserved_slot
 from store.store cimport (
     Store, decode_row, put_release_marker, slice_of, slice_of_bytes, thread_count_deltas, thread_finished_deltas,
 )
@@ -69,6 +70,7 @@ cdef inline Status apply_decoded(
         if command.operation == CANCEL and job.state == LEASED:  # must match `reserved_slot` in engines/rules/
             outcome.old_row = row
             outcome.due_us = max(job.lease_deadline, now_us + min(job.lease_ttl_us, INT64_MAX - now_us))
+            put_reserved_slot(store, batch, row, job[0], outcome.due_us)
         if updated.has_dependents >= 0:
             put_release_marker(batch, store.database.family(LINKS), row.job_id(), store.random())
     if job.expires_at >= 0 and job.state == DEAD and updated.state == PENDING:

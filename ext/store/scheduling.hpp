@@ -52,7 +52,7 @@ inline void load_start(Limits* limits, std::string_view row, std::string_view ke
   limits->obsolete_rows.push_back(std::string(Limit::kStartPrefix).append(row));
 }
 
-// Loads pauses, limits, starts and weights, once per open. Skips invalid rows.
+// Loads pauses, limits, starts, reserved slots and weights, once per open. Skips invalid rows.
 [[gnu::noinline]] inline Status load_limits(Store* store) noexcept {
   Scheduler& scheduler = store->scheduler;
   if (scheduler.has_settings) return Status{};
@@ -72,10 +72,17 @@ inline void load_start(Limits* limits, std::string_view row, std::string_view ke
     const int weight = static_cast<uint8_t>(value[0]) << 8 | static_cast<uint8_t>(value[1]);
     scheduler.turns.set_weight(ScopeKey(scope.data()), weight);
   });
+  std::map<std::string, ReservedSlots::Slot> slots;
+  read(ReservedSlots::kPrefix, [&](std::string_view key, std::string_view value) {
+    const std::string lease = std::string(ReservedSlots::kPrefix).append(key);
+    ReservedSlots::Slot slot;
+    slot.decode(key, value) ? (void)slots.emplace(lease, slot) : limits.obsolete_rows.push_back(lease);
+  });
   if (!status.ok()) return status;
   scheduler.limits = std::move(limits);
   scheduler.has_settings = true;
   scheduler.configure(store->job_settings.get()->is_fair);
+  for (const auto& [lease, slot] : slots) scheduler.reserve_slot(lease, slot);
   return status;
 }
 
@@ -142,19 +149,36 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
   }
 }
 
+// Stages the slot of a lease that the batch cancels. Does not require the mutex, so it cannot check the limits.
+[[gnu::cold]] inline void put_reserved_slot(Store* store, rocksdb::WriteBatch* batch, const Row& row,
+                                            const record::RecordView& job, int64_t until_us) noexcept {
+  if (!store->scheduler.may_be_active()) return;
+  (void)batch->Put(store->database.family(ColumnFamily::kMeta),
+                   ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
+                   ReservedSlots::Slot::of(JobTraits::of(row.key(), job), until_us).encode());
+}
+
 // Keeps the slot of the cancelled lease in `outcome->old_row`.
 [[gnu::cold]] inline void reserve_slot(Store* store, const Outcome* outcome) noexcept {
   const Row& row = outcome->old_row;
   record::RecordView job;
-  if (!load_limits(store).ok() || !store->scheduler.has_limits()) return;
+  if (!load_limits(store).ok() || !store->scheduler.is_active()) return;
   if (!decode_job({row.key(), kKeyBytes}, view_of(row.value()), &job)) return;
   store->scheduler.reserve_slot(ReservedSlots::lease_id(row.key(), row.job_id(), job.lease_generation, job.worker_id),
-                                JobTraits::of(row.key(), job), outcome->due_us);
+                                ReservedSlots::Slot::of(JobTraits::of(row.key(), job), outcome->due_us));
 }
 
+// Frees a lease's slot, if it has one. That takes a write of its own, because the lease's outcome is rejected. Releases
+// the mutex meanwhile. If the write fails, the slot returns when the store reopens, and expires in time.
 [[gnu::cold]] inline void free_slot(Store* store, const char* scope, const char* job_id, uint64_t generation,
                                     Bytes worker_id) noexcept {
-  store->scheduler.free_slot(ReservedSlots::lease_id(scope, job_id, generation, worker_id));
+  const std::string lease = ReservedSlots::lease_id(scope, job_id, generation, worker_id);
+  if (!load_limits(store).ok() || !store->scheduler.free_slot(lease)) return;
+  rocksdb::WriteBatch batch;
+  (void)batch.Delete(store->database.family(ColumnFamily::kMeta), lease);
+  store->mutex.unlock();
+  (void)store->commit(&batch);
+  store->mutex.lock();
 }
 
 // Reports a new job to an active scheduler. New jobs are not locked, so another thread may have changed it already.

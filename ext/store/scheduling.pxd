@@ -3,7 +3,7 @@
 from libc.stdint cimport int64_t, uint64_t
 
 from cache.cache cimport KindFilter, Outcome, ReadyJob, ScheduledJob
-from record.record cimport Bytes, Row
+from record.record cimport Bytes, RecordView, Row
 from storage.rocksdb cimport WriteBatch
 from storage.storage cimport Status
 from store.store cimport Store
@@ -14,6 +14,9 @@ cdef extern from "store/scheduling.hpp" namespace "telha" nogil:
     Status load_scheduler(Store* store) noexcept
     Status load_scheduler_at(Store* store, int64_t now_us) noexcept
     void schedule_updated(Store* store, const Outcome* outcome) noexcept
+    void put_reserved_slot(
+        Store* store, WriteBatch* batch, const Row& row, const RecordView& job, int64_t until_us
+    ) noexcept
     void reserve_slot(Store* store, const Outcome* outcome) noexcept
     void free_slot(Store* store, const char* scope, const char* job_id, uint64_t generation, Bytes worker_id) noexcept
     void schedule_enqueued(Store* store, Row row, uint64_t start_version) noexcept

@@ -128,8 +128,6 @@ class Machine:
     def restart(self, how: str) -> None:
         """Restart by "reopen" or, if `engines` supports it, by "crash". A volatile engine only gets a new `Queue`."""
         self.calls.append((how, (), {}))
-        for slot, job in self.limits.reserved:  # only some engines store them
-            self.call("release", Lease(job.scope, job.job_id, *slot.lease[2:]))
         seen_us = max(self.now_us(), self._engine.last_seen_us(), self._memory.last_seen_us())
         newest_us = max((job.created_at for job in self.jobs.values()), default=0)
         if self._engine.capabilities.durable:

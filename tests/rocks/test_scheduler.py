@@ -8,7 +8,7 @@ import pytest
 
 from telha_queue import JobSpec, JobState, Queue, QueueConfig, Scope
 from telha_queue.engines.rocks.limit_rows import START_PREFIX
-from telha_queue.errors import InvalidTransition, LeaseConflict
+from telha_queue.errors import InvalidTransition, JobNotFound, LeaseConflict
 
 ACME = Scope.named("acme")
 CONFIG = QueueConfig(durability="os")
@@ -92,3 +92,25 @@ def test_no_job_or_slot_is_lost_while_the_index_is_rebuilt(path, clock, durabili
         assert queue.ready_count() == len(pending)
         assert drain(queue) == pending
         assert len(set(leased)) == len(leased)
+
+
+@pytest.mark.parametrize("is_reported", [False, True])
+def test_reserved_slot_survives_a_restart(path, clock, is_reported):
+    with Queue.open(path, CONFIG, clock) as queue:
+        queue.set_limit("crm", by="group", running=1)
+        queue.enqueue_many(ACME, [JobSpec("work", group="ann")] * 2)
+        lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=60)
+    with Queue.open(path, CONFIG, clock) as queue:
+        queue.cancel(ACME, lease.job_id)
+        queue.purge(ACME, [lease.job_id])
+    with Queue.open(path, CONFIG, clock) as queue:
+        assert queue.lease_next(ACME, worker_id="w") is None
+        queue.reopen()
+        if is_reported:
+            with pytest.raises(JobNotFound):
+                queue.complete(lease)
+        else:
+            clock.advance(secs=61)
+    with Queue.open(path, CONFIG, clock) as queue:
+        assert queue.lease_next(ACME, worker_id="w") is not None
+        assert queue._engine.list_meta_rows(b"slot:", b"slot:", 10) == []

@@ -234,8 +234,6 @@ class Sequence:
         self._clock.set_us(now_us - is_set_back * 10**9)
         self.log.append(f"restart {crashes=} {is_set_back=}")
         self._clients = self._reopen(crashes)
-        if self._clients[0]._engine.capabilities.single_owner:  # a directory does not store reserved slots
-            self._oracle.cancelled.clear()
         self._set_clock(max(client.now_us() for client in self._clients) + 100)
         self.counters["restarts"] += 1
 
