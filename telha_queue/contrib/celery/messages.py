@@ -3,6 +3,9 @@
 from __future__ import annotations
 
 import hashlib
+import re
+import zlib
+from contextlib import suppress
 from datetime import UTC, datetime
 from functools import lru_cache
 from typing import Any
@@ -10,7 +13,7 @@ from urllib.parse import quote
 
 from kombu.utils import json
 
-from telha_queue import JobRecord, JobSpec
+from telha_queue import JobRecord, JobSpec, QueueConfig
 from telha_queue.config import MAX_KIND_BYTES, MAX_SECS
 
 RawMessage = dict[str, Any]
@@ -22,6 +25,10 @@ TRANSIENT_HEADER = "transient"
 _MAX_QUEUE_CHARS = 80  # leaves room in the kind for a task's name
 _MAX_TASK_ID_CHARS = 200
 _MIN_EXPIRY_SECS = 0.001
+_DEFAULT_LIMIT_BYTES = QueueConfig().max_payload_bytes
+_JSON_ESCAPE = re.compile(r"\\(?:u....|.)")
+_SHRUNK = "compressed_by_transport"
+"""The key that marks a message whose `compression` header is not the publisher's."""
 
 
 @lru_cache(1024)
@@ -38,8 +45,15 @@ def prefix_of(job: JobRecord) -> str:
     return job.kind[: job.kind.find(":") + 1]
 
 
-def to_job(queue_name: str, message: RawMessage, max_attempts: int, now_us: int, is_transient: bool) -> JobSpec:
-    """Build the job for a message."""
+def to_job(
+    queue_name: str,
+    message: RawMessage,
+    max_attempts: int,
+    now_us: int,
+    is_transient: bool,
+    limit_bytes: int = _DEFAULT_LIMIT_BYTES,
+) -> JobSpec:
+    """Build the job for a message. `limit_bytes` is the queue's `max_payload_bytes`."""
     headers, properties = message["headers"], message["properties"]
     task, task_id = headers.get("task"), headers.get("id")
     is_task = isinstance(task, str)
@@ -54,7 +68,7 @@ def to_job(queue_name: str, message: RawMessage, max_attempts: int, now_us: int,
         job_headers[TRANSIENT_HEADER] = "true"
     return JobSpec(
         _kind(queue_name, task if is_task else "message"),
-        json.dumps(message, separators=(",", ":")).encode(),
+        _payload(message, limit_bytes),
         priority=min(max(int(properties.get("priority") or 0), 0), 255),
         not_before=not_before,
         max_attempts=max_attempts,
@@ -67,9 +81,33 @@ def to_message(job: JobRecord, delivery_tag: int) -> RawMessage:
     """Decode a leased job. Raises ValueError, LookupError or TypeError if its payload is not a message."""
     message: RawMessage = json.loads(job.payload)
     properties = message["properties"]
+    if message.pop(_SHRUNK, False):
+        with suppress(zlib.error):  # kombu then reports the damage
+            message["body"] = zlib.decompress(message["body"])
+            del message["headers"]["compression"]
     properties["delivery_tag"] = delivery_tag
     properties["delivery_info"]["redelivered"] = job.lease_generation > 1
     return message
+
+
+def _payload(message: RawMessage, limit_bytes: int) -> bytes:
+    """Encode a message, compressing its body if only escapes or base64 make it exceed the limit.
+
+    This is kombu's own compression, so workers of every release can read the result. A body that is too large by itself
+    is left to be rejected, so that test data that compresses well does not hide the limit.
+    """
+    payload: bytes = json.dumps(message, separators=(",", ":")).encode()
+    if len(payload) <= limit_bytes or message["headers"].get("compression"):
+        return payload
+    body = message["body"]
+    if len(_JSON_ESCAPE.sub("?", body) if isinstance(body, str) else body) > limit_bytes:
+        return payload
+    shrunk = message | {
+        "body": zlib.compress(body.encode() if isinstance(body, str) else body),
+        "headers": {**message["headers"], "compression": "application/x-gzip"},
+        _SHRUNK: True,
+    }
+    return min(payload, _payload(shrunk, limit_bytes), key=len)
 
 
 @lru_cache(1024)
