@@ -1,4 +1,4 @@
-"""Apply an operation to jobs given by ID on the command line."""
+"""Find and change jobs given by ID on the command line."""
 
 from __future__ import annotations
 
@@ -10,12 +10,19 @@ from uuid import UUID
 
 import click
 
-from telha_queue.cli import exits
+from telha_queue.cli import arguments, exits
 from telha_queue.cli.connection import is_remote, open_queue
 from telha_queue.cli.hints import command_hint
-from telha_queue.errors import InvalidTransition, JobError, PermissionDenied
+from telha_queue.errors import (
+    InvalidArgument,
+    InvalidTransition,
+    JobError,
+    JobNotFound,
+    PermissionDenied,
+    UnsupportedByEngine,
+)
 from telha_queue.job import JobRecord, JobState
-from telha_queue.render import describe, scopes
+from telha_queue.render import celery_tasks, describe, scopes
 from telha_queue.scope import Scope
 
 if TYPE_CHECKING:
@@ -23,6 +30,30 @@ if TYPE_CHECKING:
 
 _BRIEF_JOBS = 32
 """The output for more jobs could fill a pipe and block while the queue is open."""
+
+
+def find_job_or_task(queue: Queue, text: str) -> JobRecord:
+    """Return the job with this ID, or else the latest job of the Celery task with this id."""
+    try:
+        return queue.find(arguments.job_id(text))
+    except (exits.CommandError, JobNotFound):
+        jobs = _jobs_of_task(queue, text.strip())
+        if not jobs:
+            raise
+    if len(jobs) > 1:
+        listing = command_hint("jobs", "list", "--header", f"{celery_tasks.ID_HEADER}={text.strip()}")
+        click.echo(f"using the latest of this task's {len(jobs)} jobs; to list them: {listing}", err=True)
+    return jobs[0]
+
+
+def _jobs_of_task(queue: Queue, task_id: str) -> list[JobRecord]:
+    try:
+        return celery_tasks.find_task(queue, None, task_id)[0].jobs
+    except PermissionDenied:  # a token for some scopes cannot search them together
+        pages = (celery_tasks.find_task(queue, scope, task_id) for scope in scopes.ScopeNames.of(queue))
+        return next((page.jobs for page, _ in pages if page.jobs), [])
+    except (InvalidArgument, UnsupportedByEngine):  # not a possible header, or an older server
+        return []
 
 
 def change_each(

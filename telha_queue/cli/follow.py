@@ -13,13 +13,14 @@ import click
 
 from telha_queue.causes import headline
 from telha_queue.cli import arguments, exits
+from telha_queue.cli.by_id import find_job_or_task
 from telha_queue.cli.connection import database_url, is_remote, open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.output_file import open_output
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import NotEnded, StoreLocked
 from telha_queue.job import JobState
-from telha_queue.render import describe, scopes
+from telha_queue.render import celery_tasks, describe, scopes
 from telha_queue.render.text import printable
 
 if TYPE_CHECKING:
@@ -35,17 +36,20 @@ _UNUSED_POLLS = 5
 
 @click.command()
 @queue_options
-@click.argument("job_id", metavar="ID", type=arguments.job_id)
+@click.argument("id_text", metavar="ID")
 @click.option("--output", type=click.Path(allow_dash=True), metavar="FILE", help="Write to FILE instead of stdout.")
 @click.option("--step", metavar="STEP", help="Write the value of the workflow's step with this number or name.")
-def result(path: str | None, as_json: bool, job_id: UUID, output: str | None, step: str | None) -> None:
+def result(path: str | None, as_json: bool, id_text: str, output: str | None, step: str | None) -> None:
     """Write a completed job's result as raw bytes."""
     if as_json and output is not None:
         raise exits.CommandError("pass --json or --output, not both")
     with open_queue(path) as queue:
-        job = queue.find(job_id)
+        job = find_job_or_task(queue, id_text)
+        job_id = job.job_id
         if step is None:
             data = job.result  # may be loaded lazily, which needs the open queue
+            if data is None and (task := celery_tasks.task_of(job)):
+                raise exits.CommandError(f"job {job_id} is a Celery task. {task.result_advice}", exits.REJECTED)
         else:
             from telha_queue.workflows.status import read_value
 

@@ -13,7 +13,7 @@ from uuid import UUID
 import click
 
 from telha_queue.cli import arguments, exits, tables
-from telha_queue.cli.by_id import change_each
+from telha_queue.cli.by_id import change_each, find_job_or_task
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.filters import flag_of
 from telha_queue.cli.graph import count_dead_dependencies
@@ -24,7 +24,7 @@ from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
 from telha_queue.job import CONFLICTS, POLICIES, Unique
-from telha_queue.render import describe, scopes, waiting, workflows
+from telha_queue.render import celery_tasks, describe, scopes, waiting, workflows
 from telha_queue.scope import Scope
 
 _IMPORT_PARAMS = ("jsonl", "dry_run", "from_line", "id_map")
@@ -205,7 +205,7 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
 
 @click.command()
 @queue_options
-@click.argument("job_id", metavar="ID", type=arguments.job_id)
+@click.argument("id_text", metavar="ID")
 @click.option("--payload", "payload_only", is_flag=True, help="Write only the raw payload to stdout.")
 @click.option(
     "--step",
@@ -217,18 +217,20 @@ def _explain_missing_dependency(scope: Scope, is_explicit: bool) -> Iterator[Non
     "--child", metavar="N", type=arguments.integer("--child", 0), help="With --step: list the children from position N."
 )
 def show(
-    path: str | None, as_json: bool, job_id: UUID, payload_only: bool, step: int | None, child: int | None
+    path: str | None, as_json: bool, id_text: str, payload_only: bool, step: int | None, child: int | None
 ) -> None:
     """Show a job from any scope, with its event trail and why it is waiting.
 
-    For a workflow, also show its last steps, the children that it waits for and its unconsumed signals.
+    For a workflow, also show its last steps, the children that it waits for and its unconsumed signals. ID may be
+    the id of a Celery task, which selects its latest job.
     """
     if child is not None and step is None:
         raise exits.CommandError("--child requires --step")
     if as_json and payload_only:
         raise exits.CommandError("pass --json or --payload, not both")
     with open_queue(path) as queue:
-        job = queue.find(job_id)
+        job = find_job_or_task(queue, id_text)
+        job_id = job.job_id
         names = scopes.ScopeNames.of(queue)
         dead = count_dead_dependencies(queue, [job]).get(job_id, 0)
         reasons = None if payload_only else waiting.reasons_of(queue, job)
@@ -239,7 +241,8 @@ def show(
     elif as_json:
         why = None if reasons is None else [waiting.as_json_of(reason) for reason in reasons]
         scope = names[job.scope]
-        click.echo(json.dumps(describe.as_json(job, scope, payload) | {"waiting": why} | parts.as_json(scope)))
+        task = celery_tasks.as_json(celery_tasks.task_of(job))
+        click.echo(json.dumps(describe.as_json(job, scope, payload) | task | {"waiting": why} | parts.as_json(scope)))
     else:
         wait = workflows.wait_of(parts.status)
         fields = describe.fields(job, names[job.scope], payload, now_us(), dead, wait) + parts.fields()

@@ -16,7 +16,8 @@ from telha_queue.cli.graph import count_dead_dependencies
 from telha_queue.cli.options import queue_options
 from telha_queue.cli.tables import now_us
 from telha_queue.job import JobRecord
-from telha_queue.render import describe, scopes, waiting
+from telha_queue.render import celery_tasks, describe, scopes, waiting
+from telha_queue.render.internal import without_internal
 from telha_queue.render.paging import JobPage
 from telha_queue.render.text import age
 from telha_queue.search import JobFilter, Selection
@@ -54,15 +55,17 @@ def list_jobs(path: str | None, as_json: bool, limit: int, after: str | None, re
     after_id = None if after is None or is_search else arguments.job_id(after)
     with open_queue(path) as queue:
         which = filters.job_filter(options, queue.now_us())
-        page = _search(queue, which, limit, after) if is_search else _list(queue, which, ready, limit, after_id)
+        view = without_internal(queue)
+        page = _search(view, which, limit, after) if is_search else _list(view, which, ready, limit, after_id)
+        tasks = {job.job_id: celery_tasks.listed_task(job) for job in page.jobs}
         dead = {} if as_json else count_dead_dependencies(queue, page.jobs)
         waits = {} if as_json else waiting.notes(queue, page.jobs)
         names = scopes.ScopeNames.of(queue)
     if as_json:
         for job in page.jobs:
-            click.echo(json.dumps(describe.as_json(job, names[job.scope])))
+            click.echo(json.dumps(describe.as_json(job, names[job.scope]) | celery_tasks.as_json(tasks[job.job_id])))
     elif page.jobs:
-        tables.show(_table(page.jobs, names, dead, waits, is_search))
+        tables.show(_table(page.jobs, names, dead, waits, tasks, is_search))
     if page.after is not None and len(page.jobs) < limit:
         advice = "continue, or narrow the search with --scope, --state, --since or --until"
         click.echo(f"stopped after examining {page.scanned:,} jobs; older jobs may match, so {advice}", err=True)
@@ -124,7 +127,12 @@ def _search(queue: Queue, which: JobFilter, limit: int, after: str | None) -> Jo
 
 
 def _table(
-    jobs: list[JobRecord], names: scopes.ScopeNames, dead: dict[UUID, int], waits: dict[UUID, str], is_search: bool
+    jobs: list[JobRecord],
+    names: scopes.ScopeNames,
+    dead: dict[UUID, int],
+    waits: dict[UUID, str],
+    tasks: dict[UUID, celery_tasks.CeleryTask | None],
+    is_search: bool,
 ) -> tables.Table:
     """Build the job table: scope headings and note lines on a terminal, one greppable line per job in a pipe."""
     rows = []
@@ -136,7 +144,8 @@ def _table(
         for job in scope_jobs:
             status = describe.status_note(job, now, dead.get(job.job_id, 0))
             parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
-            note = "; ".join(filter(None, parts))
+            task = tasks[job.job_id]
+            note = "; ".join(filter(None, (task and task.summary, *parts)))
             common = str(job.attempts), describe.age_of(job, now)
             ended = "-" if job.ended_at is None else age(now - job.ended_at)
             numbers = (*common, ended) if is_search else (str(job.priority), *common)

@@ -16,6 +16,7 @@ from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, scopes
 from telha_queue.render.counts import STATES, ScopeCounts
+from telha_queue.render.internal import without_internal
 from telha_queue.render.pauses import as_json_of
 from telha_queue.render.text import age, plural
 from telha_queue.scope import Scope
@@ -48,8 +49,9 @@ def stats(path: str | None, as_json: bool, scope: Scope | None, by_kind: bool, n
     with open_queue(path) as queue:
         now = now_us()
         names = scopes.ScopeNames.of(queue)
-        entries = counts.of_scopes(queue, names if scope is None else [names[scope]], now)
-        ready, total_ready = _ready(queue, entries, needs_ready)
+        view = without_internal(queue)
+        entries = counts.of_scopes(queue, scopes.ScopeNames.of(view) if scope is None else [names[scope]], now)
+        ready, total_ready = _ready(view, entries, needs_ready)
         archived = _archived(queue)
         kinds = {entry.scope: counts.of_kinds(queue, entry.scope, now) for entry in entries if by_kind}
         paused = [pause for pause in queue.paused() if scope is None or pause.scope in (None, scope)]

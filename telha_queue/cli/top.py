@@ -20,6 +20,7 @@ from telha_queue.cli.workers import WorkerReport, read_report
 from telha_queue.errors import UnsupportedByEngine
 from telha_queue.job import JobState
 from telha_queue.render import counts, pauses, schedules
+from telha_queue.render.internal import without_internal
 from telha_queue.render.text import clipped, duration, printable
 from telha_queue.render.workers import MAX_LEASED_JOBS, LeaseHolder, holders_of, kinds_label, rows_of, scope_label
 from telha_queue.worker.status_client import WorkerUnreachable, fetch_status
@@ -104,6 +105,7 @@ class QueueSample(NamedTuple):
 
 def sample_queue(queue: Queue) -> QueueSample:
     """Read the queue's counts, workers, schedules and pauses."""
+    queue = without_internal(queue)
     now_us, since = queue.now_us(), queue.oldest_ready()
     leased = queue.list(state=JobState.LEASED, limit=MAX_LEASED_JOBS)
     wait_us = 0 if since is None else max(now_us - since, 0)

@@ -11,6 +11,7 @@ from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.options import queue_options
 from telha_queue.render import schedules, scopes, workers
+from telha_queue.render.internal import without_internal
 from telha_queue.render.text import age, duration
 
 if TYPE_CHECKING:
@@ -49,7 +50,7 @@ def list_workers(path: str | None, as_json: bool, scope: Scope | None) -> None:
     Idle workers are listed too. A worker that was killed stays listed for up to 30 seconds.
     """
     with open_queue(path) as queue:
-        report, now_us = read_report(queue, scope), queue.now_us()
+        report, now_us = read_report(without_internal(queue), scope), queue.now_us()
     if as_json:
         click.echo(json.dumps(report.as_json()))
         return

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from telha_queue.causes import headline
 from telha_queue.job import UNTIL, DeadJob, JobEvent, JobRecord, JobState, dead_reason_label, shown_error
-from telha_queue.render import scopes
+from telha_queue.render import celery_tasks, scopes
 from telha_queue.render.parse import STATUSES
 from telha_queue.render.text import age, clipped, duration, plural, size, timestamp
 from telha_queue.scope import Scope
@@ -86,16 +86,18 @@ def fields(
     note = status_note(job, now_us, dead, wait)
     limit = "" if job.max_attempts is None else f" of {job.max_attempts} allowed"
     crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
+    task = celery_tasks.task_of(job)
     rows = [
         ("job", str(job.job_id)),
         *scopes.fields(scope),
         ("kind", job.kind),
+        *(task.fields() if task else []),
         *([] if job.group is None else [("group", job.group)]),
         ("state", f"{state_of(job)}, {note}" if note else state_of(job)),
         ("priority", str(job.priority)),
         ("attempts", f"{job.attempts} failed{limit}{crashed}"),
         ("created", f"{timestamp(job.created_at)}, {duration(max(now_us - job.created_at, 0))} ago"),
-        ("payload", payload_summary(payload)),
+        ("payload", f"{size(len(payload))}, a Celery message" if task else payload_summary(payload)),
     ]
     if job.expires_at is not None:
         rows.append(("expires", timestamp(job.expires_at)))
@@ -108,7 +110,7 @@ def fields(
     if job.depends_on:
         dependencies = plural(len(job.depends_on), "job")
         rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
-    rows += [("header", f"{name}: {value}") for name, value in job.headers.items()]
+    rows += [("header", f"{name}: {value}") for name, value in celery_tasks.other_headers(job, task).items()]
     if job.continuation is not None:
         rows.append(("checkpoint", size(len(job.continuation))))
     if job.durable_continuation is not None:
@@ -118,6 +120,8 @@ def fields(
         rows.append(("progress", f"{100 * job.progress:.4g} %{text}"))
     if job.result_bytes is not None:
         rows.append(("result", size(job.result_bytes)))
+    elif task and job.state == JobState.COMPLETED:
+        rows.append(("result", task.result_advice))
     return rows
 
 

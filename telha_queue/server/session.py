@@ -33,6 +33,7 @@ from telha_queue.errors import (
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
+from telha_queue.render.internal import internal_scopes
 from telha_queue.reports import Changes, Pause, SnapshotReport, WorkerInfo, WorkerSchedule
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.search import JobFilter, SearchPage
@@ -432,8 +433,10 @@ class Session(Operations):
             raise transaction._visible_error(conflict) from None
 
     def throughput(self, scope: Scope | None) -> Totals:
-        """Return the numbers of completed jobs and failed attempts. None requires all scopes."""
+        """Count completed jobs and failed attempts. None requires all scopes, and omits the internal ones."""
         self.principal.check(Permission.READ, scope)
+        if scope is None and (internal := internal_scopes(self._target)):
+            return self._throughput.totals_without(internal)
         return self._throughput.totals(scope)
 
     def data(self, family: str) -> Data:

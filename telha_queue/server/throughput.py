@@ -40,6 +40,7 @@ class ThroughputCounter:
         self._completed: Counter[bytes | None] = Counter()  # by scope key; None is the total
         self._failed: Counter[bytes | None] = Counter()
         self._read_stored: Callable[[bytes | None], tuple[int, int]] | None = None
+        self._highest: dict[tuple[Scope, ...], Totals] = {}
 
     def watch(self, queue: Queue) -> None:
         """Start counting on `queue`, replacing any counter attached earlier."""
@@ -58,6 +59,20 @@ class ThroughputCounter:
             return Totals(*self._read_stored(key))
         with self._lock:
             return Totals(self._completed[key], self._failed[key])
+
+    def totals_without(self, excluded: Sequence[Scope]) -> Totals:
+        """Return the totals of all other scopes.
+
+        A job that ends between the reads lowers the difference, and Prometheus would take that for a restart, so the
+        highest values so far are returned.
+        """
+        completed, failed = self.totals(None)
+        for part in map(self.totals, excluded):
+            completed, failed = completed - part.completed, failed - part.failed
+        with self._lock:
+            highest = self._highest.get(key := tuple(excluded), Totals(0, 0))
+            self._highest[key] = Totals(max(completed, highest.completed), max(failed, highest.failed))
+            return self._highest[key]
 
     def completed(self, scopes: Sequence[bytes]) -> None:
         """Count one completed job for each scope key."""

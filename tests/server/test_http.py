@@ -237,5 +237,5 @@ def test_health_and_metrics_endpoints(jobs: Queue, http_client: HttpClientFactor
 def test_models_match_rendered_fields(jobs: Queue) -> None:
     job = jobs.enqueue(ACME, "x")
     assert list(describe.as_json(job, ACME)) == list(WorkItem.model_fields)
-    assert set(describe.as_json(job, ACME, b"")) == set(WholeWorkItem.model_fields) - {"parent_id"}
+    assert set(describe.as_json(job, ACME, b"")) == set(WholeWorkItem.model_fields) - {"parent_id", "celery_task"}
     assert list(job.events[0]._fields) == list(Event.model_fields)

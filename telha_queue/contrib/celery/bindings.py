@@ -8,6 +8,7 @@ from typing import NamedTuple
 from telha_queue import Queue
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.store import ExpiringStore
+from telha_queue.render.internal import mark_internal
 
 TRANSIENT_SECS = 30
 """How long the bindings of an auto-delete queue for control messages or events outlive their last renewal."""
@@ -35,8 +36,10 @@ class Bindings:
     def add(self, binding: Binding) -> None:
         """Store a binding, or restart the lifetime of a transient one."""
         key, value = self._key(*binding[:3]), json.dumps(binding).encode()
+        is_control = self._options.scope_of(binding.queue) == self._options.control_scope
+        if is_control:
+            mark_internal(self._store.queue, self._options.control_scope)
         if binding.is_transient:
-            is_control = self._options.scope_of(binding.queue) == self._options.control_scope
             self._store.put({key: value}, TRANSIENT_SECS if is_control else TRANSIENT_TASK_SECS)
         elif self._store.get(key) != value:
             self._store.put({key: value}, None)

@@ -13,6 +13,7 @@ from telha_queue.config import MAX_KIND_BYTES
 from telha_queue.errors import InvalidArgument
 from telha_queue.job import KEY_BYTES, JobRecords, KindArgument
 from telha_queue.render import parse
+from telha_queue.render.internal import without_internal
 from telha_queue.render.paging import JobPage
 from telha_queue.render.parse import SEARCH_FIELDS
 from telha_queue.scope import Scope
@@ -70,6 +71,7 @@ class Listing(Filter):
     def page(self, session: Session, kinds: KindArgument, limit: int) -> JobPage:
         """Search if `newest` or a field that only a search evaluates is set. Otherwise list in key order."""
         which = self.job_filter(session, kinds, session.now_us())
+        session = without_internal(session)
         searched = [name for name in SEARCH_FIELDS if getattr(self, name) is not None]
         if self.newest or searched:
             if self.ready:
@@ -91,6 +93,11 @@ class Listing(Filter):
 def scope_of(session: Session, text: str | None) -> Scope | None:
     """Parse a request's scope, or use the caller's default. None means all scopes."""
     return session.principal.scope_or_default(None if text is None else parse.scope_of(text))
+
+
+def selected_scopes(session: Session, scope: Scope | None) -> list[Scope]:
+    """Return `scope` if it has jobs, or for None every accessible scope that has jobs and is not internal."""
+    return without_internal(session).scopes() if scope is None else [each for each in session.scopes() if each == scope]
 
 
 def keyed_page(jobs: JobRecords, limit: int) -> JobPage:

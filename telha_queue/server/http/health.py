@@ -11,6 +11,7 @@ from starlette.responses import PlainTextResponse, Response
 
 from telha_queue._internal.extras import MISSING_METRICS_BODY, MissingExtra, import_extra
 from telha_queue.job import JobState
+from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.auth import Authenticator, CurrentSession
 from telha_queue.server.session import Session
@@ -59,7 +60,7 @@ class QueueCollector:
 
     def collect(self) -> Iterator[Any]:
         """Yield the current metrics."""
-        core, session = self._core, self._session
+        core, session = self._core, without_internal(self._session)
         jobs = core.GaugeMetricFamily("telha_queue_jobs", "Jobs in the queue.", labels=["kind", "state"])
         by_kind = session.counts_by_kind(None)
         for kind, counts in by_kind.items():

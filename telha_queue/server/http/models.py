@@ -84,6 +84,16 @@ class WorkItem(BaseModel):
     archived: bool
 
 
+class CeleryTask(BaseModel):
+    """The Celery task that a job delivers. In a list, a message of over 32 KiB shows only its id and name."""
+
+    id: str
+    call: str = Field(description="The name with `argsrepr` and `kwargsrepr`, such as `shop.total([3, 4], tax=0.2)`.")
+    retries: int = Field(description="How often the task had called `retry()` before this job.")
+    parent_id: str | None = Field(description="The id of the task that published this one.")
+    origin: str | None = Field(description="The process that published it.")
+
+
 class WholeWorkItem(WorkItem):
     """A job with its payload, headers, checkpoints and event trail. The result is fetched separately."""
 
@@ -94,12 +104,14 @@ class WholeWorkItem(WorkItem):
     events: list[Event]
     events_dropped: int = Field(description="Number of events omitted after the first event.")
     parent_id: str | None = Field(None, description="Only in the child of a workflow: that workflow's id.")
+    celery_task: CeleryTask | None = Field(None, description="Only in a Celery task.")
 
 
 class ListedWorkItem(WorkItem):
     """A job in a list."""
 
     cause: str | None = Field(description="The last error without ids and numbers, as the `cause` filter matches it.")
+    celery_task: CeleryTask | None = Field(None, description="Only in a Celery task.")
 
 
 class WorkItems(BaseModel):

@@ -8,10 +8,11 @@ from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
 from telha_queue.render import counts, pauses
+from telha_queue.render.internal import without_internal
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
-from telha_queue.server.http.filters import KindPrefix, scope_of
+from telha_queue.server.http.filters import KindPrefix, scope_of, selected_scopes
 from telha_queue.server.http.route import ApiRoute
 
 router = APIRouter(route_class=ApiRoute, prefix="/v1", tags=["queue"])
@@ -31,7 +32,7 @@ def count(
     """Count jobs by scope and state. Counts are exact and served from memory."""
     scope_filter = None if scope is None else scope_of(session, scope)
     now_us = session.now_us()
-    rows = counts.of_scopes(session, [each for each in session.scopes() if scope_filter in (None, each)], now_us)
+    rows = counts.of_scopes(session, selected_scopes(session, scope_filter), now_us)
     items = [counts.as_json(row, counts.of_kinds(session, row.scope, now_us) if by_kind else None) for row in rows]
     return JSONResponse({"scopes": items, "total": counts.by_state_name(counts.total_of(rows))})
 
@@ -46,7 +47,7 @@ def ready_count(
 
     The count is exact. Its cost can grow with the number of pending jobs.
     """
-    by_kind = session.ready_counts_by_kind(scope_of(session, scope), kind or None)
+    by_kind = without_internal(session).ready_counts_by_kind(scope_of(session, scope), kind or None)
     return JSONResponse({"ready": sum(by_kind.values()), "kinds": by_kind})
 
 

@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse, Response
 from telha_queue.causes import cause_of
 from telha_queue.job import JobRecord
 from telha_queue.queue import MAX_LIST
-from telha_queue.render import describe, parse, waiting
+from telha_queue.render import celery_tasks, describe, parse, waiting
 from telha_queue.render.paging import JobPage
 from telha_queue.scope import Scope
 from telha_queue.server.http import models
@@ -53,7 +53,8 @@ def list_work_items(session: CurrentSession, query: Annotated[ListQuery, Query()
 def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     """Get a job with its payload and event trail."""
     job = session.find(parse.job_id_of(job_id))
-    document, parent = describe.as_json(job, job.scope, job.payload), parent_id(job)
+    document = describe.as_json(job, job.scope, job.payload) | celery_tasks.as_json(celery_tasks.task_of(job))
+    parent = parent_id(job)
     return JSONResponse(document if parent is None else {**document, "parent_id": str(parent)})
 
 
@@ -63,7 +64,7 @@ def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
 )
 def result(session: CurrentSession, job_id: JobId) -> Response:
-    """Download a job's result. Returns 204 if it has none."""
+    """Download a job's result. Returns 204 if it has none, as for a Celery task, whose backend has the result."""
     return download_response(session.find(parse.job_id_of(job_id)).result)
 
 
@@ -128,6 +129,11 @@ def job_response(job: JobRecord) -> JSONResponse:
 
 
 def _page_response(page: JobPage) -> JSONResponse:
-    items = [describe.as_json(job, job.scope) | {"cause": cause_of(job) or None} for job in page.jobs]
+    items = [
+        describe.as_json(job, job.scope)
+        | {"cause": cause_of(job) or None}
+        | celery_tasks.as_json(celery_tasks.listed_task(job))
+        for job in page.jobs
+    ]
     document = {"items": items, "next": page.after}
     return JSONResponse(document if page.scanned is None else {**document, "scanned": page.scanned})

@@ -7,6 +7,7 @@ from pydantic import BaseModel, Field
 from starlette.responses import JSONResponse
 
 from telha_queue.render import workers
+from telha_queue.render.internal import without_internal
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
 from telha_queue.server.http.filters import scope_of
@@ -51,7 +52,7 @@ class Workers(BaseModel):
 def list_workers(session: CurrentSession, scope: ScopeName = None) -> JSONResponse:
     """List the workers, busy or idle, and the kinds that have waiting jobs and no worker."""
     selected = scope_of(session, scope)
-    listed, unserved = session.workers(selected), workers.unserved_kinds(session, selected)
+    listed, unserved = session.workers(selected), workers.unserved_kinds(without_internal(session), selected)
     return JSONResponse(
         {"workers": [*map(workers.worker_json, listed)], "unserved": [*map(workers.unserved_json, unserved)]}
     )

@@ -16,12 +16,13 @@ from telha_queue._internal.operations import OPERATIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, UnsupportedByEngine
 from telha_queue.job import JobRecord
-from telha_queue.render import counts, describe, limits, parse, pauses, waiting, workflows
+from telha_queue.render import celery_tasks, counts, describe, limits, parse, pauses, waiting, workflows
+from telha_queue.render.internal import without_internal
 from telha_queue.render.text import clipped, iso_time, printable
 from telha_queue.scope import Scope
 from telha_queue.search import MAX_SCANNED_JOBS
 from telha_queue.server.access import OWNER, Permission, Principal
-from telha_queue.server.http.filters import Listing, scope_of
+from telha_queue.server.http.filters import Listing, scope_of, selected_scopes
 from telha_queue.server.session import Session
 from telha_queue.workflows import parent_id
 from telha_queue.workflows.status import read_status
@@ -125,7 +126,8 @@ def show_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
         _with_iso_times({"at": event.at, "transition": event.transition, "detail": _sanitize(event.detail)})
         for event in job.events[-MAX_EVENTS:]
     ]
-    payload = job.payload[: 4 * MAX_TEXT_CHARS].decode(errors="replace")
+    task = celery_tasks.task_of(job)
+    payload = task.call if task else job.payload[: 4 * MAX_TEXT_CHARS].decode(errors="replace")
     headers = {_sanitize(name): _sanitize(value) for name, value in job.headers.items()}
     return _job_fields(job, _DETAIL_FIELDS) | {
         "payload": _sanitize(payload),
@@ -140,9 +142,7 @@ def show_work_item(session: Session, args: OneWorkItem) -> dict[str, Any]:
 def count_work_items(session: Session, args: Counts) -> dict[str, Any]:
     """Return the totals and limits, with one page of the scopes and of the active pauses."""
     scope_filter = scope_of(session, args.scope)
-    rows = counts.of_scopes(
-        session, [scope for scope in session.scopes() if scope_filter in (None, scope)], session.now_us()
-    )
+    rows = counts.of_scopes(session, selected_scopes(session, scope_filter), session.now_us())
     paused = session.paused()
     start = int(args.after or 0)
     end = start + MAX_ITEMS
@@ -210,7 +210,7 @@ def allowed_tools(principal: Principal) -> dict[str, Tool]:
 
 def _ready_count(session: Session, scope: Scope | None) -> int | None:
     try:
-        return session.ready_count(scope)
+        return without_internal(session).ready_count(scope)
     except UnsupportedByEngine:  # `telha mcp` may be connected to an older server
         return None
 

@@ -12,6 +12,7 @@ from telha_queue.errors import InvalidArgument, short_repr
 from telha_queue.job import JobRecord
 from telha_queue.render import parse, scopes
 from telha_queue.render.describe import PAST_TENSES
+from telha_queue.render.internal import without_internal
 from telha_queue.scope import Scope
 from telha_queue.server.pages.history import Histories
 from telha_queue.server.session import Session
@@ -55,7 +56,7 @@ class PageContext:
     def __init__(
         self, session: Session, params: Mapping[str, str], histories: Histories, workers: Sequence[str], prefix: str
     ) -> None:
-        self.session = session
+        self.session = without_internal(session)
         self.histories = histories
         self.workers = workers
         """Status addresses of the workers passed to `telha serve --worker`."""

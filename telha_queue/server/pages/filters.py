@@ -9,7 +9,7 @@ from markupsafe import Markup
 
 from telha_queue.causes import headline
 from telha_queue.job import listed_at
-from telha_queue.render import kinds, limits, pauses, schedules, scopes, waiting, workers, workflows
+from telha_queue.render import celery_tasks, kinds, limits, pauses, schedules, scopes, waiting, workers, workflows
 from telha_queue.render.describe import error_line, state_of, status_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 from telha_queue.server.pages.contents import value_contents
@@ -75,6 +75,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "state": state_of,
     "listed_at": listed_at,
     "status_note": status_note,
+    "listed_task": celery_tasks.listed_task,
     "error_line": error_line,
     "headline": headline,
     "step_note": workflows.step_note,

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from telha_queue.job import JobState
 from telha_queue.render import counts
+from telha_queue.render.internal import without_internal
 from telha_queue.scope import Scope
 from telha_queue.server.session import Session
 
@@ -63,13 +64,14 @@ class Histories:
             self._sample_scope(scope)
 
     def _sample_scope(self, scope: Scope | None) -> None:
-        now_us = self._session.now_us()
-        ready_at_us = self._session.oldest_ready(scope)
-        totals = self._session.throughput(scope)
+        session = without_internal(self._session)
+        now_us = session.now_us()
+        ready_at_us = session.oldest_ready(scope)
+        totals = session.throughput(scope)
         sample = Sample(now_us, totals.completed, totals.failed, 0)
         if ready_at_us is not None:
-            is_small = self._session.counts(scope)[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
-            ready = self._session.ready_count(scope) if is_small else None
+            is_small = session.counts(scope)[JobState.PENDING] <= counts.MAX_READY_SCAN_JOBS
+            ready = session.ready_count(scope) if is_small else None
             sample = sample._replace(wait_us=max(now_us - ready_at_us, 0), ready=ready)
         with self._lock:
             if scope in self._series:

@@ -6,10 +6,11 @@ from uuid import UUID
 
 from telha_queue.errors import InvalidArgument, JobNotFound
 from telha_queue.job import JobRecord, JobState, shown_error
-from telha_queue.render import describe, parse, waiting
+from telha_queue.render import celery_tasks, describe, parse, waiting
+from telha_queue.render.text import size
 from telha_queue.render.workflows import other_reasons, wait_of
 from telha_queue.server.pages import workflows
-from telha_queue.server.pages.contents import contents_of
+from telha_queue.server.pages.contents import Contents, contents_of
 from telha_queue.server.pages.context import ACTOR, Download, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
 from telha_queue.server.pages.timeline import timeline_of
@@ -24,6 +25,8 @@ def show(ctx: PageContext) -> Page:
     """Show a job's state, error, timeline, event trail, related jobs and contents."""
     job, now_us = ctx.job(), ctx.session.now_us()
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
+    if task := celery_tasks.task_of(job):  # the message holds the arguments that the task's reprs hide
+        contents["payload"] = Contents(size(job.payload_bytes), "a Celery message", "", is_truncated=False)
     waits_for = set(job.waits_for)
     blocking_first = sorted(job.depends_on, key=lambda job_id: job_id not in waits_for)
     dependencies = page_of(ctx, "dependencies_page", blocking_first, PAGE_RELATED_JOBS)
@@ -34,6 +37,8 @@ def show(ctx: PageContext) -> Page:
         "job.html",
         {
             "job": job,
+            "task": task,
+            "headers": celery_tasks.other_headers(job, task),
             "error": shown_error(job),
             "reasons": other_reasons(workflow["workflow"], waiting.reasons_of(ctx.session, job)),
             "wait": wait_of(workflow["workflow"]),
@@ -51,7 +56,7 @@ def show(ctx: PageContext) -> Page:
             "may_cancel": ctx.may_write and job.state in (JobState.PENDING, JobState.LEASED),
             "may_reschedule": may_reschedule,
             "may_run_now": may_reschedule and (job.not_before or 0) > now_us,
-            "may_copy": ctx.session.principal.may("enqueue"),
+            "may_copy": ctx.session.principal.may("enqueue") and not task,
         },
     )
 

@@ -8,11 +8,11 @@ from typing import NamedTuple
 from telha_queue.bulk import ACTIONS
 from telha_queue.causes import cause_of
 from telha_queue.errors import InvalidArgument, JobNotFound
-from telha_queue.job import JobRecord, JobState
-from telha_queue.render import parse, waiting
+from telha_queue.job import JobRecord, JobState, listed_at
+from telha_queue.render import celery_tasks, parse, waiting
 from telha_queue.render.paging import JobPage
-from telha_queue.render.text import printable
-from telha_queue.search import JobFilter
+from telha_queue.render.text import iso_time, printable
+from telha_queue.search import MAX_SCANNED_JOBS, JobFilter
 from telha_queue.server.pages.context import BULK_ACTIONS, Page, PageContext, Redirect
 from telha_queue.server.pages.filter_form import reporting_invalid_fields
 from telha_queue.server.pages.query import ARCHIVED, READY, filter_of, query_of
@@ -24,6 +24,7 @@ _QUEUE_ORDER_FIELDS = ("state", "kind", "exact", "group")
 _SEARCHES = ("id", "key", "kind", "scope", "error", "cause", "worker", "header")
 """The parameters that the search box tries."""
 _SAMPLED_DEAD_JOBS = 1000
+_MAX_TASK_SCAN_JOBS = 50 * MAX_SCANNED_JOBS
 
 
 class Result(NamedTuple):
@@ -74,6 +75,8 @@ def find(ctx: PageContext) -> Page | Redirect:
     with suppress(InvalidArgument, JobNotFound):  # an idempotency key, a scope or a header may be a UUID too
         return Redirect(ctx.job_link(ctx.session.find(parse.job_id_of(text))))
     results: list[Result] = []
+    with suppress(InvalidArgument):
+        results.append(_task_result(ctx, text))
     for name in _SEARCHES:
         if name == "cause" and any(result.name == "error" and result.has_jobs for result in results):
             continue  # a cause without variable parts is a substring of its errors
@@ -83,7 +86,7 @@ def find(ctx: PageContext) -> Page | Redirect:
     if len(matches) != 1:
         return Page("find.html", {"text": text, "matches": matches, "results": results}, 200 if matches else 404)
     (match,) = matches
-    is_one_job = match.name in ("id", "key") and len(match.found.jobs) == 1
+    is_one_job = match.name in ("id", "key", "task") and len(match.found.jobs) == 1
     return Redirect(ctx.job_link(match.found.jobs[0]) if is_one_job else match.link)
 
 
@@ -133,6 +136,23 @@ def _result(ctx: PageContext, name: str, text: str) -> Result:
         return Result(name, link, JobPage([], None), has_jobs=False)
     found = JobPage(*session.search(which, limit=_EXAMPLE_JOBS))
     return Result(name, link, found, is_counted or bool(found.jobs))
+
+
+def _task_result(ctx: PageContext, text: str) -> Result:
+    """Search for a Celery task. Only a UUID is likely enough to be a task id to look beyond the newest jobs."""
+    max_scanned = 0
+    with suppress(InvalidArgument):
+        parse.job_id_of(text)
+        max_scanned = _MAX_TASK_SCAN_JOBS
+    found, is_archived = celery_tasks.find_task(ctx.session, ctx.scope, text, max_scanned)
+    query = {"header": f"{celery_tasks.ID_HEADER}={text}"}
+    if is_archived:
+        query["state"] = ARCHIVED
+    if found.jobs and found.scanned > MAX_SCANNED_JOBS:  # the list would stop before it reached them
+        query["until"] = iso_time(listed_at(found.jobs[0]) + 1)
+    return Result(
+        "task", ctx.link("/jobs", **query), JobPage(found.jobs[:_EXAMPLE_JOBS], found.after), bool(found.jobs)
+    )
 
 
 def _stored_cause(ctx: PageContext, text: str) -> str:

@@ -112,7 +112,11 @@ _TEMPLATES = Environment(
 )
 _TEMPLATES.filters.update(FILTERS)
 _TEMPLATES.globals.update(
-    version=__version__, max_scanned=MAX_SCANNED_JOBS, labels=LABELS, periods=PERIODS, recent_us=RECENT_US
+    version=__version__,
+    max_scanned=MAX_SCANNED_JOBS,
+    labels=LABELS | {"task": "Celery task id"},
+    periods=PERIODS,
+    recent_us=RECENT_US,
 )
 
 

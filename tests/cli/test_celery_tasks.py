@@ -1,0 +1,37 @@
+"""Celery's tasks and control messages in the commands."""
+
+import json
+
+from telha_queue import Scope
+from tests.celery_jobs import CALL, CELERY, SECRET, TASK_ID, enqueue_events, enqueue_task
+
+
+def test_task_is_shown_and_found_by_its_id(open_queue, telha, clock):
+    with open_queue() as queue:
+        enqueue_task(queue)
+        queue.complete(queue.lease_next(CELERY, worker_id="w"))
+        clock.advance(1)
+        latest = enqueue_task(queue, retries=1)
+        enqueue_task(queue, "order-7", argsrepr="\x1b[2J")
+    listed, shown = telha("jobs", "list").stdout, telha("jobs", "show", TASK_ID)
+    assert f"{CALL}, task {TASK_ID}, retry 1" in listed
+    assert CALL in shown.stdout
+    assert str(latest.job_id) in shown.stdout
+    assert "latest of this task's 2 jobs" in shown.stderr
+    assert SECRET not in listed + shown.stdout
+    assert all("total(\\x1b[2J" in text for text in (listed, telha("jobs", "show", "order-7").stdout))
+    assert json.loads(telha("jobs", "show", TASK_ID, "--json").stdout)["celery_task"]["call"] == CALL
+    assert f"celery -A APP result {TASK_ID}" in telha("jobs", "result", TASK_ID).stderr
+
+
+def test_internal_scope_is_counted_only_if_selected(open_queue, telha):
+    with open_queue() as queue:
+        enqueue_events(queue)
+        queue.enqueue(Scope.named("orders.control"), "mail", b"")
+    for command in ("stats --by-kind", "top --once", "jobs list", "jobs list --newest"):
+        output = telha(*command.split()).stdout
+        assert "mail" in output
+        assert "celery" not in output
+    assert "celeryev" not in telha("workers").stdout
+    assert "celeryev" in telha("stats", "--by-kind", "--scope", "celery.control").stdout
+    assert len(telha("jobs", "export").stdout.splitlines()) == 5
