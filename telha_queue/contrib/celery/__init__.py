@@ -16,6 +16,8 @@ try:
     from celery import signals
     from celery.app.backends import BACKEND_ALIASES
     from kombu.transport import TRANSPORT_ALIASES
+
+    import telha_queue.contrib.celery.scheduled  # noqa: F401  # extends remote control
 except ImportError as error:
     raise ConfigError(f"Celery dependencies are missing ({error}): {install_command('celery')}") from error
 

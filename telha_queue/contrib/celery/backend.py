@@ -6,8 +6,9 @@ import math
 import threading
 import time
 from collections import UserList
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from itertools import islice
 from typing import Any
 
 from celery import exceptions, maybe_signature, signals, states
@@ -15,7 +16,9 @@ from celery.backends.base import KeyValueStoreBackend
 from celery.result import GroupResult, allow_join_result, result_from_tuple
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
+from kombu.utils.functional import fxrange
 
+from telha_queue.contrib.celery.callbacks import Callbacks
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
 from telha_queue.contrib.celery.deliveries import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
@@ -26,6 +29,8 @@ Meta = dict[str, Any]
 
 _MIN_POLL_SECS = 0.001
 _MAX_POLL_SECS = 0.1
+_MAX_RETRY_SECS = 86_400
+_MAX_RETRIES = 100_000
 
 
 class Backend(KeyValueStoreBackend):
@@ -39,7 +44,12 @@ class Backend(KeyValueStoreBackend):
     def __init__(self, app: Any = None, url: str | None = None, **kwargs: Any) -> None:
         super().__init__(app=app, url=url, **kwargs)
         self._location = Location.parse(url)
-        self._patience_secs = app.conf.result_backend_transport_options.get("patience_secs", DEFAULT_PATIENCE_SECS)
+        options = app.conf.result_backend_transport_options
+        policy = options.get("retry_policy")
+        policy_secs = _retry_secs({**self.retry_policy, **policy}) if policy else DEFAULT_PATIENCE_SECS
+        self._patience_secs = options.get("patience_secs", policy_secs)
+        self._is_chord_ordered = options.get("result_chord_ordered", True)
+        self.callbacks = Callbacks()
         self._stores: dict[str, ExpiringStore] = {}
         self._failure_secs = self._expiry_setting("result_failure_expires", self.expires)
         # Redis restarts a chord's lifetime with each part. These rows keep theirs, so the setting only extends it.
@@ -96,8 +106,8 @@ class Backend(KeyValueStoreBackend):
     ) -> Any:
         """Unlike Celery's polling backends, accept `on_message`."""
         self._ensure_not_eager()
-        [(_, meta)] = self.get_many([result.id], **options)
-        result._maybe_set_cache(meta)
+        for _, meta in self.get_many([result.id], **options):
+            result._maybe_set_cache(meta)
         return result.maybe_throw(propagate=propagate, callback=callback)
 
     def wait_for(
@@ -146,6 +156,7 @@ class Backend(KeyValueStoreBackend):
                 else:
                     waiting.append(task_id)
                     idle_read_secs += time.monotonic() - read_at
+            self.callbacks.check()
             pending, rounds, now = waiting, rounds + 1, time.monotonic()
             if not pending or rounds == max_iterations:
                 return
@@ -183,9 +194,10 @@ class Backend(KeyValueStoreBackend):
         if not request.group or not request.id:
             return
         chord, task_id = self._chord(request.group), str(request.id)
-        part = [request.group_index, task_id, state, self.encode_result(result, state)]
+        rank = request.group_index if self._is_chord_ordered else self._store("celery.chords").queue.now_us()
+        part = [rank, task_id, state, self.encode_result(result, state)]
         with _failing_task_if_too_large():
-            chord.add_part(task_id, ensure_bytes(self.encode(part)))
+            chord.add_part(task_id, ensure_bytes(self.encode(part)), request.group_index)
         if chord.is_complete():
             with chord.finishing(task_id) as contents:
                 if contents is not None:
@@ -227,6 +239,16 @@ class Backend(KeyValueStoreBackend):
 
     def _chord(self, group_id: str) -> Chord:
         return Chord(self._store("celery.chords"), self.get_key_for_chord(group_id), self._chord_secs)
+
+
+def _retry_secs(policy: Mapping[str, Any]) -> float:
+    """Return how long kombu's `retry_over_time` would keep trying, up to a day."""
+    start, step, longest, retries = map(policy.get, ("interval_start", "interval_step", "interval_max", "max_retries"))
+    limit_secs: float = min(policy.get("timeout") or math.inf, _MAX_RETRY_SECS)
+    if retries is None or retries > _MAX_RETRIES:
+        return limit_secs
+    pauses = islice(fxrange(start, policy["interval_max"] + start, step, repeatlast=True), int(retries))
+    return min(float(sum(min(pause, longest) for pause in pauses)), limit_secs)
 
 
 def _start_with_next_task(chord: Chord, group_id: str) -> None:

@@ -22,7 +22,7 @@ _UUID_BYTES = 16
 _CLAIM_SCOPE = Scope.named(DEFAULT_SCOPE + CONTROL_SUFFIX)
 
 # Key suffixes. The size sorts first, so it is the first to be deleted.
-_SIZE, _ADDED, _DONE, _HEADER, _VALUE, _AWAITED = b"0", b"a", b"d", b"h", b"v", b"w"
+_SIZE, _ADDED, _DONE, _HEADER, _PLACE, _VALUE, _AWAITED = b"0", b"a", b"d", b"h", b"p", b"v", b"w"
 
 
 class Contents(NamedTuple):
@@ -33,7 +33,7 @@ class Contents(NamedTuple):
 
 
 class Chord:
-    """The rows of one chord. A part is keyed by its task id, so a redelivered task is counted once."""
+    """The rows of one chord. A part is keyed by its task id and index, so a redelivered task is counted once."""
 
     def __init__(self, store: ExpiringStore, key: bytes, keep_secs: float | None = KEEP_SECS) -> None:
         self._store = store
@@ -53,8 +53,9 @@ class Chord:
     def add_member(self, member_id: str, *, is_task: bool) -> None:
         self._put({_ADDED + member_id.encode(): b""} | ({_AWAITED + member_id.encode(): b""} if is_task else {}))
 
-    def add_part(self, task_id: str, value: bytes) -> None:
-        self._put({_DONE + task_id.encode(): b"", _VALUE + task_id.encode(): value})
+    def add_part(self, task_id: str, value: bytes, index: int | None = None) -> None:
+        name, place = task_id.encode(), f"{task_id}\0{index}".encode()
+        self._put({_DONE + name: b"", _PLACE + place: name, _VALUE + place: value})
 
     def is_complete(self) -> bool:
         """Whether every part has arrived, and the body has not been started."""
@@ -66,7 +67,7 @@ class Chord:
             self._store.delete(key)
         size = self._get(_SIZE)
         # A task adds members before it finishes, so the parts must be counted first.
-        return size is not None and self._count(_DONE) >= int(size) + self._count(_ADDED)
+        return size is not None and self._count(_DONE) + self._count_repeats() >= int(size) + self._count(_ADDED)
 
     @contextmanager
     def finishing(self, task_id: str) -> Iterator[Contents | None]:
@@ -122,3 +123,11 @@ class Chord:
 
     def _count(self, suffix: bytes) -> int:
         return sum(1 for _ in self._store.items(self._prefix + suffix))
+
+    def _count_repeats(self) -> int:
+        """Count the further places of signatures that the header lists more than once.
+
+        Places cannot replace the _DONE rows, which are all that workers of earlier releases write and count.
+        """
+        task_ids = [task_id for _, task_id in self._store.items(self._prefix + _PLACE)]
+        return len(task_ids) - len(set(task_ids))

@@ -1,6 +1,10 @@
 """Behaviour that applications know from Celery's Redis backend and broker."""
 
+import gc
 import re
+import subprocess
+import sys
+import weakref
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -110,6 +114,85 @@ def test_on_message_reports_each_state_once(is_group, monkeypatch):
     monkeypatch.setattr("time.sleep", update)
     assert result.get(on_message=messages.append) == ([3] if is_group else 3)
     assert [message["status"] for message in messages] == ["PROGRESS", "PROGRESS", "RETRY", "SUCCESS"]
+
+
+@pytest.mark.parametrize(("is_ordered", "values"), [(True, ["a", "b", "c"]), (False, ["c", "b", "a"])])
+def test_unordered_chord_lists_results_as_they_arrive(sent, clock, is_ordered, values):
+    app = new_app(result_backend_transport_options={"result_chord_ordered": is_ordered})
+    chord([app.signature("part") for _ in range(3)], app.signature("body"), app=app)()
+    for request, value in zip(sent[::-1], "cba", strict=True):
+        clock.advance(secs=1)
+        app.backend.on_chord_part_return(request, states.SUCCESS, value)
+    assert sent[-1].args == (values,)
+
+
+@pytest.mark.parametrize("collect", [list, lambda members: (member for member in members)])
+def test_header_can_repeat_a_frozen_signature(sent, collect):
+    app = new_app()
+    frozen = app.signature("part")
+    frozen.freeze()
+    chord(collect([frozen, app.signature("other"), frozen]), app.signature("body"), app=app)()
+    parts = list(sent)
+    assert parts[0].id == parts[2].id
+    finish(app, parts[:2])
+    finish(app, parts[:2])  # redelivered
+    assert sent == parts
+    app.backend.on_chord_part_return(parts[2], states.SUCCESS, 2)
+    assert [request.args for request in sent[3:]] == [([0, 1, 2],)]
+
+
+@pytest.mark.parametrize(
+    ("options", "patience_secs"),
+    [
+        ({}, 10),
+        ({"retry_policy": {"timeout": 5.0}}, 5),
+        ({"retry_policy": {"max_retries": 0}}, 0),
+        ({"retry_policy": {"max_retries": 4, "interval_start": 1, "interval_step": 2, "interval_max": 5}}, 14),
+        ({"retry_policy": {"max_retries": None}}, 86_400),
+        ({"retry_policy": {"timeout": 5.0}, "patience_secs": 7}, 7),
+    ],
+)
+def test_retry_policy_sets_the_patience(jobs, monkeypatch, options, patience_secs):
+    opened = []
+    monkeypatch.setattr(Location, "open", lambda _, secs: opened.append(secs) or jobs)
+    new_app(result_backend_transport_options=options).backend.mark_as_done("a", 1)
+    assert set(opened) == {patience_secs}
+
+
+def test_waiting_for_any_result_runs_the_callbacks_of_ready_ones(caplog):
+    app, called = new_app(), []
+    app.AsyncResult("b").then(lambda _: 1 / 0)
+    for name in "abc":
+        app.AsyncResult(name).then(lambda result: called.append(result.get()))
+    app.GroupResult("group", [app.AsyncResult("a"), app.AsyncResult("c")]).then(lambda _: called.append("group"))
+    app.AsyncResult("a").then(called.append, weak=True)
+    gc.collect()
+    for name, expected in ("a", ["a"]), ("c", ["a", "c", "group"]), ("b", ["a", "c", "group"]):
+        app.backend.mark_as_done(name, name)
+        assert app.AsyncResult(name).get() == name
+        assert called[:3] == expected
+    assert "ZeroDivisionError" in caplog.text
+
+
+def test_members_of_groups_are_not_watched():
+    app = new_app()
+    member = weakref.ref(app.GroupResult("group", [app.AsyncResult("a")]).results[0])
+    gc.collect()
+    assert member() is None
+
+
+@pytest.mark.matrix
+def test_callbacks_run_in_the_background_under_gevent(shared_path):
+    program = """
+from gevent import monkey; monkey.patch_all()
+import sys, threading, telha_queue.contrib.celery
+from celery import Celery
+app, called = Celery(broker=sys.argv[1], backend=sys.argv[1]), threading.Event()
+app.AsyncResult("a").then(lambda result: called.set())
+app.backend.mark_as_done("a", 1)
+called.wait()
+"""
+    subprocess.run([sys.executable, "-c", program, f"telha://{shared_path}"], check=True, timeout=60)
 
 
 def test_documented_migration_moves_queues_that_exist_only_in_routes(jobs):
