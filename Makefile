@@ -82,12 +82,17 @@ test: build .venv/.browser ## Run the quick test suite: make test [ARGS="tests/u
 test-matrix: .venv/.browser ## Run every test with the oldest dependencies, newest RocksDB and PostgreSQL (needs micromamba)
 	@$(SYSTEM) $(TELHA_ROCKSDB) pgbouncer iproute2 uwsgi
 	@PYTHON=$(PYTHON) scripts/test-versions.sh $(or $(ARGS),--numprocesses=2 --dist=worksteal)
-	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django)
+	@$(if $(ARGS),,$(MAKE) --no-print-directory test-django test-celery)
 
 .PHONY: test-django
 test-django: ## Test the Django backend with Django 6 (needs micromamba, or DJANGO_PYTHON=python3.12)
 	@$(SYSTEM) system postgresql
 	@scripts/test-django.sh $(ARGS)
+
+.PHONY: test-celery
+test-celery: build ## Run Celery's integration tests on both engines (8 minutes): make test-celery [CELERY_STORES=redis]
+	@$(SYSTEM) $(TELHA_ROCKSDB) postgresql redis-server
+	@scripts/test-celery.sh $(ARGS)
 
 # Results are saved and the report is updated after each harness. A harness is skipped if its programs are missing.
 # The default is the system's RocksDB, whose assertions detect misuse.
