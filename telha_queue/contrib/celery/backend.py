@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import math
 import threading
 import time
@@ -11,7 +12,7 @@ from contextlib import contextmanager
 from itertools import islice
 from typing import Any
 
-from celery import exceptions, maybe_signature, signals, states
+from celery import exceptions, group, maybe_signature, signals, states
 from celery.backends.base import KeyValueStoreBackend
 from celery.result import GroupResult, allow_join_result, result_from_tuple
 from kombu.exceptions import EncodeError
@@ -68,6 +69,13 @@ class Backend(KeyValueStoreBackend):
 
     def exception_safe_to_retry(self, exc: BaseException) -> bool:
         return isinstance(exc, (StorageError, TooBusy))
+
+    def _encode(self, data: Any) -> tuple[str, str, str | bytes]:
+        """Store JSON as UTF-8, because its escapes triple the size of text. Lone surrogates stay escaped."""
+        content_type, encoding, payload = super()._encode(data)
+        if content_type == "application/json" and isinstance(payload, str) and "\\u" in payload:
+            payload = json.dumps(json.loads(payload), ensure_ascii=False).encode(errors="backslashreplace")
+        return content_type, encoding, payload
 
     # Results
 
@@ -170,12 +178,15 @@ class Backend(KeyValueStoreBackend):
     # Chords
 
     def apply_chord(self, header_result_args: tuple[Any, ...], body: Any, **kwargs: Any) -> None:
+        chord = self._chord(header_result_args[0])
+        if chord.has_failed():  # a frozen chord is applied again
+            chord.clear()
         if isinstance(header_result_args[1], UserList):  # Celery's wrapper of a generator, which reading would exhaust
             return
         header = self.app.GroupResult(*header_result_args)
         members = list(header.results)
         is_nested = any(isinstance(member, GroupResult) for member in members)
-        self._chord(header.id).start(
+        chord.start(
             _last_task_id(members),
             ensure_bytes(self.encode({"result": header.as_tuple()})) if is_nested else None,
         )
@@ -201,20 +212,28 @@ class Backend(KeyValueStoreBackend):
         if chord.is_complete():
             with chord.finishing(task_id) as contents:
                 if contents is not None:
-                    self._start_body(contents, maybe_signature(request.chord, app=self.app))
+                    self._start_body(chord, contents, maybe_signature(request.chord, app=self.app))
 
-    def _start_body(self, contents: Contents, body: Any) -> None:
-        step = "Join"
+    def _start_body(self, chord: Chord, contents: Contents, body: Any) -> None:
+        step, had_failed = "Join", chord.has_failed()
         try:
             results = self._header_results(contents)
             step = "Callback"
+            if had_failed:
+                chord.mark_resumed()
+                if body.id:
+                    self.forget(body.id)
             body.delay(results)
         except Exception as error:  # noqa: BLE001  # any failure must become the chord's result
+            if had_failed and step == "Join":  # it has been reported
+                return
             log.exception("chord %s failed", body.id)
             if not isinstance(error, exceptions.ChordError):
                 cause, error = error, exceptions.ChordError(f"{step} error: {error!r}")
                 error.__cause__ = cause
             self.chord_error_from_stack(body, error)
+            if step == "Join" and not isinstance(body, group):  # Celery revokes the tasks of a group
+                chord.mark_failed()
 
     def _header_results(self, contents: Contents) -> list[Any]:
         """Use the chord's own parts, because the header's results may be ignored or expired."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import random
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -12,7 +13,7 @@ from uuid import uuid4
 from telha_queue import JobRecord, Scope, Unique
 from telha_queue.contrib.celery.options import CONTROL_SUFFIX, DEFAULT_SCOPE
 from telha_queue.contrib.celery.store import ExpiringStore
-from telha_queue.errors import InvalidTransition, JobNotFound
+from telha_queue.errors import BacklogFull, InvalidTransition, JobNotFound
 
 KEEP_SECS = 30 * 24 * 3600
 """The default lifetime of the state of a chord that never finishes. It does not depend on `result_expires`."""
@@ -23,6 +24,7 @@ _CLAIM_SCOPE = Scope.named(DEFAULT_SCOPE + CONTROL_SUFFIX)
 
 # Key suffixes. The size sorts first, so it is the first to be deleted.
 _SIZE, _ADDED, _DONE, _HEADER, _PLACE, _VALUE, _AWAITED = b"0", b"a", b"d", b"h", b"p", b"v", b"w"
+_FAILED, _LOCK = b"f", b"l"
 
 
 class Contents(NamedTuple):
@@ -46,6 +48,18 @@ class Chord:
 
     def is_started(self) -> bool:
         return self._get(_HEADER) is not None
+
+    def has_failed(self) -> bool:
+        return self._get(_FAILED) is not None
+
+    def mark_failed(self) -> None:
+        self._put({_FAILED: b""})
+
+    def mark_resumed(self) -> None:
+        self._store.delete(self._prefix + _FAILED)
+
+    def clear(self) -> None:
+        self._store.clear(self._prefix)
 
     def set_size(self, size: int) -> None:
         self._put({_SIZE: b"%d" % size})
@@ -71,17 +85,44 @@ class Chord:
 
     @contextmanager
     def finishing(self, task_id: str) -> Iterator[Contents | None]:
-        """Yield the contents to the one caller that must start the body, and delete the chord after its block."""
-        claim = self._claim(task_id)
-        if claim is None:
+        """Yield the contents to the one caller that must start the body.
+
+        The chord is deleted after the block, unless it is marked as failed: retrying its failed tasks then resumes it.
+        """
+        try:
+            claim = self._claim(task_id)
+            is_claimed = claim is not None
+        except BacklogFull:
+            claim, is_claimed = None, True
+        if not is_claimed:
             yield None
             return
+        lock = self._lock()
         contents = Contents(
             self._get(_HEADER) or None, [value for _, value in self._store.items(self._prefix + _VALUE)]
         )
-        yield contents if self._get(_SIZE) is not None else None  # the size is deleted first, so nothing is missing
-        self._store.clear(self._prefix)
-        self._delete_claim(claim)
+        is_whole = lock is not None and self._get(_SIZE) is not None  # the size is deleted first
+        yield contents if is_whole else None
+        if lock is not None and self.has_failed():
+            self._store.delete(lock)
+        else:
+            self.clear()
+        if claim is not None:
+            self._delete_claim(claim)
+
+    def _lock(self) -> bytes | None:
+        """Exclude the callers that a full backlog has left without a claim. Returns None once the chord is deleted.
+
+        Of two callers that each write a row and then read all rows, at least one sees the other's.
+        """
+        key = self._prefix + _LOCK + uuid4().bytes
+        while self._get(_SIZE) is not None:
+            self._store.put({key: b""}, TAKEOVER_SECS)
+            if [other for other, _ in self._store.items(self._prefix + _LOCK)] == [key]:
+                return key
+            self._store.delete(key)
+            time.sleep(random.uniform(0, _POLL_SECS))
+        return None
 
     def _claim(self, task_id: str) -> JobRecord | None:
         """Return the right to start the body, or None. Application data has no atomic update, so it is a unique job.

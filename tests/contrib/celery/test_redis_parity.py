@@ -5,6 +5,7 @@ import re
 import subprocess
 import sys
 import weakref
+from contextlib import ExitStack
 from datetime import timedelta
 from pathlib import Path
 from types import SimpleNamespace
@@ -14,8 +15,10 @@ from celery import Celery, chord, group, signals, states
 from celery.canvas import Signature
 from celery.contrib.migrate import migrate_tasks
 
+from telha_queue import Scope
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord
 from telha_queue.contrib.celery.location import Location
+from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.testing import memory_queue
 
 
@@ -195,6 +198,54 @@ called.wait()
     subprocess.run([sys.executable, "-c", program, f"telha://{shared_path}"], check=True, timeout=60)
 
 
+@pytest.mark.parametrize("compression", [None, "gzip"])
+def test_text_in_a_result_is_not_escaped(compression):
+    text = "é" * 400_000 + "\\\ud800😀"
+    new_app(result_compression=compression).backend.mark_as_done("a", text)
+    assert new_app(result_compression=compression).AsyncResult("a").get() == text
+
+
+def test_failed_chord_is_reported_once_and_resumes_when_its_tasks_succeed(sent, jobs):
+    app = new_app()
+    body = app.signature("body").on_error(app.signature("errback"))
+    result = chord([app.signature("part"), app.signature("part")], body, app=app)()
+    first, second = sent
+    for request in first, second, second:
+        app.backend.on_chord_part_return(request, states.FAILURE, ValueError())
+    app.backend.on_chord_part_return(first, states.SUCCESS, 1)
+    assert ([request.args for request in sent[2:]], result.state) == ([(result.id,)], "FAILURE")
+    app.backend.on_chord_part_return(second, states.SUCCESS, 2)
+    assert ([request.args for request in sent[3:]], app.AsyncResult(result.id).state) == ([([1, 2],)], "PENDING")
+    assert not jobs.data("celery.chords").scan()
+
+
+def test_failed_chord_starts_afresh_if_it_is_applied_again(sent):
+    app = new_app()
+    frozen = chord([app.signature("part"), app.signature("part")], app.signature("body"), app=app)
+    frozen.freeze()
+    frozen.delay()
+    app.backend.on_chord_part_return(sent[0], states.FAILURE, ValueError())
+    app.backend.on_chord_part_return(sent[1], states.SUCCESS, "old")
+    frozen.delay()
+    assert sent[2].group == sent[0].group
+    finish(app, sent[2:])
+    assert [request.args for request in sent[4:]] == [([0, 1],)]
+
+
+def test_chord_finishes_once_although_the_backlog_has_no_room_for_its_claim(jobs, monkeypatch):
+    state = Chord(ExpiringStore(jobs, "chords"), b"group")
+    state.set_size(0)
+    with ExitStack() as first:
+        jobs.set_limit("backlog", waiting=1)
+        jobs.enqueue(Scope.named("other"), "filler", b"")
+        assert first.enter_context(state.finishing("a")) is not None
+        jobs.set_limit("backlog", waiting=10)
+        monkeypatch.setattr("time.sleep", lambda _: first.close())
+        with state.finishing("b") as contents:
+            assert contents is None
+    assert not jobs.data("chords").scan()
+
+
 def test_documented_migration_moves_queues_that_exist_only_in_routes(jobs):
     guide = (Path(__file__).parents[3] / "docs/guides/celery.md").read_text()
     [queues] = re.findall(r"celery -A shop migrate .* --queues (\S+)", guide)
@@ -208,3 +259,15 @@ def test_documented_migration_moves_queues_that_exist_only_in_routes(jobs):
     ):
         migrate_tasks(source, target, app=app, queues=queues, ack_messages=True, limit=2, timeout=5)
     assert sorted(job.kind for job in jobs.list()) == ["celery:total", "mail:send"]
+
+
+def test_chord_counts_the_parts_of_earlier_releases(jobs):
+    store = ExpiringStore(jobs, "chords")
+    state = Chord(store, b"group")
+    state.set_size(2)
+    state.add_part("new", b"1", 0)
+    assert not state.is_complete()
+    store.put({b"group\0dold": b"", b"group\0vold": b"2"}, None)
+    assert state.is_complete()
+    with state.finishing("old") as contents:
+        assert contents.parts == [b"1", b"2"]
