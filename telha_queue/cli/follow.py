@@ -48,8 +48,12 @@ def result(path: str | None, as_json: bool, id_text: str, output: str | None, st
         job_id = job.job_id
         if step is None:
             data = job.result  # may be loaded lazily, which needs the open queue
-            if data is None and (task := celery_tasks.task_of(job)):
-                raise exits.CommandError(f"job {job_id} is a Celery task. {task.result_advice}", exits.REJECTED)
+            if task := celery_tasks.task_of(job):
+                advice = f"the task's result is {task.result_advice}"
+                if data is None:
+                    message = f"job {job_id} is {describe.state_of(job)} and has no result; {advice}"
+                    raise exits.CommandError(message, exits.REJECTED)
+                click.echo(printable(f"this is only a summary; {advice}"), err=True)
         else:
             from telha_queue.workflows.status import read_value
 

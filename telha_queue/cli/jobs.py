@@ -236,13 +236,20 @@ def show(
         reasons = None if payload_only else waiting.reasons_of(queue, job)
         parts = None if payload_only else WorkflowParts.read(queue, job, step, child or 0)
         payload = job.payload  # may be loaded lazily, which needs the open queue
+        task = celery_tasks.task_of(job)
     if parts is None:
         sys.stdout.buffer.write(payload)
     elif as_json:
         why = None if reasons is None else [waiting.as_json_of(reason) for reason in reasons]
         scope = names[job.scope]
-        task = celery_tasks.as_json(celery_tasks.task_of(job))
-        click.echo(json.dumps(describe.as_json(job, scope, payload) | task | {"waiting": why} | parts.as_json(scope)))
+        click.echo(
+            json.dumps(
+                describe.as_json(job, scope, payload)
+                | celery_tasks.as_json(task)
+                | {"waiting": why}
+                | parts.as_json(scope)
+            )
+        )
     else:
         wait = workflows.wait_of(parts.status)
         fields = describe.fields(job, names[job.scope], payload, now_us(), dead, wait) + parts.fields()
@@ -250,7 +257,7 @@ def show(
             phrases = [waiting.explain(reason, now_us()) for reason in reasons] or [waiting.UNBLOCKED]
             fields += [("waiting", phrase) for phrase in phrases]
         head = tables.Table(("", ""), [tables.Row(field) for field in fields], min_last_width=tables.ID_CHARS)
-        trail = [tables.Row(step) for step in describe.trail_rows(job)]
+        trail = [tables.Row(step) for step in describe.trail_rows(job, task)]
         events = tables.Table(("TIME", "SINCE", "EVENT", "DETAIL"), trail, right=(1,), state=2)
         tables.show(head, *parts.tables(now_us()), events)
         parts.print_hints(job_id)

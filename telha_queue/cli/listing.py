@@ -142,9 +142,9 @@ def _table(
         if headings:
             rows.append(tables.Row((), f"scope {label}"))
         for job in scope_jobs:
-            status = describe.status_note(job, now, dead.get(job.job_id, 0))
-            parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
             task = tasks[job.job_id]
+            status = describe.task_note(job, task, describe.status_note(job, now, dead.get(job.job_id, 0)))
+            parts = job.group and f"group {job.group}", status, waits.get(job.job_id), describe.error_line(job)
             note = "; ".join(filter(None, (task and task.summary, *parts)))
             common = str(job.attempts), describe.age_of(job, now)
             ended = "-" if job.ended_at is None else age(now - job.ended_at)

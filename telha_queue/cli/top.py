@@ -178,7 +178,8 @@ def _workers_table(now: QueueSample, report: WorkerReport) -> Table:
     for worker_id, info, leases in rows[:_MAX_ROWS]:
         if leases is not None:
             kinds = ", ".join(kind for kind, _ in leases.kinds.most_common(3))
-            _add_row(table, worker_id, leases.jobs, duration(max(now.now_us - leases.first_us, 0)), kinds)
+            slots = leases.jobs if info is None else max(info.concurrency, info.running or 0)  # the rest is prefetched
+            _add_row(table, worker_id, min(leases.jobs, slots), duration(max(now.now_us - leases.first_us, 0)), kinds)
         elif info is not None:
             running = "idle" if has_all_leases or not info.running else info.running
             _add_row(table, worker_id, running, "-", clipped(kinds_label(info), _MAX_KINDS_CHARS))

@@ -14,14 +14,24 @@ from typing import Any, NamedTuple, Protocol
 
 from telha_queue.errors import JobNotFound, PermissionDenied
 from telha_queue.job import JobRecord
-from telha_queue.render.text import clipped
+from telha_queue.render.text import clipped, printable
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter, SearchPage
 
 ID_HEADER = "task_id"
 """The job's header that holds the task id."""
+STARTED = b"started"
+"""The checkpoint that a worker stores when it starts a task without `acks_late`."""
 _MAX_LISTED_BYTES = 32 * 1024
-"""A list does not load larger messages."""
+"""A list does not load larger messages. Their jobs have the start of the call in `_CALL_HEADER`."""
+_CALL_HEADER = "task_call"
+_OUTCOMES = {
+    "SUCCESS": "succeeded",
+    "RETRY": "did not succeed, and is retried by a new job",
+    "REVOKED": "revoked",
+    "IGNORED": "ignored",
+    "REPLACED": "replaced by another task",
+}
 _MAX_TEXT_CHARS = 2000
 _MAX_SUMMARY_CHARS = 160
 _MAX_FOUND_JOBS = 100
@@ -29,7 +39,7 @@ _KWARGS_TOKEN = r"""(?s)'(?P<name>\w+)': |'(?:\\.|[^\\'])*'?|"(?:\\.|[^\\"])*"?|
 
 
 class CeleryTask(NamedTuple):
-    """What a message says about its task. All text is untrusted."""
+    """What a job says about its task. All text is untrusted."""
 
     id: str
     call: str
@@ -39,6 +49,10 @@ class CeleryTask(NamedTuple):
     parent_id: str | None = None
     origin: str | None = None
     """The process that published the message."""
+    outcome: str | None = None
+    """How the task of a completed job ended: a key of `_OUTCOMES`, or None if the worker recorded nothing."""
+    outcome_detail: str | None = None
+    """The start of the result's repr, or the reason for a retry or revocation."""
 
     def fields(self) -> list[tuple[str, str]]:
         """Return the task's rows for `telha jobs show`."""
@@ -52,46 +66,57 @@ class CeleryTask(NamedTuple):
         return f"{clipped(self.call, _MAX_SUMMARY_CHARS)}, task {self.id}{retry}"
 
     @property
+    def outcome_note(self) -> str:
+        """Describe the end of a completed job's task, which need not be a success."""
+        if self.outcome is None:
+            return "acknowledged, outcome not recorded"
+        label, detail = _OUTCOMES.get(self.outcome, self.outcome), self.outcome_detail
+        return label if detail in (None, label) else f"{label}: {clipped(detail or '', _MAX_SUMMARY_CHARS)}"
+
+    @property
     def result_advice(self) -> str:
         """Where the task's result is."""
-        return f"Celery keeps results in its result backend: celery -A APP result {shlex.quote(self.id)}"
+        return f"in Celery's result backend: celery -A APP result {shlex.quote(self.id)}"
 
 
 def task_of(job: JobRecord) -> CeleryTask | None:
     """Return a job's task, or None if its payload is not the message of a Celery task. Loads the payload."""
-    if not job.payload.startswith(b'{"body":'):
-        return None
-    try:
-        message = json.loads(job.payload)
-    except (ValueError, RecursionError):
-        return None
+    message = _object(job.payload, b'{"body":')
     headers = message.get("headers")
-    if "properties" not in message or not isinstance(headers, dict) or not (name := _text(headers, "task")):
+    if "properties" not in message or not isinstance(headers, dict) or not _text(headers, "task"):
         return None
-    retries = headers.get("retries")
+    task_id, parent_id, retries = _text(headers, "id") or "", _text(headers, "parent_id"), headers.get("retries")
     return CeleryTask(
-        _text(headers, "id") or "",
-        _call(_text(headers, "shadow") or name, _text(headers, "argsrepr"), _text(headers, "kwargsrepr")),
+        task_id,
+        _call(headers),
         retries if type(retries) is int else 0,
-        _text(headers, "parent_id"),
+        None if parent_id == task_id else parent_id,  # Celery makes a task the parent of its own retry
         _text(headers, "origin"),
+        **_outcome(job),
     )
 
 
 def listed_task(job: JobRecord) -> CeleryTask | None:
     """Like `task_of`, but cheap enough for a list: it loads only small payloads of jobs that have a task id."""
-    if (task_id := job.headers.get(ID_HEADER)) is None or ":" not in job.kind:
-        return None
-    if job.payload_bytes > _MAX_LISTED_BYTES:
-        return CeleryTask(task_id, f"{job.kind.partition(':')[2]}(…)")
-    with suppress(JobNotFound, PermissionDenied):  # purged since it was listed, or redacted
-        return task_of(job)
+    if (task_id := job.headers.get(ID_HEADER)) is not None:
+        with suppress(JobNotFound, PermissionDenied):  # purged since it was listed, or redacted
+            if job.payload_bytes <= _MAX_LISTED_BYTES:
+                return task_of(job)
+            if _CALL_HEADER in job.headers:
+                return CeleryTask(task_id, job.headers[_CALL_HEADER], **_outcome(job))
     return None
 
 
+def job_headers(task_id: str, message_headers: dict[str, Any], payload_bytes: int) -> dict[str, str]:
+    """Return the headers by which a task's job is found and listed. The id must have at most 200 characters."""
+    if payload_bytes <= _MAX_LISTED_BYTES or not task_id.isascii():  # a long id could leave no room for the call
+        return {ID_HEADER: task_id}
+    return {ID_HEADER: task_id, _CALL_HEADER: clipped(printable(_call(message_headers)), _MAX_SUMMARY_CHARS)}
+
+
 def other_headers(job: JobRecord, task: CeleryTask | None) -> dict[str, str]:
-    """Return the job's headers, without the one that repeats the task's id."""
-    return {name: value for name, value in job.headers.items() if not (task and (name, value) == (ID_HEADER, task.id))}
+    """Return the job's headers, without those that describe its task."""
+    return {name: value for name, value in job.headers.items() if not (task and name in (ID_HEADER, _CALL_HEADER))}
 
 
 def as_json(task: CeleryTask | None) -> dict[str, Any]:
@@ -127,16 +152,31 @@ def find_task(
     return SearchPage([], None, 0), False
 
 
-def _text(headers: dict[str, Any], name: str) -> str | None:
-    """Return a header that is a string, with lone surrogates escaped so that it can be encoded."""
-    value = headers.get(name)
+def _text(fields: dict[str, Any], name: str) -> str | None:
+    """Return a field that is a string, with lone surrogates escaped so that it can be encoded."""
+    value = fields.get(name)
     if not isinstance(value, str):
         return None
     return clipped(value, _MAX_TEXT_CHARS).encode(errors="backslashreplace").decode()
 
 
-def _call(name: str, args: str | None, kwargs: str | None) -> str:
+def _object(data: bytes, start: bytes) -> dict[str, Any]:
+    """Parse a JSON object that begins with `start`. Anything else gives an empty one."""
+    with suppress(ValueError, RecursionError):
+        return dict(json.loads(data)) if data.startswith(start) else {}
+    return {}
+
+
+def _outcome(job: JobRecord) -> dict[str, Any]:
+    """Read the summary that a worker stores as a job's result."""
+    summary = _object(job.result or b"", b'{"state":') if (job.result_bytes or 0) <= _MAX_LISTED_BYTES else {}
+    return {"outcome": _text(summary, "state"), "outcome_detail": _text(summary, "result") or _text(summary, "reason")}
+
+
+def _call(headers: dict[str, Any]) -> str:
     """Format a call from the reprs of its arguments, which Celery may have truncated and users may have replaced."""
+    name = _text(headers, "shadow") or _text(headers, "task")
+    args, kwargs = _text(headers, "argsrepr"), _text(headers, "kwargsrepr")
     if args is None:
         args = "…"
     elif args[:1] + args[-1:] in ("()", "[]"):

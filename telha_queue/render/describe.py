@@ -49,6 +49,17 @@ def status_note(job: JobRecord, now_us: int, dead: int = 0, wait: str = "") -> s
     return ""
 
 
+def task_note(job: JobRecord, task: celery_tasks.CeleryTask | None, note: str) -> str:
+    """Adapt a `status_note` to a Celery task, whose job's state does not tell whether it has started or succeeded."""
+    if task is None:
+        return note
+    if job.state == JobState.COMPLETED:
+        return ", ".join(filter(None, (task.outcome_note, note)))
+    if job.state == JobState.LEASED:
+        return f"{'started' if job.continuation == celery_tasks.STARTED else 'prefetched or running'}, {note}"
+    return note.replace("not retryable", "task failed")  # an operator can retry it
+
+
 def _blocked_note(job: JobRecord, dead: int) -> str:
     """Describe the unfinished dependencies of a blocked job."""
     if not job.is_held:
@@ -83,10 +94,10 @@ def fields(
     job: JobRecord, scope: Scope, payload: bytes, now_us: int, dead: int = 0, wait: str = ""
 ) -> list[tuple[str, str]]:
     """Return the (label, value) rows of `telha jobs show`. `scope` is the job's scope with its name resolved."""
-    note = status_note(job, now_us, dead, wait)
-    limit = "" if job.max_attempts is None else f" of {job.max_attempts} allowed"
-    crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
     task = celery_tasks.task_of(job)
+    note = task_note(job, task, status_note(job, now_us, dead, wait))
+    limit = "" if job.max_attempts is None or task else f" of {job.max_attempts} allowed"
+    crashed = f", {job.crashes} of them by a crash" if job.crashes else ""
     rows = [
         ("job", str(job.job_id)),
         *scopes.fields(scope),
@@ -111,6 +122,8 @@ def fields(
         dependencies = plural(len(job.depends_on), "job")
         rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
     rows += [("header", f"{name}: {value}") for name, value in celery_tasks.other_headers(job, task).items()]
+    if task:  # its checkpoint and result are in the note
+        return [*rows, ("result", task.result_advice)] if job.state == JobState.COMPLETED else rows
     if job.continuation is not None:
         rows.append(("checkpoint", size(len(job.continuation))))
     if job.durable_continuation is not None:
@@ -120,8 +133,6 @@ def fields(
         rows.append(("progress", f"{100 * job.progress:.4g} %{text}"))
     if job.result_bytes is not None:
         rows.append(("result", size(job.result_bytes)))
-    elif task and job.state == JobState.COMPLETED:
-        rows.append(("result", task.result_advice))
     return rows
 
 
@@ -160,23 +171,24 @@ class TrailEntry(NamedTuple):
     """May span several lines."""
 
 
-def trail(job: JobRecord) -> list[TrailEntry]:
-    """Format the event trail. A `…` entry marks where events were dropped."""
+def trail(job: JobRecord, task: celery_tasks.CeleryTask | None = None) -> list[TrailEntry]:
+    """Format the event trail. A `…` entry marks where events were dropped. A task's checkpoint is its start."""
     entries: list[TrailEntry] = []
     previous: JobEvent | None = None
     for event in job.events:
         since = "" if previous is None else _signed(event.at - _end(previous))
-        entries.append(TrailEntry(timestamp(event.at), since, event.transition, _detail(event)))
+        step = ("started", "") if task and event.transition == "checkpoint" else (event.transition, _detail(event))
+        entries.append(TrailEntry(timestamp(event.at), since, *step))
         if previous is None and job.events_dropped:
             entries.append(TrailEntry("", "", "…", f"{plural(job.events_dropped, 'event')} dropped here"))
         previous = event
     return entries
 
 
-def trail_rows(job: JobRecord) -> list[tuple[str, str, str, str]]:
+def trail_rows(job: JobRecord, task: celery_tasks.CeleryTask | None = None) -> list[tuple[str, str, str, str]]:
     """Return the event trail as table rows, one per line of detail."""
     rows: list[tuple[str, str, str, str]] = []
-    for at, since, name, detail in trail(job):
+    for at, since, name, detail in trail(job, task):
         first, *more = detail.splitlines() or [""]
         rows.append((at, since, name, first))
         rows.extend(("", "", "", line) for line in more)

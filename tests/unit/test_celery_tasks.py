@@ -3,7 +3,7 @@
 import pytest
 
 from telha_queue import JobState, Scope
-from telha_queue.render import celery_tasks
+from telha_queue.render import celery_tasks, describe
 from telha_queue.render.internal import without_internal
 from telha_queue.search import JobFilter
 from telha_queue.server.throughput import ThroughputCounter
@@ -52,8 +52,31 @@ def test_other_payloads_are_not_tasks(queue, payload):
     assert celery_tasks.task_of(job) is celery_tasks.listed_task(job) is None
 
 
-def test_list_does_not_read_a_large_message(queue):
-    assert celery_tasks.listed_task(enqueue_task(queue, body="x" * 40_000))[:2] == (TASK_ID, "shop.total(…)")
+def test_list_takes_the_call_of_a_large_message_from_a_header(queue):
+    headers = celery_tasks.job_headers("i" * 200, {"task": "a", "argsrepr": "\n" + "😀" * 999}, 40_000)
+    job = queue.enqueue(CELERY, "q:a", bytes(40_000), headers=headers)
+    assert celery_tasks.listed_task(job).call == "a(\\n" + "😀" * 155 + "…"
+    assert celery_tasks.listed_task(queue.enqueue(CELERY, "q:a", bytes(40_000), headers={"task_id": "1"})) is None
+
+
+@pytest.mark.parametrize(
+    ("result", "note"),
+    [
+        (b'{"state": "SUCCESS", "result": "7"}', "succeeded: 7"),
+        (b'{"state": "RETRY", "reason": "in 3s"}', "did not succeed, and is retried by a new job: in 3s"),
+        (b'{"state": "REVOKED", "reason": "revoked"}', "revoked"),
+        (None, "acknowledged, outcome not recorded"),
+    ],
+)
+def test_note_tells_the_start_and_the_outcome(queue, result, note):
+    def note_of(job):
+        return dict(describe.fields(job, CELERY, job.payload, queue.now_us()))["state"]
+
+    enqueue_task(queue)
+    job = queue.lease_next(CELERY, worker_id="w")
+    assert note_of(job).startswith("leased, prefetched or running, worker w")
+    assert note_of(queue.checkpoint(job, celery_tasks.STARTED)).startswith("leased, started, worker w")
+    assert note_of(queue.complete(job, result=result)) == f"completed, {note}"
 
 
 def test_task_is_found_beyond_the_first_page(queue, clock, monkeypatch):

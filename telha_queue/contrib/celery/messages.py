@@ -15,6 +15,7 @@ from kombu.utils import json
 
 from telha_queue import JobRecord, JobSpec, QueueConfig
 from telha_queue.config import MAX_KIND_BYTES, MAX_SECS
+from telha_queue.render import celery_tasks
 
 RawMessage = dict[str, Any]
 """A message as kombu's virtual channels represent it."""
@@ -63,12 +64,13 @@ def to_job(
     if "expiration" in properties and not (is_task and headers.get("expires")):
         ttl_secs = min(max(float(properties["expiration"]) / 1000, _MIN_EXPIRY_SECS), MAX_SECS)
     has_id = is_task and isinstance(task_id, str) and task_id.isprintable() and len(task_id) <= _MAX_TASK_ID_CHARS
-    job_headers = {"task_id": task_id} if has_id else {}
+    payload = _payload(message, limit_bytes)
+    job_headers = celery_tasks.job_headers(task_id, headers, len(payload)) if has_id else {}
     if is_transient:
         job_headers[TRANSIENT_HEADER] = "true"
     return JobSpec(
         _kind(queue_name, task if is_task else "message"),
-        _payload(message, limit_bytes),
+        payload,
         priority=min(max(int(properties.get("priority") or 0), 0), 255),
         not_before=not_before,
         max_attempts=max_attempts,

@@ -85,13 +85,15 @@ class WorkItem(BaseModel):
 
 
 class CeleryTask(BaseModel):
-    """The Celery task that a job delivers. In a list, a message of over 32 KiB shows only its id and name."""
+    """The Celery task that a job delivers. In a list, a message of over 32 KiB has no retries, parent or origin."""
 
     id: str
     call: str = Field(description="The name with `argsrepr` and `kwargsrepr`, such as `shop.total([3, 4], tax=0.2)`.")
     retries: int = Field(description="How often the task had called `retry()` before this job.")
     parent_id: str | None = Field(description="The id of the task that published this one.")
     origin: str | None = Field(description="The process that published it.")
+    outcome: str | None = Field(description="In a completed job: SUCCESS, RETRY, REVOKED, IGNORED or REPLACED.")
+    outcome_detail: str | None = Field(description="The start of the result's repr, or the reason for the outcome.")
 
 
 class WholeWorkItem(WorkItem):

@@ -64,7 +64,7 @@ def show(session: CurrentSession, job_id: JobId) -> JSONResponse:
     responses=openapi_errors(404) | {200: BINARY_RESPONSE, 204: _EMPTY_RESPONSE},
 )
 def result(session: CurrentSession, job_id: JobId) -> Response:
-    """Download a job's result. Returns 204 if it has none, as for a Celery task, whose backend has the result."""
+    """Download a job's result. Returns 204 if it has none. That of a Celery task is only a summary."""
     return download_response(session.find(parse.job_id_of(job_id)).result)
 
 

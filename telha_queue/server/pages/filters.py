@@ -10,7 +10,7 @@ from markupsafe import Markup
 from telha_queue.causes import headline
 from telha_queue.job import listed_at
 from telha_queue.render import celery_tasks, kinds, limits, pauses, schedules, scopes, waiting, workers, workflows
-from telha_queue.render.describe import error_line, state_of, status_note
+from telha_queue.render.describe import error_line, state_of, status_note, task_note
 from telha_queue.render.text import clipped, duration, printable, size, timestamp
 from telha_queue.server.pages.contents import value_contents
 
@@ -76,6 +76,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "listed_at": listed_at,
     "status_note": status_note,
     "listed_task": celery_tasks.listed_task,
+    "task_note": task_note,
     "error_line": error_line,
     "headline": headline,
     "step_note": workflows.step_note,

@@ -26,7 +26,7 @@ def show(ctx: PageContext) -> Page:
     job, now_us = ctx.job(), ctx.session.now_us()
     contents = {name: contents_of(data) for name in CONTENTS if (data := getattr(job, name)) is not None}
     if task := celery_tasks.task_of(job):  # the message holds the arguments that the task's reprs hide
-        contents["payload"] = Contents(size(job.payload_bytes), "a Celery message", "", is_truncated=False)
+        contents = {"payload": Contents(size(job.payload_bytes), "a Celery message", "", is_truncated=False)}
     waits_for = set(job.waits_for)
     blocking_first = sorted(job.depends_on, key=lambda job_id: job_id not in waits_for)
     dependencies = page_of(ctx, "dependencies_page", blocking_first, PAGE_RELATED_JOBS)
@@ -46,7 +46,7 @@ def show(ctx: PageContext) -> Page:
             **workflow,
             "unblocked": waiting.UNBLOCKED,
             "timeline": timeline_of(job, now_us),
-            "trail": describe.trail(job),
+            "trail": describe.trail(job, task),
             "contents": contents,
             "dependencies": dependencies,
             "dependency_jobs": {job_id: _get_or_none(ctx, job, job_id) for job_id in dependencies.rows},
