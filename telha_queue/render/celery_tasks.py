@@ -27,7 +27,7 @@ _MAX_LISTED_BYTES = 32 * 1024
 _CALL_HEADER = "task_call"
 _OUTCOMES = {
     "SUCCESS": "succeeded",
-    "RETRY": "did not succeed, and is retried by a new job",
+    "RETRY": "retried in a new job",
     "REVOKED": "revoked",
     "IGNORED": "ignored",
     "REPLACED": "replaced by another task",

@@ -1,6 +1,7 @@
 """Celery's tasks and control messages in the dashboard and the HTTP API."""
 
 from telha_queue import Scope
+from telha_queue.render.celery_tasks import STARTED
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.celery_jobs import CALL, CELERY, SECRET, TASK_ID, enqueue_events, enqueue_task
@@ -47,3 +48,12 @@ def test_internal_scope_is_counted_only_if_selected(queue, client, clock):
     assert "celery" not in metrics + client.get("/v1/workers").text
     assert 'telha_queue_ended_total{ending="completed"} 0.0' in metrics
     assert "telha_queue_oldest_ready_seconds 0.0" in metrics
+
+
+def test_time_in_the_prefetch_buffer_is_waiting(queue, client, clock):
+    enqueue_task(queue)
+    job = queue.lease_next(CELERY, worker_id="w")
+    clock.advance(5)
+    queue.checkpoint(job, STARTED)
+    clock.advance(2)
+    assert "waiting 5 s, running 2 s" in client.get(f"/jobs/{job.job_id}").text

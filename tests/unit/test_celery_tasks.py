@@ -63,7 +63,7 @@ def test_list_takes_the_call_of_a_large_message_from_a_header(queue):
     ("result", "note"),
     [
         (b'{"state": "SUCCESS", "result": "7"}', "succeeded: 7"),
-        (b'{"state": "RETRY", "reason": "in 3s"}', "did not succeed, and is retried by a new job: in 3s"),
+        (b'{"state": "RETRY", "reason": "in 3s"}', "retried in a new job: in 3s"),
         (b'{"state": "REVOKED", "reason": "revoked"}', "revoked"),
         (None, "acknowledged, outcome not recorded"),
     ],

@@ -87,6 +87,8 @@ def to_message(job: JobRecord, delivery_tag: int) -> RawMessage:
         with suppress(zlib.error):  # kombu then reports the damage
             message["body"] = zlib.decompress(message["body"])
             del message["headers"]["compression"]
+    if (message.get("headers") or {}).get("eta") and any(event.transition == "rescheduled" for event in job.events):
+        message["headers"]["eta"] = None  # otherwise the worker would hold the task until then
     properties["delivery_tag"] = delivery_tag
     properties["delivery_info"]["redelivered"] = job.lease_generation > 1
     return message

@@ -45,7 +45,7 @@ def show(ctx: PageContext) -> Page:
             "parent_id": parent_id(job),
             **workflow,
             "unblocked": waiting.UNBLOCKED,
-            "timeline": timeline_of(job, now_us),
+            "timeline": timeline_of(job, now_us, is_celery_task=task is not None),
             "trail": describe.trail(job, task),
             "contents": contents,
             "dependencies": dependencies,

@@ -32,9 +32,14 @@ class Timeline(NamedTuple):
     """Total duration per phase."""
 
 
-def timeline_of(job: JobRecord, now_us: int) -> Timeline:
-    """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished."""
-    segments = segments_of([(phase, duration_us) for phase, duration_us in _periods(job, now_us) if duration_us > 0])
+def timeline_of(job: JobRecord, now_us: int, *, is_celery_task: bool = False) -> Timeline:
+    """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished.
+
+    A Celery task that records its start with a checkpoint is waiting, in the worker's prefetch buffer, until then.
+    """
+    has_start = is_celery_task and any(event.transition == "checkpoint" for event in job.events)
+    periods = _periods(job, now_us, "checkpoint" if has_start else "leased")
+    segments = segments_of([(phase, duration_us) for phase, duration_us in periods if duration_us > 0])
     totals_us = {
         phase: sum(segment.duration_us for segment in segments if segment.phase == phase)
         for phase in ("waiting", "running", "dead")
@@ -53,10 +58,10 @@ def segments_of(periods: list[tuple[str, int]]) -> list[Segment]:
     return segments
 
 
-def _periods(job: JobRecord, now_us: int) -> Iterator[tuple[str, int]]:
+def _periods(job: JobRecord, now_us: int, start_event: str) -> Iterator[tuple[str, int]]:
     phase, since = "", 0
     for event in job.events:
-        if event.transition == "leased":
+        if event.transition == start_event:
             next_phase = "running"
         elif event.transition in _WAIT_EVENTS:
             next_phase = "waiting"

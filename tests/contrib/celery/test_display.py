@@ -20,3 +20,10 @@ def test_tasks_are_described_and_events_are_internal(app, broker):
     assert without_internal(broker.queue).scopes() == [SCOPE]
     total, pay = map(listed_task, without_internal(broker.queue).list())
     assert (total.id, total.call, pay.call) == (result.id, "shop.total([3, 4], tax=0.2)", "shop.pay(<card>)")
+
+
+def test_rescheduled_task_is_not_held_until_its_eta(app, broker):
+    app.send_task("shop.total", countdown=3600)
+    broker.queue.reschedule(SCOPE, broker.queue.list(SCOPE)[0].job_id, delay_secs=0)
+    with app.connection() as connection:
+        assert connection.default_channel.basic_get("celery", no_ack=True).headers["eta"] is None
