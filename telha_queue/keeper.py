@@ -374,6 +374,8 @@ class ThreadKeeper:
                     continue
                 if isinstance(outcome, JobRecord):
                     hold.schedule(outcome, now_us, self._default_ttl_us)
+                    # As in the native keeper, heartbeats continue if the holder has set a later deadline.
+                    hold.renew_at_us = min(hold.renew_at_us, now_us + hold.ttl_us // 3)
                     # Measured from the start: a manual clock that moved during the call may not move again.
                     hold.renew_at_us = max(hold.renew_at_us, start_us + MIN_RENEWAL_INTERVAL_US)
                 elif isinstance(outcome, (LeaseConflict, JobNotFound)):

@@ -8,6 +8,8 @@
 See docs/guides/celery.md.
 """
 
+from typing import Any
+
 from telha_queue._internal.extras import install_command
 from telha_queue.contrib.celery.location import close_queues
 from telha_queue.errors import ConfigError
@@ -31,6 +33,13 @@ def _enable_mingle(**_: object) -> None:
     Mingle.compatible_transports = {*Mingle.compatible_transports, "telha"}
 
 
+def _add_bootstep(sender: Any, **_: object) -> None:
+    from telha_queue.contrib.celery.worker import Step
+
+    sender.app.steps["consumer"].add(Step)
+
+
 TRANSPORT_ALIASES["telha"] = "telha_queue.contrib.celery.transport:Transport"
 BACKEND_ALIASES["telha"] = "telha_queue.contrib.celery.backend:Backend"
 signals.worker_init.connect(_enable_mingle)
+signals.worker_init.connect(_add_bootstep)

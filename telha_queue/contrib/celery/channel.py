@@ -9,17 +9,21 @@ from typing import Any
 
 from kombu.transport import virtual
 
-from telha_queue import JobState, Queue
+from telha_queue import JobSpec, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings
 from telha_queue.contrib.celery.consumers import Consumers
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, to_job
 from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.overflow import Overflow, continues_accepted_work
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
 from telha_queue.contrib.celery.transient import drop_abandoned
-from telha_queue.errors import ConfigError, JobError
+from telha_queue.errors import BacklogFull, ConfigError, JobError
+
+GROUP_HEADER = "telha_group"
+"""The message header that sets a job's group. Celery's own header `group` is the id of a canvas group."""
 
 
 class Channel(virtual.Channel):
@@ -103,12 +107,17 @@ class Channel(virtual.Channel):
         if exchange and exchange.endswith(".pidbox") and not exchange.startswith("reply."):
             self._revocations.record(message)
         routes = self._routes(exchange, routing_key) if exchange else {routing_key: False}
+        limit_bytes = self._queue.config.max_payload_bytes
         for name, is_transient in routes.items():
-            job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), is_transient)
+            job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), is_transient, limit_bytes)
             if job.not_before:
                 self._revocations.note_eta(message, job.not_before)
+            self._enqueue(self._options.scope_of(name), job._replace(group=_group_of(message)))
+
+    def _enqueue(self, scope: Scope, job: JobSpec) -> None:
+        try:
             self._queue.enqueue(
-                self._options.scope_of(name),
+                scope,
                 job.kind,
                 job.payload,
                 priority=job.priority,
@@ -116,7 +125,12 @@ class Channel(virtual.Channel):
                 max_attempts=job.max_attempts,
                 headers=job.headers,
                 expires_secs=job.expires_secs,
+                group=job.group,
             )
+        except BacklogFull:
+            if scope != self._options.control_scope and not continues_accepted_work():
+                raise
+            Overflow(self._queue).add(scope, job)
 
     def _routes(self, exchange: str, routing_key: str) -> dict[str, bool]:
         """Return the names of the matching queues, each with whether it is transient."""
@@ -164,9 +178,10 @@ class Channel(virtual.Channel):
     def basic_ack(self, delivery_tag: int, multiple: bool = False) -> None:
         deliveries = self.consumers.deliveries
         for tag in self._delivered_through(delivery_tag) if multiple else [delivery_tag]:
-            deliveries.acknowledge(tag)
+            deliveries.settle(tag)
         if not (self._cancellations and self.connection.has_event_loop):  # which flushes once per iteration
-            deliveries.flush()
+            if self.consumers.worker is None:  # Celery acknowledges a revoked task before it reports the reason
+                deliveries.flush()
             self._notify()
 
     def basic_reject(self, delivery_tag: int, requeue: bool = False) -> None:
@@ -196,3 +211,8 @@ class Channel(virtual.Channel):
                 steps.callback(self.consumers.close)
                 while self._cancellations:
                     steps.push(self._cancellations.popitem()[1])
+
+
+def _group_of(message: RawMessage) -> str | None:
+    group = message["headers"].get(GROUP_HEADER)
+    return None if group is None else str(group)

@@ -6,13 +6,15 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from functools import partial
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from telha_queue import Queue, Scope
 from telha_queue.contrib.celery.bindings import Bindings
-from telha_queue.contrib.celery.deliveries import Deliveries, worker_id
+from telha_queue.contrib.celery.deliveries import Deliveries
+from telha_queue.contrib.celery.leases import has_started
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, prefix_of, to_message
 from telha_queue.contrib.celery.options import Options
+from telha_queue.contrib.celery.outcomes import WORKER_LOST
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.recovery import Recovery
 from telha_queue.contrib.celery.revocations import Revocations
@@ -21,7 +23,11 @@ from telha_queue.contrib.celery.transient import Sweeper
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.search import JobFilter
 
+if TYPE_CHECKING:
+    from telha_queue.contrib.celery.worker import Worker
+
 _BATCH_JOBS = 100
+_ANNOUNCE_SECS = 1
 _UPKEEP_SECS = 10
 
 
@@ -34,13 +40,21 @@ class Consumers:
         self.deliveries = Deliveries(queue, options.lease_ttl_secs)
         self.prefetch_count = 0
         """The limit on unacknowledged messages, or 0 for none."""
+        self.worker: Worker | None = None
+        """The Celery worker whose tasks these consumers receive, if any."""
         self._queue = queue
         self._options = options
         self._new_message = new_message
         self._notify = notify
+        self._announced: object = None
         self._revocations = Revocations(queue, options.scope)
         self._subscriptions: dict[tuple[Scope, bool], tuple[Subscription, ExitStack]] = {}
         """By scope and `no_ack`, each with its cleanup."""
+
+    def serve(self, worker: Worker) -> None:
+        """Lease for a Celery worker. Call it before the first delivery."""
+        self.worker = worker
+        self.deliveries.use(worker.leases)
 
     def add(self, queue_name: str, no_ack: bool, callback: Callback) -> None:
         key = scope, _ = self._options.scope_of(queue_name), no_ack
@@ -93,6 +107,8 @@ class Consumers:
         for (_, no_ack), (subscription, _) in list(self._subscriptions.items()):
             if not subscription.fetched and subscription.may_have_jobs and (n := self._capacity(no_ack)):
                 subscription.fetch(n)
+                if self.worker is not None and subscription.fetched:
+                    self.worker.on_fetched()
             while subscription.fetched:
                 has_delivered |= self._deliver_next(subscription, no_ack)
                 if time.monotonic() >= deadline:
@@ -108,9 +124,11 @@ class Consumers:
                 steps.push(cleanup)
 
     def _capacity(self, no_ack: bool) -> int:
-        if no_ack or not self.prefetch_count:
+        if no_ack:
             return _BATCH_JOBS
-        return min(max(self.prefetch_count - len(self.deliveries), 0), _BATCH_JOBS)
+        capacity = max(self.prefetch_count - len(self.deliveries), 0) if self.prefetch_count else _BATCH_JOBS
+        free_slots = None if self.worker is None else self.worker.free_slots()
+        return min(capacity, _BATCH_JOBS if free_slots is None else free_slots, _BATCH_JOBS)
 
     def _deliver_next(self, subscription: Subscription, no_ack: bool) -> bool:
         tag = subscription.fetched.popleft()
@@ -125,18 +143,21 @@ class Consumers:
         return message is not None
 
     def _message(self, tag: int, no_ack: bool) -> Any:
-        """Decode a leased job. Returns None if its lease is lost or it is not a message."""
+        """Decode a leased job. Returns None if its lease is lost, or if it must not be delivered."""
         job = self.deliveries.job(tag)
         if job is None:
+            return None
+        if has_started(job):  # and the reaper has returned it to the queue
+            self.deliveries.settle(tag, WORKER_LOST)
             return None
         try:
             message = self._new_message(to_message(job, tag))
         except (ValueError, LookupError, TypeError, AttributeError) as error:
             self.deliveries.reject(tag, f"the payload is not a kombu message: {error!r}", requeue=False)
             return None
-        self._revocations.enforce(job, message.headers)
+        self._revocations.admit(job, message.headers)
         if no_ack:
-            self.deliveries.acknowledge(tag)
+            self.deliveries.settle(tag)
         return message
 
     def _start_upkeep(self, subscription: Subscription, no_ack: bool, cleanup: ExitStack) -> None:
@@ -158,17 +179,25 @@ class Consumers:
     def _purge_control_messages(self) -> None:
         self._queue.bulk("purge", JobFilter(self._options.control_scope), actor="celery")
 
-    def _announce(self, subscription: Subscription, started_at: int) -> None:
-        with suppress(UnsupportedByEngine):  # an older server
-            self._queue.announce_worker(
-                subscription.scope,
-                subscription.kind_filter,
-                worker_id=worker_id(),
-                started_at=started_at,
-                concurrency=self.prefetch_count or 1,
-                running=len(self.deliveries),
-            )
+    def _announce(self, subscription: Subscription, started_at: int) -> float:
+        """Write this consumer's entry if it has changed or is due for renewal."""
+        concurrency, running = self.prefetch_count or 1, len(self.deliveries)
+        if self.worker is not None:
+            concurrency, running = self.worker.concurrency, len(self.worker.running)
+        entry = started_at, subscription.kind_filter, concurrency, running, time.monotonic() // _UPKEEP_SECS
+        if entry != self._announced:
+            with suppress(UnsupportedByEngine):  # an older server
+                self._queue.announce_worker(
+                    subscription.scope,
+                    subscription.kind_filter,
+                    worker_id=self.deliveries.leases.worker_id,
+                    started_at=started_at,
+                    concurrency=concurrency,
+                    running=running,
+                )
+            self._announced = entry
+        return _ANNOUNCE_SECS
 
     def _withdraw(self, started_at: int) -> None:
         with suppress(JobError):  # the entry expires anyway
-            self._queue.withdraw_worker(worker_id(), started_at)
+            self._queue.withdraw_worker(self.deliveries.leases.worker_id, started_at)

@@ -1,119 +1,78 @@
-"""The leases of a channel's unacknowledged messages."""
+"""A channel's unacknowledged messages."""
 
 from __future__ import annotations
 
-import logging
 import os
 import socket
-from collections import deque
-from contextlib import suppress
-from itertools import count
+from collections.abc import Iterable
 
-from telha_queue import JobRecord, JobState, Queue, Scope
-from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS
-from telha_queue.errors import JobNotFound, LeaseConflict
-from telha_queue.keeper import Held
+from telha_queue import JobRecord, Queue, Scope
+from telha_queue.contrib.celery.leases import Leases, log
+from telha_queue.contrib.celery.outcomes import ACKNOWLEDGED, RELEASED, Outcome
 
-log = logging.getLogger("telha_queue.contrib.celery")
-
-
-def worker_id() -> str:
-    """Name this process in leases and in the list of workers."""
-    return f"celery@{socket.gethostname()[:48]}:{os.getpid()}"
-
-
-def log_if_dead(job: JobRecord) -> None:
-    """Report a message that will not be delivered again. Celery has no way to notice this itself."""
-    if job.state == JobState.DEAD:
-        log.error(
-            "job %s (%s) is dead: %s; to deliver it again, run telha jobs retry", job.job_id, job.kind, job.last_error
-        )
+__all__ = ["Deliveries", "log"]
 
 
 class Deliveries:
-    """Leases jobs, and renews each lease until its message is settled. Any thread may settle a message.
+    """The delivery tags that count against a channel's prefetch limit. Any thread may settle a message.
 
-    A delivery tag names one lease. Settling an unknown tag or a lost lease changes nothing.
+    Settling a message ends its lease, unless its task is in a worker's pool.
     """
 
     def __init__(self, queue: Queue, lease_ttl_secs: float) -> None:
-        self._queue = queue
-        self._lease_ttl_secs = lease_ttl_secs
-        self._worker_id = worker_id()
-        self._keeper = queue.keeper()
-        self._tags = count(1)
-        self._leases: dict[int, tuple[JobRecord, Held]] = {}
-        self._acknowledged: deque[tuple[JobRecord, Held]] = deque()
+        self.leases = Leases(queue, lease_ttl_secs, f"celery@{socket.gethostname()[:48]}:{os.getpid()}")
+        self.is_closed = False
+        self._own_leases = self.leases
+        self._tags: set[int] = set()
 
     def __len__(self) -> int:
-        return len(self._leases)
+        return len(self._tags)
+
+    def use(self, leases: Leases) -> None:
+        """Switch to a worker's leases, which outlive the channel. Call it before the first delivery."""
+        self.leases = leases
 
     def lease(self, scope: Scope, kinds: list[str], n: int) -> list[int]:
         """Lease up to `n` jobs and return their delivery tags."""
-        jobs = self._queue.lease_many(scope, n, kinds, worker_id=self._worker_id, lease_ttl_secs=self._lease_ttl_secs)
-        if not jobs:
-            return []
-        tags = [next(self._tags) for _ in jobs]
-        holds = self._keeper.hold(jobs, timeout_secs=MAX_SECS)
-        self._leases.update(zip(tags, zip(jobs, holds, strict=True), strict=True))
+        tags = self.leases.lease(scope, kinds, n)
+        self._tags.update(tags)
         return tags
 
     def job(self, tag: int) -> JobRecord | None:
-        """Return a tag's job. If its lease is known to be lost, forget the tag and return None."""
-        job, hold = self._leases.get(tag, (None, None))
-        if hold is not None and hold.over:
-            self._end(tag)
-            return None
+        """Return an undelivered tag's job. If its lease is known to be lost, forget the tag and return None."""
+        job = self.leases.job(tag) if tag in self._tags else None
+        if job is None:
+            self.settle(tag, RELEASED)
         return job
 
     def tags(self) -> list[int]:
-        return list(self._leases)
+        return sorted(self._tags.copy())
 
-    def acknowledge(self, tag: int) -> None:
-        """Mark a job for the next `flush` to complete."""
-        if lease := self._leases.pop(tag, None):
-            self._acknowledged.append(lease)
+    def settle(self, tag: int, outcome: Outcome = ACKNOWLEDGED) -> None:
+        """Free a message's place under the prefetch limit, and leave its outcome to the next `flush`."""
+        if tag in self._tags:
+            self._tags.discard(tag)
+            if tag not in self.leases.in_pool:
+                self.leases.end(tag, outcome)
 
     def flush(self) -> None:
-        """Complete the acknowledged jobs in batches. If a write fails, its leases expire."""
-        while self._acknowledged:
-            batch: list[tuple[JobRecord, Held]] = []
-            with suppress(IndexError):
-                while len(batch) < MAX_BATCH_JOBS:
-                    batch.append(self._acknowledged.popleft())
-            try:
-                outcomes = self._queue.complete_many([job for job, _ in batch], late="accept_if_unclaimed")
-            finally:
-                self._keeper.end([hold for _, hold in batch])
-            for outcome in outcomes:
-                if not isinstance(outcome, JobRecord):
-                    log.warning("ignored an acknowledgement: %s", outcome)
+        self.leases.flush()
 
     def reject(self, tag: int, reason: str, *, requeue: bool) -> None:
         """Fail a job. A requeue uses an attempt, so that a task that always kills its process ends up dead."""
-        if job := self._end(tag):
-            try:
-                log_if_dead(self._queue.fail(job, reason, retryable=requeue, delay_secs=0))
-            except (LeaseConflict, JobNotFound) as error:
-                log.warning("ignored a rejection: %s", error)
+        self.settle(tag, Outcome(error=reason, requeued=requeue))
+        self.flush()
 
-    def release(self, tags: list[int]) -> None:
-        """Return jobs to the queue without using an attempt. If a write fails, the remaining leases expire."""
-        for job in [job for tag in tags if (job := self._end(tag))]:
-            with suppress(LeaseConflict, JobNotFound):
-                self._queue.release(job)
+    def release(self, tags: Iterable[int]) -> None:
+        """Return jobs to the queue without using an attempt."""
+        for tag in tags:
+            self.settle(tag, RELEASED)
+        self.flush()
 
     def close(self) -> None:
-        """Complete the acknowledged jobs and release the others."""
+        """Write the outcomes so far, and release the messages that are neither settled nor in a pool."""
+        self.is_closed = True
         try:
-            self.flush()
             self.release(self.tags())
         finally:
-            self._leases.clear()
-            self._keeper.close()
-
-    def _end(self, tag: int) -> JobRecord | None:
-        job, hold = self._leases.pop(tag, (None, None))
-        if hold is not None:
-            self._keeper.end([hold])
-        return job
+            self._own_leases.close()

@@ -13,7 +13,7 @@ from urllib.parse import quote
 
 from kombu.utils import json
 
-from telha_queue import JobRecord, JobSpec, QueueConfig
+from telha_queue import JobRecord, JobSpec
 from telha_queue.config import MAX_KIND_BYTES, MAX_SECS
 from telha_queue.render import celery_tasks
 
@@ -26,7 +26,6 @@ TRANSIENT_HEADER = "transient"
 _MAX_QUEUE_CHARS = 80  # leaves room in the kind for a task's name
 _MAX_TASK_ID_CHARS = 200
 _MIN_EXPIRY_SECS = 0.001
-_DEFAULT_LIMIT_BYTES = QueueConfig().max_payload_bytes
 _JSON_ESCAPE = re.compile(r"\\(?:u....|.)")
 _SHRUNK = "compressed_by_transport"
 """The key that marks a message whose `compression` header is not the publisher's."""
@@ -52,7 +51,7 @@ def to_job(
     max_attempts: int,
     now_us: int,
     is_transient: bool,
-    limit_bytes: int = _DEFAULT_LIMIT_BYTES,
+    limit_bytes: int,
 ) -> JobSpec:
     """Build the job for a message. `limit_bytes` is the queue's `max_payload_bytes`."""
     headers, properties = message["headers"], message["properties"]

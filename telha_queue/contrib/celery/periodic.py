@@ -6,7 +6,7 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue.contrib.celery.deliveries import log
+from telha_queue.contrib.celery.leases import log
 from telha_queue.errors import JobError, StoreClosed
 
 

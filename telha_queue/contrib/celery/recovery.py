@@ -1,4 +1,4 @@
-"""Redelivers the messages of dead workers.
+"""Redelivers the messages of dead workers, and fails their tasks that must not start twice.
 
 The reaper would do so too, but only after its interval and the queue's backoff, which grows to an hour by default.
 """
@@ -11,8 +11,9 @@ from contextlib import suppress
 
 from telha_queue import JobRecord, JobState, Queue, Scope
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.contrib.celery.deliveries import log_if_dead
+from telha_queue.contrib.celery.leases import STARTED, log_if_dead
 from telha_queue.contrib.celery.messages import prefix_of
+from telha_queue.contrib.celery.outcomes import WORKER_LOST, Outcome
 from telha_queue.errors import JobNotFound, LeaseConflict, PermissionDenied
 
 
@@ -35,19 +36,23 @@ class Recovery:
         self._last_pass_us = now_us
         grace_us = round(self._queue.config.lease_grace_secs * 1_000_000)
         for job in jobs:
-            left_secs = (max((job.lease_deadline or 0) + grace_us, self._resumes_at_us) - now_us) / 1_000_000
+            left_secs = (max(_deadline_us(job) + grace_us, self._resumes_at_us) - now_us) / 1_000_000
             if left_secs > 0:
                 pause_secs = min(pause_secs, left_secs)
             else:
-                self._redeliver(job)
+                self._end_lease(job)
         return pause_secs
 
-    def _redeliver(self, job: JobRecord) -> None:
+    def _end_lease(self, job: JobRecord) -> None:
         # Random delays separate a task that kills its worker from those that were prefetched along with it.
         delay_secs = random.uniform(0, self._lease_ttl_secs) if job.crashes else 0
+        expired = Outcome(error=f"lease of {job.worker_id} expired", requeued=True)
+        outcome = WORKER_LOST if job.continuation == STARTED else expired
         with suppress(LeaseConflict, JobNotFound, PermissionDenied):  # another token's lease is left to the reaper
             log_if_dead(
-                self._queue.fail(job, f"lease of {job.worker_id} expired", delay_secs=delay_secs, cause="crash")
+                self._queue.fail(
+                    job, outcome.error or "", retryable=outcome.requeued, delay_secs=delay_secs, cause="crash"
+                )
             )
 
     def _leased(self, kinds: list[str] | None) -> Iterator[JobRecord]:
@@ -57,3 +62,11 @@ class Recovery:
         ):
             yield from page
             after = page[-1]
+
+
+def _deadline_us(job: JobRecord) -> int:
+    """A started task's stored deadline is distant, so its lease ends one TTL after its last heartbeat."""
+    if job.continuation != STARTED:
+        return job.lease_deadline or 0
+    heartbeat = job.events[-1]
+    return (heartbeat.last_at or heartbeat.at) + (job.lease_ttl_us or 0)

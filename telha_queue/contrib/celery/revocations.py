@@ -69,6 +69,16 @@ class Revocations:
                     self._etas.put({key: eta_us.to_bytes(8)}, self._ttl_secs(eta_us))
             self._outlive_etas(keys)
 
+    def admit(self, job: JobRecord, headers: dict[str, Any]) -> None:
+        """Check a task as it is received. An operator's retry overrides its expiry and earlier revocations."""
+        if (retried_us := retried_at_us(job)) and isinstance(headers.get("id"), str):
+            headers["expires"] = None
+            if 0 < _time(self._revoked, self._keys(headers["id"], {})[0]) < retried_us:
+                from celery.worker import state
+
+                state.revoked.discard(headers["id"])
+        self.enforce(job, headers)
+
     def enforce(self, job: JobRecord, headers: Mapping[str, Any]) -> None:
         """If a task is revoked, make this process's worker discard it, which also notifies its chord."""
         if "task" not in headers or not isinstance(headers.get("id"), str):
@@ -80,7 +90,8 @@ class Revocations:
                 self._latest_us, self._read_at_us = _time(self._revoked, self._scope.key), now_us
             if job.created_at > self._latest_us + (_LATER_MESSAGES_US if is_step else _CLOCK_SKEW_US):
                 return
-        if any(job.created_at <= _time(self._revoked, key) + _LATER_MESSAGES_US for key in self._keys_of(headers)):
+        since_us = retried_at_us(job) or job.created_at - _LATER_MESSAGES_US
+        if any(_time(self._revoked, key) >= since_us for key in self._keys_of(headers)):
             from celery.worker import state
 
             state.revoked.add(headers["id"])
@@ -103,6 +114,11 @@ class Revocations:
             (name, value) for name, values in [(None, task_ids), *stamps.items()] for value in maybe_list(values) or ()
         ]
         return [self._scope.key + hashlib.sha256(json.dumps(name, default=str).encode()).digest() for name in names]
+
+
+def retried_at_us(job: JobRecord) -> int:
+    """Return when an operator last retried a job, or 0."""
+    return max((event.at for event in job.events if event.transition == "retried"), default=0)
 
 
 def _time(store: ExpiringStore, key: bytes) -> int:

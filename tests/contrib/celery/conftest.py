@@ -1,5 +1,9 @@
+import socket
+from uuid import uuid4
+
 import pytest
 
+from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.support import STORES, client_app, open_broker
 
 
@@ -13,3 +17,11 @@ def broker(request):
 def app(broker):
     with client_app(broker.url) as app:
         yield app
+
+
+@pytest.fixture
+def gate(broker):
+    """The socket that a `gated` or `wait` task connects to."""
+    with socket.create_server(str(broker.folder / uuid4().hex[:8]), family=socket.AF_UNIX) as server:
+        server.settimeout(2 * TIMEOUT_SECS)
+        yield server

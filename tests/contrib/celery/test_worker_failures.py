@@ -1,7 +1,5 @@
 """Workers that are killed, stopped or kept busy, and the other pools."""
 
-import socket
-
 import pytest
 from celery import chord
 
@@ -16,16 +14,8 @@ FLAGS = ("--without-mingle", "--concurrency=1")
 SHORT_LEASE = {"broker_transport_options": {"lease_ttl_secs": 1.5}}
 
 
-@pytest.fixture
-def gate(broker):
-    """The socket that a `gated` task connects to."""
-    with socket.create_server(str(broker.folder / "gate"), family=socket.AF_UNIX) as server:
-        server.settimeout(2 * TIMEOUT_SECS)
-        yield server
-
-
 def transitions(job):
-    return [event.transition for event in job.events if event.transition != "extended"]
+    return [event.transition for event in job.events if event.transition not in ("extended", "checkpoint")]
 
 
 @pytest.mark.matrix

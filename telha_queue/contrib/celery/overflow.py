@@ -1,0 +1,71 @@
+"""Keeps the messages that continue accepted work until a full backlog has room for them.
+
+Waiting in the publisher would deadlock once every slot of every worker waits.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import json
+from contextvars import ContextVar
+from uuid import uuid4
+
+from celery import current_app
+
+from telha_queue import JobSpec, Queue, Scope
+from telha_queue.errors import BacklogFull
+
+in_worker = ContextVar("in_worker", default=False)
+"""True in the threads of a worker, which publish error callbacks and chord bodies outside any task."""
+
+_JOBS, _PAYLOADS = "celery.overflow", "celery.overflow.payloads"
+_LANE_BYTES = 8
+_DRAIN_ROWS = 100
+
+
+def continues_accepted_work() -> bool:
+    """Whether the caller is a worker or one of its tasks."""
+    if in_worker.get():
+        return True
+    task = current_app.current_worker_task
+    return task is not None and not task.request.is_eager
+
+
+class Overflow:
+    """Jobs stored as application data. Those of one scope, kind and group form a lane, which keeps its order."""
+
+    def __init__(self, queue: Queue) -> None:
+        self._queue = queue
+        self._jobs, self._payloads = queue.data(_JOBS), queue.data(_PAYLOADS)
+
+    def add(self, scope: Scope, job: JobSpec) -> None:
+        now_us = self._queue.now_us()
+        if job.expires_secs is not None:
+            job = job._replace(expires_secs=None, expires_at=now_us + round(job.expires_secs * 1_000_000))
+        lane = hashlib.sha256(json.dumps([scope.name, job.kind, job.group]).encode()).digest()[:_LANE_BYTES]
+        key = lane + now_us.to_bytes(8) + uuid4().bytes
+        fields = {name: value for name, value in job._asdict().items() if name != "payload" and value is not None}
+        with self._queue.transaction() as tx:
+            tx.put(_JOBS, key, json.dumps({"scope": scope.name, **fields}).encode())
+            tx.put(_PAYLOADS, key, job.payload)
+
+    def drain(self) -> bool:
+        """Enqueue a batch of the jobs that fit, and return whether any may be left. Workers may do so concurrently."""
+        after, moved, has_full_lane = None, 0, False
+        while moved < _DRAIN_ROWS and (rows := self._jobs.scan(after=after, limit=1)):
+            [(after, row)] = rows
+            try:
+                self._move(after, row)
+                moved += 1
+            except BacklogFull:
+                after, has_full_lane = after[:_LANE_BYTES] + b"\xff", True
+        return has_full_lane or moved == _DRAIN_ROWS
+
+    def _move(self, key: bytes, row: bytes) -> None:
+        fields, payload = json.loads(row), self._payloads.get(key)
+        scope, expires_at = Scope.named(fields.pop("scope")), fields.get("expires_at")
+        with self._queue.transaction() as tx:
+            if payload is not None and (expires_at is None or expires_at > self._queue.now_us()):
+                tx.enqueue(scope, payload=payload, **fields, idempotency_key=f"celery.overflow:{key.hex()}")
+            tx.delete(_JOBS, key)
+            tx.delete(_PAYLOADS, key)

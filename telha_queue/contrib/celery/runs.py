@@ -1,0 +1,163 @@
+"""Follows a task through a worker's pool, and ends its job with the outcome.
+
+Celery has no hook for this. Its signals for outcomes are sent in the pool's processes, and it overrides `on_success` in
+every custom Request class. So a run wraps the callbacks of one Request object as they are passed to the pool, which
+works with any Request and Task class.
+"""
+
+from __future__ import annotations
+
+import os
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
+
+from celery import states
+from celery.exceptions import TaskRevokedError
+
+from telha_queue.contrib.celery import outcomes
+from telha_queue.contrib.celery.deliveries import Deliveries
+from telha_queue.contrib.celery.outcomes import Outcome
+from telha_queue.contrib.celery.overflow import in_worker
+
+if TYPE_CHECKING:
+    from telha_queue.contrib.celery.worker import Worker
+
+_CALLBACKS = ("on_accepted", "on_success", "on_failure", "on_timeout")
+
+
+class Run:
+    """One request's stay in the pool. Only the pool refers to it, so it is finalized if the pool forgets the task."""
+
+    def __init__(self, worker: Worker, deliveries: Deliveries, request: Any) -> None:
+        self._worker = worker
+        self._leases = worker.leases
+        self._deliveries = deliveries
+        self._request = request
+        self._tag: int = request.message.delivery_tag
+        self._acks_late: bool = request.task.acks_late
+        self._is_accepted = self._is_over = False
+        self._events: dict[str, dict[str, Any]] = {}
+
+    def execute(self, pool: Any, **options: Any) -> Any:
+        """Pass the request to the pool, as `Request.execute_using_pool` does."""
+        request = self._request
+        self._discard_if_cancelled(TaskRevokedError)
+        self._leases.in_pool.add(self._tag)
+        with _replacing(request, {name: getattr(self, name) for name in _CALLBACKS}):
+            result = request.execute_using_pool(pool, **options)
+        if self._worker.starts_on_dispatch and not self._acks_late:
+            self._leases.start(self._tag)  # the event loop flushes before it writes to the pool's pipes
+        return result
+
+    def on_accepted(self, pid: int, *args: Any, **kwargs: Any) -> None:
+        in_worker.set(True)
+        worker = self._worker
+        if not self._acks_late and not worker.starts_on_dispatch:
+            self._leases.start(self._tag)
+            worker.flush()
+        if worker.pool.is_green:  # in this process, the task has not begun yet, and may have waited for a slot
+            from greenlet import GreenletExit
+
+            self._discard_if_cancelled(GreenletExit)
+        elif pid == os.getpid():
+            self._discard_if_cancelled(TaskRevokedError)
+        self._is_accepted = True
+        worker.running[self._tag] = time.monotonic(), self._acks_late
+        self._original("on_accepted", pid, *args, **kwargs)
+
+    def on_success(self, result: Any, **kwargs: Any) -> Any:
+        if not isinstance(result, (tuple, list)):  # an in-process pool passes an ExceptionInfo after a SystemExit
+            outcome = outcomes.raised(result)
+        elif result[0]:
+            outcome = outcomes.raised(result[1])
+        else:
+            is_ignored = self._request.ignore_result
+            outcome = outcomes.completed(states.SUCCESS, result=None if is_ignored else result[1])
+        return self._report(outcome, "on_success", result, **kwargs)
+
+    def on_failure(self, info: Any, *args: Any, **kwargs: Any) -> Any:
+        return self._report(outcomes.raised(info), "on_failure", info, *args, **kwargs)
+
+    def on_timeout(self, soft: bool, timeout: float) -> Any:
+        if soft:
+            return self._original("on_timeout", soft, timeout)
+        return self._report(outcomes.timed_out(timeout), "on_timeout", soft, timeout)
+
+    def __del__(self) -> None:
+        self._end(outcomes.UNREPORTED if self._is_accepted and not self._acks_late else None)
+
+    def _original(self, name: str, *args: Any, **kwargs: Any) -> Any:
+        return getattr(type(self._request), name)(self._request, *args, **kwargs)
+
+    def _discard_if_cancelled(self, exception: type[BaseException]) -> None:
+        """Raise `exception` if the task was revoked, or its lease lost, since it was received."""
+        from celery.worker import state
+
+        request = self._request
+        if job := self._leases.job(self._tag):
+            self._worker.revocations.enforce(job, request.request_dict)
+            if not request.revoked():
+                return
+        else:
+            state.task_ready(request)
+            request.acknowledge()
+        self._end(None)
+        raise exception(request.id)
+
+    def _report(self, outcome: Outcome, callback: str, *args: Any, **kwargs: Any) -> Any:
+        """Run Celery's callback, whose events show what it has decided, and then end the job."""
+        request = self._request
+        send_event = request.send_event
+
+        def note_event(type: str, **fields: Any) -> None:
+            self._events[type] = fields
+            send_event(type, **fields)
+
+        in_worker.set(True)
+        try:
+            if outcome.error is None:
+                return self._original(callback, *args, **kwargs)
+            with _replacing(request, {"send_event": note_event}):
+                return self._original(callback, *args, **kwargs)
+        finally:
+            self._end(self._decided(outcome))
+            if not self._worker.has_event_loop:
+                self._worker.flush()
+
+    def _decided(self, outcome: Outcome) -> Outcome | None:
+        if self._acks_late and not self._request.acknowledged:
+            return None
+        if getattr(self._request, "_already_cancelled", False):
+            return outcomes.RELEASED if self._acks_late else outcomes.SHUT_DOWN
+        if retried := self._events.get("task-retried"):  # retry_on_worker_lost
+            return outcomes.completed(states.RETRY, reason=retried.get("exception"))
+        if "task-succeeded" in self._events:  # the process was lost after it had stored the result
+            return outcomes.completed(states.SUCCESS)
+        return outcome._replace(requeued=bool(self._events.get("task-rejected", {}).get("requeue")))
+
+    def _end(self, outcome: Outcome | None) -> None:
+        """Leave the pool. Without an outcome, the job follows its message, as that of a plain consumer does."""
+        if self._is_over:
+            return
+        self._is_over = True
+        self._worker.running.pop(self._tag, None)
+        if outcome is not None:
+            self._leases.end(self._tag, outcome)
+        self._leases.in_pool.discard(self._tag)
+        if self._deliveries.is_closed:
+            self._leases.end(self._tag, outcomes.RELEASED)
+        elif self._request.acknowledged:
+            self._leases.end(self._tag, outcomes.ACKNOWLEDGED)
+        self._worker.notify()
+
+
+@contextmanager
+def _replacing(request: Any, methods: dict[str, Callable[..., Any]]) -> Iterator[None]:
+    vars(request).update(methods)
+    try:
+        yield
+    finally:
+        for name in methods:
+            vars(request).pop(name, None)

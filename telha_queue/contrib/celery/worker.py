@@ -1,0 +1,177 @@
+"""The consumer bootstep that connects a Celery worker's pool to the jobs of its tasks."""
+
+from __future__ import annotations
+
+import threading
+import time
+import weakref
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any
+
+from celery import bootsteps, signals, states
+
+from telha_queue.config import MAX_WORKER_ID_BYTES
+from telha_queue.contrib.celery import outcomes
+from telha_queue.contrib.celery.channel import Channel
+from telha_queue.contrib.celery.leases import Leases, log
+from telha_queue.contrib.celery.limits import Limits
+from telha_queue.contrib.celery.overflow import Overflow, in_worker
+from telha_queue.contrib.celery.periodic import Periodic
+from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
+from telha_queue.contrib.celery.runs import Run
+from telha_queue.errors import JobError, JobNotFound, LeaseConflict
+
+_TICK_SECS = 0.25
+_LIMITS_SECS = 5
+
+
+class Step(bootsteps.StartStopStep):
+    """Starts again after each reconnection. It does nothing on another broker."""
+
+    name = "telha_queue.contrib.celery.worker.Step"
+    requires = ("celery.worker.consumer.tasks:Tasks",)
+    _worker: Worker | None = None
+
+    def start(self, consumer: Any) -> None:
+        channel = consumer.task_consumer.channel
+        if isinstance(channel, Channel):
+            self._worker = self._worker or Worker(consumer, channel)
+            self._worker.attach(channel)
+
+    def shutdown(self, consumer: Any) -> None:
+        """Celery calls this after the pool has stopped."""
+        worker, self._worker = self._worker, None
+        if worker is not None:
+            worker.close()
+
+
+class Worker:
+    """The leases and running tasks of a Celery worker. They outlive its connections."""
+
+    def __init__(self, consumer: Any, channel: Channel) -> None:
+        queue, options = channel.connection.open_queue(), channel.connection.options
+        name = "".join(filter(str.isprintable, consumer.hostname)).encode()[:MAX_WORKER_ID_BYTES]
+        self.leases = Leases(queue, options.lease_ttl_secs, name.decode(errors="ignore"), repeats_writes=True)
+        self.revocations = Revocations(queue, options.scope)
+        self.running: dict[int, tuple[float, bool]] = {}
+        """By tag: when the task started, on the monotonic clock, and whether it has `acks_late`."""
+        self.pool = consumer.pool
+        self.has_event_loop = consumer.hub is not None
+        self.starts_on_dispatch = self.has_event_loop and self.pool.uses_semaphore and consumer.controller.pool_putlocks
+        """Whether a task is passed to the pool only when a process is free for it, as by default with prefork."""
+        self._consumer = consumer
+        self._channel = channel
+        self._notify: Callable[[], None] = channel.connection.notify
+        self._thread_id = threading.get_ident()
+        self._queue = queue
+        self._limits = Limits(queue, options)
+        self._overflow = Overflow(queue)
+        self._shown: set[int] = set()
+        self._limits.refresh(self._queue_names())
+        self._upkeep = [
+            Periodic("record the state of tasks", self._tick, _TICK_SECS),
+            Periodic("extend the leases of started tasks", self._extend_started, options.lease_ttl_secs),
+            Periodic("apply limits", self._follow_limits, _LIMITS_SECS),
+        ]
+        signals.task_received.connect(self._on_received)
+        signals.task_revoked.connect(self._on_revoked)
+
+    @property
+    def concurrency(self) -> int:
+        return max(self.pool.num_processes or 1, 1)
+
+    def attach(self, channel: Channel) -> None:
+        """Take over the task channel of a new connection."""
+        in_worker.set(True)
+        self._channel, self._notify = channel, channel.connection.notify
+        channel.consumers.serve(self)
+
+    def free_slots(self) -> int | None:
+        """Return how many tasks could start now, or None if no limit counts prefetched tasks as started."""
+        if not self._limits.counts_leases:
+            return None
+        return max((self._consumer.controller.max_concurrency or self.concurrency) - len(self.leases), 0)
+
+    def on_fetched(self) -> None:
+        """Give the room that a lease has made to accepted work, before a publisher takes it."""
+        if self._limits.bounds_backlog:
+            self._overflow.drain()
+
+    def notify(self) -> None:
+        """Make the consuming thread write outcomes and fill free slots."""
+        if threading.get_ident() != self._thread_id:
+            self._notify()
+
+    def flush(self) -> None:
+        """Write starts and outcomes now. After an error, the next tick tries again."""
+        try:
+            self.leases.flush()
+        except JobError as error:
+            log.warning("cannot record the state of tasks: %s", error)
+        self.notify()
+
+    def close(self) -> None:
+        """End the jobs of the tasks that are still in the pool."""
+        signals.task_received.disconnect(self._on_received)
+        signals.task_revoked.disconnect(self._on_revoked)
+        for periodic in self._upkeep:
+            periodic.stop()
+        for tag in self.leases.in_pool.copy():
+            _, may_repeat = self.running.get(tag, (0, True))
+            self.leases.end(tag, outcomes.RELEASED if may_repeat else outcomes.SHUT_DOWN)
+        try:
+            try:
+                self._channel.consumers.close()
+            finally:
+                self.leases.close()
+        except JobError as error:
+            log.warning("cannot record the state of tasks: %s", error)
+
+    def _on_received(self, sender: Any, request: Any, **_: Any) -> None:
+        if sender is not self._consumer or (job := self.leases.job(request.message.delivery_tag)) is None:
+            return
+        deliveries, reference = self._channel.consumers.deliveries, weakref.ref(request)
+
+        def execute(pool: Any, **options: Any) -> Any:
+            del reference().execute_using_pool  # type: ignore[union-attr]
+            return Run(self, deliveries, reference()).execute(pool, **options)
+
+        request.execute_using_pool = execute
+        if retried_at_us(job) and request.store_errors and request.task.backend.persistent:
+            request.task.backend.store_result(request.id, None, states.PENDING)  # replaces the failure
+
+    def _on_revoked(self, request: Any, terminated: bool, expired: bool, **_: Any) -> None:
+        reason = "terminated" if terminated else "expired" if expired else "revoked"
+        tag = (getattr(request, "properties", None) or {}).get("delivery_tag", 0)
+        self.leases.end(tag, outcomes.completed(states.REVOKED, reason=reason))
+
+    def _tick(self) -> None:
+        """Flush while the consuming thread is busy, and show the tasks that are still running.
+
+        Progress cannot be written in batches, so quick tasks go without.
+        """
+        held = len(self.leases)
+        self.leases.flush()
+        if len(self.leases) < held:
+            self.notify()
+        running, now = self.running.copy(), time.monotonic()
+        self._shown.intersection_update(running)
+        for tag, (started_at, _) in running.items():
+            if tag not in self._shown and now - started_at >= _TICK_SECS and (job := self.leases.job(tag)):
+                with suppress(LeaseConflict, JobNotFound):
+                    self._queue.progress(job, 0, "started")
+                self._shown.add(tag)
+
+    def _extend_started(self) -> None:
+        self.leases.extend_started([tag for tag, (_, acks_late) in self.running.copy().items() if not acks_late])
+
+    def _follow_limits(self) -> float | None:
+        counted_leases = self._limits.counts_leases
+        self._limits.refresh(self._queue_names())
+        if counted_leases and not self._limits.counts_leases:
+            self.notify()
+        return _TICK_SECS if self._overflow.drain() else None
+
+    def _queue_names(self) -> list[str]:
+        return list(self._consumer.app.amqp.queues.consume_from)

@@ -1,0 +1,65 @@
+"""Tasks that end in each possible way. Workers load them with `--include`."""
+
+import os
+import signal
+import socket
+from pathlib import Path
+
+from celery import Task, shared_task
+from celery.exceptions import Ignore, Reject
+from celery.worker.request import Request
+
+from tests.contrib.celery.tasks import echo
+
+INCLUDE = f"--include={__name__}"
+
+
+@shared_task(name="wait")
+def wait(address):
+    """Connect to the test, and finish when it hangs up."""
+    with socket.socket(socket.AF_UNIX) as gate:
+        gate.connect(address)
+        gate.recv(1)
+
+
+@shared_task(name="end", bind=True)
+def end(self, how):
+    if how == "replace":
+        return self.replace(echo.s(1))
+    if how == "retry" and not self.request.retries:
+        raise self.retry(countdown=0)
+    if how == "requeue" and not self.request.delivery_info["redelivered"]:
+        raise Reject("not now", requeue=True)
+    if how == "kill":
+        os.kill(os.getpid(), signal.SIGKILL)
+    errors = {"ignore": Ignore(), "reject": Reject("unwanted"), "raise": KeyError("order 17"), "exit": SystemExit(3)}
+    if how in errors:
+        raise errors[how]
+    return how
+
+
+@shared_task(name="read")
+def read(path):
+    return Path(path).read_text()
+
+
+class RequeueingRequest(Request):
+    def on_failure(self, exc_info, *args, **kwargs):
+        if not self.delivery_info["redelivered"]:
+            self.reject(requeue=True)
+        super().on_failure(exc_info, *args, **kwargs)
+
+
+class RequeueingTask(Task):
+    Request = RequeueingRequest
+
+
+@shared_task(name="custom", base=RequeueingTask, acks_late=True)
+def custom():
+    raise ValueError("no good")
+
+
+@shared_task(name="survivor", bind=True, retry_on_worker_lost=True, default_retry_delay=0)
+def survivor(self):
+    if not self.request.retries:
+        os.kill(os.getpid(), signal.SIGKILL)

@@ -1,0 +1,105 @@
+"""The jobs of tasks whose process or worker is killed, stopped or timed out."""
+
+import signal
+
+import pytest
+
+from telha_queue import JobState
+from tests.conftest import TIMEOUT_SECS
+from tests.contrib.celery.jobs import FLAGS, POOLS, ended, jobs_of, on_directory, summary
+from tests.contrib.celery.outcome_tasks import end, survivor, wait
+from tests.contrib.celery.support import SCOPE, kill, run_worker, wait_until
+from tests.contrib.celery.tasks import add
+
+pytestmark = [pytest.mark.usefixtures("app"), pytest.mark.matrix]
+SHORT_LEASE = {"broker_transport_options": {"lease_ttl_secs": 1}}
+
+
+@on_directory
+@pytest.mark.parametrize("acks_late", [False, True])
+def test_process_that_is_lost_stopped_or_too_slow(app, broker, gate, acks_late):
+    with run_worker(broker, *FLAGS, "--concurrency=2", task_acks_late=acks_late, worker_lost_wait=0.1):
+        assert "WorkerLostError" in summary(ended(broker, end.delay("kill")))
+        assert summary(ended(broker, survivor.delay()))["state"] == "RETRY"
+        result = wait.delay(gate.getsockname())
+        with gate.accept()[0]:
+            wait_until(lambda: jobs_of(broker, result)[0].progress_text)
+            result.revoke(terminate=True)
+            assert summary(ended(broker, result)) == {"state": "REVOKED", "reason": "terminated"}
+        job = ended(broker, wait.apply_async([gate.getsockname()], time_limit=0.2))
+        assert (job.dead_reason, summary(job).partition(":")[0]) == ("timeout", "TimeLimitExceeded")
+        assert "SoftTimeLimit" in summary(ended(broker, wait.apply_async([gate.getsockname()], soft_time_limit=0.2)))
+
+
+@on_directory
+def test_gevent_time_limit(broker, gate):
+    with run_worker(broker, *FLAGS, "--pool=gevent"):
+        assert ended(broker, wait.apply_async([gate.getsockname()], time_limit=0.2)).dead_reason == "timeout"
+
+
+@on_directory
+def test_exit_in_a_thread_ends_the_lease(broker):
+    with run_worker(broker, *FLAGS, "--pool=threads"):
+        assert ended(broker, end.delay("exit")).state == JobState.DEAD
+
+
+@pytest.mark.parametrize(
+    ("broker", "pool"),
+    [*(("directory", pool) for pool in POOLS), ("server", "prefork"), ("postgres", "prefork"), ("postgres", "gevent")],
+    indirect=["broker"],
+)
+def test_started_task_is_not_repeated_after_a_kill(broker, gate, pool):
+    def heartbeats():
+        return sum(event.count for event in jobs_of(broker, started)[0].events if event.transition == "extended")
+
+    flags = *FLAGS, f"--pool={pool}", "--concurrency=1"
+    started, prefetched = wait.delay(gate.getsockname()), add.delay(1, 1)
+    with run_worker(broker, *flags, **SHORT_LEASE) as worker, gate.accept()[0]:
+        wait_until(lambda: heartbeats() > 8)
+        kill(worker)
+    [job], [other] = jobs_of(broker, started), jobs_of(broker, prefetched)
+    assert job.lease_deadline > other.lease_deadline + 5_000_000  # out of reach of earlier releases
+    with run_worker(broker, *flags, **SHORT_LEASE):
+        assert prefetched.get(timeout=TIMEOUT_SECS) == 2
+        job = ended(broker, started)
+        assert (job.state, job.lease_generation) == (JobState.DEAD, 1)
+        assert "its worker was killed" in job.last_error
+        broker.queue.retry(SCOPE, job.job_id)
+        gate.accept()[0].close()
+        assert ended(broker, started).state == JobState.COMPLETED
+
+
+@on_directory
+def test_started_task_is_not_repeated_after_the_reaper(broker, gate):
+    result = wait.delay(gate.getsockname())
+    with run_worker(broker, *FLAGS, "--pool=solo") as worker, gate.accept()[0]:
+        [job] = jobs_of(broker, result)
+        kill(worker)
+    broker.queue.fail(job, "lease expired", delay_secs=0, cause="crash")
+    with run_worker(broker, *FLAGS, "--pool=solo"):
+        assert "its worker was killed" in summary(ended(broker, result))
+
+
+@on_directory
+@pytest.mark.parametrize(
+    ("pool", "how", "acks_late", "state"),
+    [
+        *((pool, signal.SIGTERM, False, JobState.COMPLETED) for pool in ("prefork", "threads")),
+        ("prefork", signal.SIGQUIT, False, JobState.DEAD),
+        ("prefork", signal.SIGQUIT, True, JobState.PENDING),
+    ],
+)
+def test_shutdown(broker, gate, pool, how, acks_late, state):
+    started, prefetched = wait.delay(gate.getsockname()), add.delay(1, 1)
+    with run_worker(broker, *FLAGS, f"--pool={pool}", "--concurrency=1", task_acks_late=acks_late) as worker:
+        with gate.accept()[0]:
+            wait_until(lambda: jobs_of(broker, started)[0].progress_text)
+            worker.send_signal(how)
+            wait_until(lambda: not broker.queue.workers())
+            if how == signal.SIGQUIT:
+                worker.wait(TIMEOUT_SECS)
+        worker.wait(TIMEOUT_SECS)
+    [job], [other] = jobs_of(broker, started), jobs_of(broker, prefetched)
+    assert (job.state, other.attempts) == (state, 0)
+    assert other.state == (JobState.COMPLETED if prefetched.ready() else JobState.PENDING)
+    assert state != JobState.DEAD or "its worker was shut down" in job.last_error
