@@ -109,9 +109,11 @@ class Consumers:
                 subscription.fetch(n)
                 if self.worker is not None and subscription.fetched:
                     self.worker.on_fetched()
+            # Remote control counts its replies by the calls of `drain_events`.
+            is_single = bool(subscription.fetched) and any(kind.endswith(".pidbox:") for kind in subscription.callbacks)
             while subscription.fetched:
                 has_delivered |= self._deliver_next(subscription, no_ack)
-                if time.monotonic() >= deadline:
+                if is_single or time.monotonic() >= deadline:
                     break
         return has_delivered
 

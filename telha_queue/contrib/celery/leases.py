@@ -12,11 +12,10 @@ from telha_queue.config import MAX_BATCH_JOBS, MAX_SECS
 from telha_queue.contrib.celery.outcomes import ACKNOWLEDGED, Outcome
 from telha_queue.errors import JobNotFound, LeaseConflict, StorageError, TooBusy
 from telha_queue.keeper import Held
+from telha_queue.render.celery_tasks import STARTED
 
 log = logging.getLogger("telha_queue.contrib.celery")
 
-STARTED = b"started"
-"""The checkpoint of a task that must not be delivered again."""
 _STARTED_TTLS = 10
 """A started task's deadline is this many TTLs away. `Recovery` goes by its heartbeats instead, and so ends the job
 before the reaper or a worker of an earlier release, which know nothing of STARTED, would deliver it again."""

@@ -22,6 +22,9 @@ _LATER_MESSAGES_US = 3 * 3_600_000_000
 _CLOCK_SKEW_US = 5_000_000
 _STALE_US = 10_000
 _WRITE_ROWS = 400
+_STAMPS_HEADER = "revoked_stamps"
+_heard: dict[str, int] = {}
+"""The times of the stamps' revocations whose broadcast this process has received, by key in hexadecimal."""
 
 
 class Revocations:
@@ -59,6 +62,9 @@ class Revocations:
             rows = dict.fromkeys([self._scope.key, *keys[start : start + _WRITE_ROWS]], now_us.to_bytes(8))
             self._revoked.put(rows, _KEPT_SECS)
         self._outlive_etas(keys)
+        reaches_all = not (command.get("destination") or command.get("pattern"))
+        if command["method"] == "revoke_by_stamped_headers" and reaches_all:
+            message["headers"][_STAMPS_HEADER] = {key.hex(): now_us for key in keys}
 
     def note_eta(self, message: RawMessage, eta_us: int) -> None:
         """Make the revocations of a task, past or future, last until its ETA."""
@@ -82,8 +88,10 @@ class Revocations:
     def enforce(self, job: JobRecord, headers: Mapping[str, Any]) -> None:
         """If a task is revoked, make this process's worker discard it, which also notifies its chord."""
         if "task" not in headers or not isinstance(headers.get("id"), str):
+            if isinstance(stamps := headers.get(_STAMPS_HEADER), dict):
+                _heard.update(stamps)
             return
-        if not headers.get("eta") and job.lease_generation == 1:
+        if not headers.get("eta") and len(job.events) <= 2:  # only enqueued and leased
             now_us = self._queue.now_us()
             is_step = bool(headers.get("parent_id"))  # a step of a chain can be revoked before it is published
             if now_us - max(self._read_at_us, 0 if is_step else min(job.created_at, now_us)) >= _STALE_US:
@@ -91,7 +99,9 @@ class Revocations:
             if job.created_at > self._latest_us + (_LATER_MESSAGES_US if is_step else _CLOCK_SKEW_US):
                 return
         since_us = retried_at_us(job) or job.created_at - _LATER_MESSAGES_US
-        if any(_time(self._revoked, key) >= since_us for key in self._keys_of(headers)):
+        times = {key.hex(): _time(self._revoked, key) for key in self._keys_of(headers)}
+        # Celery keeps the stamps that it has heard of, and applications clear them to let later tasks run.
+        if any(at_us >= since_us and not _heard.get(key) == at_us < job.created_at for key, at_us in times.items()):
             from celery.worker import state
 
             state.revoked.add(headers["id"])

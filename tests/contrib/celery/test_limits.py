@@ -38,7 +38,7 @@ def test_accepted_work_outlasts_a_full_backlog(app, broker):
     results = [(add.s(1, 1) | add.s(1))(), chord([add.s(1, 1)], echo.s())(), end.delay("retry"), end.delay("replace")]
     failed = fail.apply_async(link_error=errback)
     filler = broker.queue.enqueue(SCOPE, "other")
-    broker.queue.set_limit("backlog", kinds=["other", "celery"], waiting=1)
+    broker.queue.set_limit("backlog", waiting=1)
     with pytest.raises(BacklogFull):
         add.delay(1, 1)
     with run_worker(broker, *FLAGS, "--concurrency=1"):
