@@ -49,9 +49,6 @@ def find_job_or_task(queue: Queue, text: str) -> JobRecord:
 def _jobs_of_task(queue: Queue, task_id: str) -> list[JobRecord]:
     try:
         return celery_tasks.find_task(queue, None, task_id)[0].jobs
-    except PermissionDenied:  # a token for some scopes cannot search them together
-        pages = (celery_tasks.find_task(queue, scope, task_id) for scope in scopes.ScopeNames.of(queue))
-        return next((page.jobs for page, _ in pages if page.jobs), [])
     except (InvalidArgument, UnsupportedByEngine):  # not a possible header, or an older server
         return []
 

@@ -20,7 +20,7 @@ from telha_queue.search import MAX_SCANNED_JOBS, JobFilter, SearchPage
 if TYPE_CHECKING:
     from telha_queue.queue import Queue
 
-FAMILY = "telha.internal_scopes"
+INTERNAL_SCOPES_FAMILY = "telha.internal_scopes"
 """Application data whose keys are those of the internal scopes. The values are empty."""
 
 
@@ -33,16 +33,16 @@ _Source = TypeVar("_Source", bound=_HasData)
 
 def mark_internal(queue: Queue, scope: Scope) -> None:
     """Record that a scope is internal."""
-    if queue.data(FAMILY).get(scope.key) is None:
+    if queue.data(INTERNAL_SCOPES_FAMILY).get(scope.key) is None:
         with queue.transaction() as tx:
-            tx.put(FAMILY, scope.key, b"")
+            tx.put(INTERNAL_SCOPES_FAMILY, scope.key, b"")
 
 
 def internal_scopes(source: _HasData) -> list[Scope]:
     """Return the internal scopes. There are none for a token that lists its scopes, because it has selected them."""
     found = []
     with suppress(PermissionDenied, UnsupportedByEngine):
-        for key, _ in source.data(FAMILY).scan(limit=MAX_SCAN):
+        for key, _ in source.data(INTERNAL_SCOPES_FAMILY).scan(limit=MAX_SCAN):
             with suppress(InvalidScope):
                 found.append(Scope(key))
     return found

@@ -33,7 +33,7 @@ from telha_queue.errors import (
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
 from telha_queue.limits import Limit, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
-from telha_queue.render.internal import internal_scopes
+from telha_queue.render.internal import INTERNAL_SCOPES_FAMILY, internal_scopes
 from telha_queue.reports import Changes, Pause, SnapshotReport, WorkerInfo, WorkerSchedule
 from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.search import JobFilter, SearchPage
@@ -486,12 +486,14 @@ class _SessionData(Data):
     def __init__(self, name: str, queue: Queue, principal: Principal) -> None:
         super().__init__(name, queue._engine)
         self._authorize = partial(_authorize_key, principal, Permission.READ, name)
+        # Monitors always ask, and a denial would be logged. No scope that a token lists is internal to it.
+        self._is_empty = name == INTERNAL_SCOPES_FAMILY and principal.scopes is not None and principal.may_read
 
     def get(self, key: bytes) -> bytes | None:
         return super().get(self._authorize(key))
 
     def scan(self, prefix: bytes = b"", *, after: bytes | None = None, limit: int = 100) -> Rows:
-        return super().scan(self._authorize(prefix), after=after, limit=limit)
+        return [] if self._is_empty else super().scan(self._authorize(prefix), after=after, limit=limit)
 
 
 def _buffered(name: str) -> Callable[..., None]:

@@ -2,7 +2,12 @@
 
 import json
 
+import pytest
+
 from telha_queue import Scope
+from telha_queue.server import Server, ServerSettings
+from telha_queue.server.access import Permission
+from telha_queue.server.tokens import Tokens
 from tests.celery_jobs import CALL, CELERY, SECRET, TASK_ID, enqueue_events, enqueue_task
 
 
@@ -35,3 +40,17 @@ def test_internal_scope_is_counted_only_if_selected(open_queue, telha):
     assert "celeryev" not in telha("workers").stdout
     assert "celeryev" in telha("stats", "--by-kind", "--scope", "celery.control").stdout
     assert len(telha("jobs", "export").stdout.splitlines()) == 5
+
+
+@pytest.mark.matrix
+def test_token_for_one_scope_finds_its_task_without_a_logged_denial(open_queue, path, telha, monkeypatch, caplog):
+    with open_queue() as queue:
+        enqueue_task(queue)
+        enqueue_events(queue)
+        monkeypatch.setenv("TELHA_TOKEN", Tokens(path).create("ci", [CELERY], [Permission.READ]))
+        with Server(queue, path, ServerSettings(grpc="127.0.0.1:0", http=None)) as server:
+            monkeypatch.setenv("TELHA_SERVER", server.listeners[0].address)
+            monkeypatch.delenv("TELHA_QUEUE_PATH")
+            assert CALL in telha("jobs", "list").stdout
+            assert CALL in telha("jobs", "show", TASK_ID).stdout
+    assert "denied" not in caplog.text
