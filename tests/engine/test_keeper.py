@@ -35,6 +35,13 @@ def test_keeper_renews_every_third_of_ttl(queue, keeper, lease_jobs, wait_until,
     assert queue.complete(lease).state == JobState.COMPLETED
 
 
+def test_renewals_continue_before_a_distant_deadline(queue, keeper, lease_jobs, wait_until, renewals):
+    [lease] = lease_jobs(1)
+    queue.extend(lease, lease_ttl_secs=NEVER_SECS)
+    keeper.hold([lease], timeout_secs=NEVER_SECS)
+    wait_until(lambda: renewals(lease) >= 3)
+
+
 def test_lease_token_without_deadline_is_renewed_immediately(queue, keeper, renewals):
     queue.enqueue(ACME, "embed")
     lease = queue.lease_next(ACME, worker_id="w", lease_ttl_secs=NEVER_SECS)
