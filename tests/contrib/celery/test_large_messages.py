@@ -65,11 +65,13 @@ def test_body_and_headers_arrive_unchanged(connection, name):
     assert message.headers == {"note": "é"}
 
 
+@pytest.mark.matrix
 def test_message_that_fits_is_not_compressed(broker, connection):
     connection.Producer().publish("a" * 900_000, routing_key="q")
     assert b"a" * 900_000 in broker.queue.list(SCOPE)[0].payload
 
 
+@pytest.mark.matrix
 def test_publishers_compression_is_not_repeated(connection):
     body = random.Random(0).randbytes(500_000).hex() * 2
     with pytest.raises(PayloadTooLarge):
