@@ -6,12 +6,12 @@ import time
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from telha_queue import Queue, Scope
 from telha_queue.contrib.celery.bindings import Bindings
 from telha_queue.contrib.celery.deliveries import Deliveries
-from telha_queue.contrib.celery.leases import has_started
+from telha_queue.contrib.celery.leases import Leases, has_started
 from telha_queue.contrib.celery.messages import RawMessage, kind_prefix, prefix_of, to_message
 from telha_queue.contrib.celery.options import Options
 from telha_queue.contrib.celery.outcomes import WORKER_LOST
@@ -23,12 +23,23 @@ from telha_queue.contrib.celery.transient import Sweeper
 from telha_queue.errors import JobError, UnsupportedByEngine
 from telha_queue.search import JobFilter
 
-if TYPE_CHECKING:
-    from telha_queue.contrib.celery.worker import Worker
-
 _BATCH_JOBS = 100
 _ANNOUNCE_SECS = 1
 _UPKEEP_SECS = 10
+
+
+class Worker(Protocol):
+    """What consumers use of `worker.Worker`."""
+
+    leases: Leases
+    running: dict[int, tuple[float, bool]]
+
+    @property
+    def concurrency(self) -> int: ...
+
+    def free_slots(self) -> int | None: ...
+
+    def on_fetched(self) -> None: ...
 
 
 class Consumers:

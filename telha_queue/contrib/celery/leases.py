@@ -20,6 +20,7 @@ _STARTED_TTLS = 10
 """A started task's deadline is this many TTLs away. `Recovery` goes by its heartbeats instead, and so ends the job
 before the reaper or a worker of an earlier release, which know nothing of STARTED, would deliver it again."""
 
+_FLUSH_WAIT_SECS = 2
 _tags = count(1)
 
 
@@ -93,10 +94,12 @@ class Leases:
             self._queue.extend_many(jobs[first : first + MAX_BATCH_JOBS], lease_ttl_secs=self._started_ttl_secs)
 
     def flush(self) -> None:
-        """Write the starts and ends so far, in batches. Returns only after those that another thread is writing."""
+        """Write the starts and ends so far, in batches. Waits for another thread's flush, or repeats its writes."""
         if not self._writes:
             return
-        with self._flushing:
+        # Celery's handler of a cold shutdown waits for the pool's threads, and may have interrupted a flush.
+        is_locked = self._flushing.acquire(timeout=_FLUSH_WAIT_SECS)
+        try:
             writes = iter(self._writes.copy().items())
             while batch := dict(islice(writes, MAX_BATCH_JOBS)):
                 is_settled = True
@@ -108,6 +111,9 @@ class Leases:
                 finally:
                     if is_settled:
                         self._forget(batch)
+        finally:
+            if is_locked:
+                self._flushing.release()
 
     def close(self) -> None:
         """Flush, and let the remaining leases expire."""

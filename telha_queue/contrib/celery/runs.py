@@ -11,20 +11,34 @@ import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 from celery import states
 from celery.exceptions import TaskRevokedError
 
 from telha_queue.contrib.celery import outcomes
 from telha_queue.contrib.celery.deliveries import Deliveries
+from telha_queue.contrib.celery.leases import Leases
 from telha_queue.contrib.celery.outcomes import Outcome
 from telha_queue.contrib.celery.overflow import in_worker
-
-if TYPE_CHECKING:
-    from telha_queue.contrib.celery.worker import Worker
+from telha_queue.contrib.celery.revocations import Revocations
 
 _CALLBACKS = ("on_accepted", "on_success", "on_failure", "on_timeout")
+
+
+class Worker(Protocol):
+    """What a run uses of `worker.Worker`."""
+
+    leases: Leases
+    revocations: Revocations
+    running: dict[int, tuple[float, bool]]
+    pool: Any
+    has_event_loop: bool
+    starts_on_dispatch: bool
+
+    def flush(self) -> None: ...
+
+    def notify(self) -> None: ...
 
 
 class Run:

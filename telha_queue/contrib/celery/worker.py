@@ -18,6 +18,7 @@ from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.limits import Limits
 from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
+from telha_queue.contrib.celery.prefork import await_starts_before_flush
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
 from telha_queue.contrib.celery.runs import Run
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict
@@ -74,6 +75,8 @@ class Worker:
             Periodic("extend the leases of started tasks", self._extend_started, options.lease_ttl_secs),
             Periodic("apply limits", self._follow_limits, _LIMITS_SECS),
         ]
+        if self.starts_on_dispatch:
+            await_starts_before_flush(self.pool, consumer.hub)
         signals.task_received.connect(self._on_received)
         signals.task_revoked.connect(self._on_revoked)
 

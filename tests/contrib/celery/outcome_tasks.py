@@ -7,8 +7,10 @@ from pathlib import Path
 
 from celery import Task, shared_task
 from celery.exceptions import Ignore, Reject
+from celery.worker.control import control_command
 from celery.worker.request import Request
 
+from telha_queue.errors import StorageError
 from tests.contrib.celery.tasks import echo
 
 INCLUDE = f"--include={__name__}"
@@ -63,3 +65,17 @@ def custom():
 def survivor(self):
     if not self.request.retries:
         os.kill(os.getpid(), signal.SIGKILL)
+
+
+@shared_task(name="append")
+def append(path, line):
+    with Path(path).open("a") as file:
+        file.write(f"{line}\n")
+
+
+@control_command()
+def lose_connection(state):
+    def fail():
+        raise StorageError("the queue is unreachable")
+
+    state.consumer.call_soon(fail)

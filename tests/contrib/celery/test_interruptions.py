@@ -7,7 +7,7 @@ import pytest
 from telha_queue import JobState
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.jobs import FLAGS, POOLS, ended, jobs_of, on_directory, summary
-from tests.contrib.celery.outcome_tasks import end, survivor, wait
+from tests.contrib.celery.outcome_tasks import append, end, survivor, wait
 from tests.contrib.celery.support import SCOPE, kill, run_worker, wait_until
 from tests.contrib.celery.tasks import add
 
@@ -103,3 +103,34 @@ def test_shutdown(broker, gate, pool, how, acks_late, state):
     assert (job.state, other.attempts) == (state, 0)
     assert other.state == (JobState.COMPLETED if prefetched.ready() else JobState.PENDING)
     assert state != JobState.DEAD or "its worker was shut down" in job.last_error
+
+
+@on_directory
+def test_warm_shutdown_of_a_busy_pool_repeats_no_task(broker):
+    def lines():
+        return path.read_text().split()
+
+    path = broker.folder / "lines"
+    path.touch()
+    for number in range(1000):
+        append.delay(str(path), number)
+    for _ in range(4):
+        before = len(lines())
+        with run_worker(broker, *FLAGS, "--concurrency=2") as worker:
+            wait_until(lambda before=before: len(lines()) > before)
+            worker.terminate()
+            worker.wait(TIMEOUT_SECS)
+        assert broker.queue.counts(SCOPE)[JobState.COMPLETED] == len(lines()) == len(set(lines()))
+
+
+@on_directory
+@pytest.mark.parametrize("acks_late", [False, True])
+def test_running_task_outlives_a_reconnection(app, broker, gate, acks_late):
+    started, prefetched = wait.delay(gate.getsockname()), add.delay(1, 1)
+    with run_worker(broker, *FLAGS, "--concurrency=1", task_acks_late=acks_late):
+        with gate.accept()[0]:
+            wait_until(lambda: jobs_of(broker, started)[0].progress_text)
+            app.control.broadcast("lose_connection")
+            wait_until(lambda: jobs_of(broker, prefetched)[0].lease_generation == 2)
+        jobs = [ended(broker, result) for result in (started, prefetched)]
+    assert [(summary(job)["state"], job.lease_generation) for job in jobs] == [("SUCCESS", 1), ("SUCCESS", 2)]

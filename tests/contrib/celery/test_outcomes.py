@@ -1,6 +1,7 @@
 """The job of a task shows whether it is running and how it ended, in each pool."""
 
 import pytest
+from celery import chord
 
 from telha_queue import JobState
 from tests.conftest import TIMEOUT_SECS
@@ -72,6 +73,16 @@ def test_retried_job_runs_despite_an_earlier_revocation(app, broker):
     assert summary(ended(broker, result.parent))["state"] == "SUCCESS"
     assert summary(ended(broker, result))["state"] == "SUCCESS"
     assert app.AsyncResult(result.id).get(timeout=TIMEOUT_SECS) == "found"
+
+
+def test_retried_job_resumes_its_chord(app, broker):
+    path = broker.folder / "part"
+    result = chord([read.s(str(path)), echo.s("b")], echo.s())()
+    wait_until(lambda: app.AsyncResult(result.id).failed())
+    job = ended(broker, result.parent.results[0])
+    path.write_text("a")
+    broker.queue.retry(SCOPE, job.job_id)
+    wait_until(lambda: app.AsyncResult(result.id).result == ["a", "b"])
 
 
 def test_running_and_prefetched_tasks(app, broker, gate):
