@@ -37,7 +37,7 @@ class Worker(Protocol):
     @property
     def concurrency(self) -> int: ...
 
-    def free_slots(self) -> int | None: ...
+    def max_fetch(self) -> int | None: ...
 
     def on_fetched(self) -> None: ...
 
@@ -140,8 +140,8 @@ class Consumers:
         if no_ack:
             return _BATCH_JOBS
         capacity = max(self.prefetch_count - len(self.deliveries), 0) if self.prefetch_count else _BATCH_JOBS
-        free_slots = None if self.worker is None else self.worker.free_slots()
-        return min(capacity, _BATCH_JOBS if free_slots is None else free_slots, _BATCH_JOBS)
+        max_fetch = None if self.worker is None else self.worker.max_fetch()
+        return min(capacity, _BATCH_JOBS if max_fetch is None else max_fetch, _BATCH_JOBS)
 
     def _deliver_next(self, subscription: Subscription, no_ack: bool) -> bool:
         tag = subscription.fetched.popleft()

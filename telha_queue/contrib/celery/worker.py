@@ -25,6 +25,8 @@ from telha_queue.errors import JobError, JobNotFound, LeaseConflict
 
 _TICK_SECS = 0.25
 _LIMITS_SECS = 5
+_REFILL_SECS = 0.02
+"""While every process has a task waiting for it, leases are this far apart, so that quick tasks share one."""
 
 
 class Step(bootsteps.StartStopStep):
@@ -69,6 +71,7 @@ class Worker:
         self._limits = Limits(queue, options)
         self._overflow = Overflow(queue)
         self._shown: set[int] = set()
+        self._fetched_at, self._defers_fetch = 0.0, False
         self._limits.refresh(self._queue_names())
         self._upkeep = [
             Periodic("record the state of tasks", self._tick, _TICK_SECS),
@@ -90,14 +93,20 @@ class Worker:
         self._channel, self._notify = channel, channel.connection.notify
         channel.consumers.serve(self)
 
-    def free_slots(self) -> int | None:
-        """Return how many tasks could start now, or None if no limit counts prefetched tasks as started."""
-        if not self._limits.counts_leases:
-            return None
-        return max((self._consumer.controller.max_concurrency or self.concurrency) - len(self.leases), 0)
+    def max_fetch(self) -> int | None:
+        """Return how many tasks to lease now at most, or None if only the prefetch limit applies."""
+        if self._limits.counts_leases:
+            return max((self._consumer.controller.max_concurrency or self.concurrency) - len(self.leases), 0)
+        self._defers_fetch = (
+            self.starts_on_dispatch
+            and time.monotonic() - self._fetched_at < _REFILL_SECS
+            and len(self._consumer.controller.state.reserved_requests) >= 2 * self.concurrency
+        )
+        return 0 if self._defers_fetch else None
 
     def on_fetched(self) -> None:
         """Give the room that a lease has made to accepted work, before a publisher takes it."""
+        self._fetched_at = time.monotonic()
         if self._limits.bounds_backlog:
             self._overflow.drain()
 
@@ -156,7 +165,7 @@ class Worker:
         """
         held = len(self.leases)
         self.leases.flush()
-        if len(self.leases) < held:
+        if len(self.leases) < held or self._defers_fetch:
             self.notify()
         running, now = self.running.copy(), time.monotonic()
         self._shown.intersection_update(running)
