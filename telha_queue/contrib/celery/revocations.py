@@ -91,7 +91,7 @@ class Revocations:
             if isinstance(stamps := headers.get(_STAMPS_HEADER), dict):
                 _heard.update(stamps)
             return
-        if not headers.get("eta") and len(job.events) <= 2:  # only enqueued and leased
+        if not (headers.get("eta") or headers.get("stamps")) and len(job.events) <= 2:  # only enqueued and leased
             now_us = self._queue.now_us()
             is_step = bool(headers.get("parent_id"))  # a step of a chain can be revoked before it is published
             if now_us - max(self._read_at_us, 0 if is_step else min(job.created_at, now_us)) >= _STALE_US:
