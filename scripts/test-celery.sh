@@ -29,9 +29,9 @@ export WORKER_LOGLEVEL=INFO # some tests read the log
 status=0
 for store in ${CELERY_STORES:-directory postgres}; do
     echo "Celery $version on $store"
-    # The tests mostly sleep, hence the number of processes.
+    # The tests mostly sleep, hence the number of processes. Some rely on an earlier test to start the worker.
     python -m pytest -p celery.contrib.pytest -p tests.contrib.celery.integration.plugin -p no:schemathesis \
         -p no:cacheprovider -o testpaths=t/integration --store="$store" -q -rfER --timeout=300 --disable-warnings \
-        --numprocesses=12 --maxschedchunk=1 "$@" || status=1
+        -o usefixtures=celery_session_worker --numprocesses=12 --maxschedchunk=1 "$@" || status=1
 done
 exit $status

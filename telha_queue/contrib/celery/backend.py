@@ -21,7 +21,7 @@ from kombu.utils.functional import fxrange
 
 from telha_queue.contrib.celery.callbacks import Callbacks
 from telha_queue.contrib.celery.chords import KEEP_SECS, Chord, Contents
-from telha_queue.contrib.celery.deliveries import log
+from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.location import DEFAULT_PATIENCE_SECS, Location
 from telha_queue.contrib.celery.store import ExpiringStore
 from telha_queue.errors import PayloadTooLarge, StorageError, TooBusy

@@ -14,7 +14,7 @@ from celery.result import AsyncResult, ResultSet
 from kombu.utils.compat import detect_environment
 from vine import barrier  # type: ignore[import-untyped]
 
-from telha_queue.contrib.celery.deliveries import log
+from telha_queue.contrib.celery.leases import log
 from telha_queue.errors import StoreClosed
 
 _BATCH_RESULTS = 100

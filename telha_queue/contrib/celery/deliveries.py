@@ -7,10 +7,8 @@ import socket
 from collections.abc import Iterable
 
 from telha_queue import JobRecord, Queue, Scope
-from telha_queue.contrib.celery.leases import Leases, log
+from telha_queue.contrib.celery.leases import Leases
 from telha_queue.contrib.celery.outcomes import ACKNOWLEDGED, RELEASED, Outcome
-
-__all__ = ["Deliveries", "log"]
 
 
 class Deliveries:

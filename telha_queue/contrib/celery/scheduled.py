@@ -13,7 +13,7 @@ from kombu import pidbox
 from kombu.utils.functional import maybe_list
 
 from telha_queue import JobRecord, JobState, Queue, Scope, Unique
-from telha_queue.contrib.celery.deliveries import log
+from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.messages import kind_prefix, to_message
 from telha_queue.errors import JobError
 
