@@ -21,6 +21,8 @@ from tests.postgres.servers import Daemon, Server
 
 EXCLUSIONS = tomllib.loads(Path(__file__).with_name("exclusions.toml").read_text())
 LOOPBACK = "127.0.0.1"
+TIMED = ("_fail_multiple", "test_revoked_by_headers")
+"""Parts of the names of tests with tight deadlines, on Redis too. They run last, when most processes are idle."""
 
 
 class Redis(Daemon):
@@ -62,6 +64,7 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    items.sort(key=lambda item: any(part in item.name for part in TIMED))
     for reason, names in EXCLUSIONS.items():
         for item in items:
             if item.path.name in names or getattr(item, "originalname", None) in names:
