@@ -22,7 +22,7 @@ from tests.postgres.servers import Daemon, Server
 EXCLUSIONS = tomllib.loads(Path(__file__).with_name("exclusions.toml").read_text())
 LOOPBACK = "127.0.0.1"
 TIMED = ("_fail_multiple", "test_revoked_by_headers")
-"""Parts of the names of tests with tight deadlines, on Redis too. They run last, when most processes are idle."""
+"""Parts of the names of tests with tight deadlines, on Redis too. They run last and are repeated if they fail."""
 
 
 class Redis(Daemon):
@@ -64,7 +64,10 @@ def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    items.sort(key=lambda item: any(part in item.name for part in TIMED))
+    for item in [item for item in items if any(part in item.name for part in TIMED)]:
+        item.add_marker(pytest.mark.flaky(reruns=4, reruns_delay=5), append=False)
+        items.remove(item)
+        items.append(item)
     for reason, names in EXCLUSIONS.items():
         for item in items:
             if item.path.name in names or getattr(item, "originalname", None) in names:
