@@ -67,7 +67,7 @@ def change_each(
         names = scopes.ScopeNames.of(queue)
         for job_id in job_ids:
             try:
-                job = change(queue, _scope_of(queue, job_id), job_id)
+                job = change(queue, *_locate(queue, job_id))
             except JobError as error:
                 if exits.code_of(error) != exits.REJECTED:
                     raise
@@ -75,7 +75,7 @@ def change_each(
                 any_rejected = True
             else:
                 click.echo(
-                    json.dumps(describe.as_json(job, names[job.scope])) if as_json else f"{job_id} {outcome(job)}"
+                    json.dumps(describe.as_json(job, names[job.scope])) if as_json else f"{job.job_id} {outcome(job)}"
                 )
     if any_rejected:
         ctx.exit(exits.REJECTED)
@@ -89,6 +89,18 @@ def _retry_hint(queue: Queue, error: JobError) -> str:
             if job.not_before is not None and job.not_before > queue.now_us():
                 return f"; to run it now: {command_hint('jobs', 'reschedule', job.job_id, '--delay-secs', 0)}"
     return ""
+
+
+def _locate(queue: Queue, given_id: UUID) -> tuple[Scope, UUID]:
+    """Return the scope and id of a job, which may be given by the id of its Celery task."""
+    try:
+        return _scope_of(queue, given_id), given_id
+    except JobNotFound:
+        if given_id.version == 4:  # as Celery generates; the ids of purged jobs are not worth a search
+            with suppress(PermissionDenied):
+                job = find_job_or_task(queue, str(given_id))
+                return job.scope, job.job_id
+        raise
 
 
 def _scope_of(queue: Queue, job_id: UUID) -> Scope:

@@ -29,6 +29,14 @@ def test_task_is_shown_and_found_by_its_id(open_queue, telha, clock):
     assert f"celery -A APP result {TASK_ID}" in telha("jobs", "result", TASK_ID).stderr
 
 
+def test_task_is_changed_by_its_id(open_queue, telha):
+    with open_queue() as queue:
+        job = enqueue_task(queue)
+    assert telha("jobs", "cancel", TASK_ID).stdout == f"{job.job_id} dead\n"
+    assert telha("jobs", "retry", TASK_ID).stdout == f"{job.job_id} pending\n"
+    assert "not found" in telha("jobs", "retry", TASK_ID.replace("1312", "0000")).stderr
+
+
 def test_internal_scope_is_counted_only_if_selected(open_queue, telha):
     with open_queue() as queue:
         enqueue_events(queue)
