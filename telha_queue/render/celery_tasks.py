@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple, Protocol
 
 from telha_queue.errors import JobNotFound, PermissionDenied
-from telha_queue.job import JobRecord
+from telha_queue.job import JobRecord, JobState
 from telha_queue.render.text import clipped, printable
 from telha_queue.scope import Scope
 from telha_queue.search import JobFilter, SearchPage
@@ -105,6 +105,11 @@ def listed_task(job: JobRecord) -> CeleryTask | None:
             if _CALL_HEADER in job.headers:
                 return CeleryTask(task_id, job.headers[_CALL_HEADER], **_outcome(job))
     return None
+
+
+def is_running(job: JobRecord) -> bool:
+    """Whether a job's task has started. With `acks_late`, a worker records that only as progress, within 0.5 s."""
+    return job.state == JobState.LEASED and (job.continuation == STARTED or job.progress is not None)
 
 
 def job_headers(task_id: str, message_headers: dict[str, Any], payload_bytes: int) -> dict[str, str]:

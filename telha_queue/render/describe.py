@@ -56,7 +56,7 @@ def task_note(job: JobRecord, task: celery_tasks.CeleryTask | None, note: str) -
     if job.state == JobState.COMPLETED:
         return ", ".join(filter(None, (task.outcome_note, note)))
     if job.state == JobState.LEASED:
-        return f"{'started' if job.continuation == celery_tasks.STARTED else 'prefetched or running'}, {note}"
+        return f"{'running' if celery_tasks.is_running(job) else 'prefetched'}, {note}"
     return note.replace("not retryable", "task failed")  # an operator can retry it
 
 
@@ -122,7 +122,7 @@ def fields(
         dependencies = plural(len(job.depends_on), "job")
         rows.append(("depends", f"on {dependencies}; if one dies: {job.dependency_policy}"))
     rows += [("header", f"{name}: {value}") for name, value in celery_tasks.other_headers(job, task).items()]
-    if task:  # its checkpoint and result are in the note
+    if task:  # the note covers its checkpoint, progress and result
         return [*rows, ("result", task.result_advice)] if job.state == JobState.COMPLETED else rows
     if job.continuation is not None:
         rows.append(("checkpoint", size(len(job.continuation))))

@@ -54,6 +54,7 @@ def test_time_in_the_prefetch_buffer_is_waiting(queue, client, clock):
     enqueue_task(queue)
     job = queue.lease_next(CELERY, worker_id="w")
     clock.advance(5)
+    assert "running 5 s" not in client.get(f"/jobs/{job.job_id}").text
     queue.checkpoint(job, STARTED)
     clock.advance(2)
     assert "waiting 5 s, running 2 s" in client.get(f"/jobs/{job.job_id}").text

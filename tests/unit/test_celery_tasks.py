@@ -74,9 +74,22 @@ def test_note_tells_the_start_and_the_outcome(queue, result, note):
 
     enqueue_task(queue)
     job = queue.lease_next(CELERY, worker_id="w")
-    assert note_of(job).startswith("leased, prefetched or running, worker w")
-    assert note_of(queue.checkpoint(job, celery_tasks.STARTED)).startswith("leased, started, worker w")
+    assert note_of(job).startswith("leased, prefetched, worker w")
+    assert note_of(queue.checkpoint(job, celery_tasks.STARTED)).startswith("leased, running, worker w")
     assert note_of(queue.complete(job, result=result)) == f"completed, {note}"
+
+
+def test_progress_marks_the_start_of_a_task_with_acks_late(queue):
+    def rows_of(job):
+        return dict(describe.fields(job, CELERY, job.payload, queue.now_us()))
+
+    enqueue_task(queue)
+    job = queue.progress(queue.lease_next(CELERY, worker_id="w"), 0, "started")
+    assert rows_of(job)["state"].startswith("leased, running")
+    queue.release(job)
+    job = queue.lease_next(CELERY, worker_id="w")
+    assert rows_of(job)["state"].startswith("leased, prefetched")
+    assert "progress" not in rows_of(queue.complete(queue.progress(job, 0, "started")))
 
 
 def test_task_is_found_beyond_the_first_page(queue, clock, monkeypatch):

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from telha_queue.job import JobRecord, JobState
+from telha_queue.render.celery_tasks import is_running
 
 WIDTH = 1000
 _MIN_WIDTH = 6
@@ -35,10 +36,12 @@ class Timeline(NamedTuple):
 def timeline_of(job: JobRecord, now_us: int, *, is_celery_task: bool = False) -> Timeline:
     """Build the timeline from enqueue until the job finished, or until `now_us` if it is unfinished.
 
-    A Celery task that records its start with a checkpoint is waiting, in the worker's prefetch buffer, until then.
+    A prefetched Celery task is waiting. One with `acks_late` stores no start time, so it is timed from its lease.
     """
     has_start = is_celery_task and any(event.transition == "checkpoint" for event in job.events)
-    periods = _periods(job, now_us, "checkpoint" if has_start else "leased")
+    periods = list(_periods(job, now_us, "checkpoint" if has_start else "leased"))
+    if is_celery_task and job.state == JobState.LEASED and not is_running(job):
+        periods[-1] = "waiting", periods[-1][1]
     segments = segments_of([(phase, duration_us) for phase, duration_us in periods if duration_us > 0])
     totals_us = {
         phase: sum(segment.duration_us for segment in segments if segment.phase == phase)
