@@ -87,6 +87,14 @@ class Leases:
         if tag in self._held and self._writes.get(tag) in (None, ACKNOWLEDGED):
             self._writes[tag] = outcome
 
+    def confirm(self, tag: int) -> None:
+        """Renew a lease now, so that `job` knows whether it is lost."""
+        if job := self.job(tag):
+            try:
+                self._queue.extend(job)
+            except (LeaseConflict, JobNotFound):
+                self._drop([tag])
+
     def extend_started(self, tags: list[int]) -> None:
         """Keep the deadlines of STARTED jobs distant."""
         jobs = [job for tag in tags if (job := self.job(tag))]

@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Iterator
 from contextvars import ContextVar
+from itertools import islice
 from uuid import uuid4
 
 from celery import current_app
@@ -21,6 +23,7 @@ in_worker = ContextVar("in_worker", default=False)
 _JOBS, _PAYLOADS = "celery.overflow", "celery.overflow.payloads"
 _LANE_BYTES = 8
 _DRAIN_ROWS = 100
+_REFILL_LANES = 3
 
 
 def continues_accepted_work() -> bool:
@@ -37,6 +40,7 @@ class Overflow:
     def __init__(self, queue: Queue) -> None:
         self._queue = queue
         self._jobs, self._payloads = queue.data(_JOBS), queue.data(_PAYLOADS)
+        self._refills_after: bytes | None = None
 
     def add(self, scope: Scope, job: JobSpec) -> None:
         now_us = self._queue.now_us()
@@ -51,15 +55,29 @@ class Overflow:
 
     def drain(self) -> bool:
         """Enqueue a batch of the jobs that fit, and return whether any may be left. Workers may do so concurrently."""
-        after, moved, has_full_lane = None, 0, False
+        return bool(list(self._move_batch(None)))
+
+    def refill(self) -> None:
+        """Like `drain`, at a cost that does not grow with the number of lanes. The lanes take turns."""
+        after = self._refills_after
+        stops = list(islice(self._move_batch(after), _REFILL_LANES))
+        if after is not None and len(stops) < _REFILL_LANES:
+            stops += islice(self._move_batch(None), _REFILL_LANES - len(stops))
+        self._refills_after = stops[-1] if stops else None
+
+    def _move_batch(self, after: bytes | None) -> Iterator[bytes]:
+        """Enqueue jobs, and yield the end of each lane in which some may be left."""
+        moved = 0
         while moved < _DRAIN_ROWS and (rows := self._jobs.scan(after=after, limit=1)):
-            [(after, row)] = rows
+            [(key, row)] = rows
+            lane_end = key[:_LANE_BYTES] + b"\xff"
             try:
-                self._move(after, row)
-                moved += 1
+                self._move(key, row)
+                after, moved = key, moved + 1
             except BacklogFull:
-                after, has_full_lane = after[:_LANE_BYTES] + b"\xff", True
-        return has_full_lane or moved == _DRAIN_ROWS
+                after = lane_end
+            if after == lane_end or moved == _DRAIN_ROWS:
+                yield lane_end
 
     def _move(self, key: bytes, row: bytes) -> None:
         fields, payload = json.loads(row), self._payloads.get(key)

@@ -13,17 +13,22 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any, Protocol
 
+from billiard.einfo import ExceptionInfo
 from celery import states
+from celery.concurrency import solo, thread
 from celery.exceptions import TaskRevokedError
 
 from telha_queue.contrib.celery import outcomes
 from telha_queue.contrib.celery.deliveries import Deliveries
-from telha_queue.contrib.celery.leases import Leases
+from telha_queue.contrib.celery.leases import Leases, log
 from telha_queue.contrib.celery.outcomes import Outcome
 from telha_queue.contrib.celery.overflow import in_worker
 from telha_queue.contrib.celery.revocations import Revocations
+from telha_queue.errors import JobError
 
 _CALLBACKS = ("on_accepted", "on_success", "on_failure", "on_timeout")
+_FRESH_SECS = 0.25
+"""A task that has waited for less than this starts without a round trip to check its lease."""
 
 
 class Worker(Protocol):
@@ -44,11 +49,12 @@ class Worker(Protocol):
 class Run:
     """One request's stay in the pool. Only the pool refers to it, so it is finalized if the pool forgets the task."""
 
-    def __init__(self, worker: Worker, deliveries: Deliveries, request: Any) -> None:
+    def __init__(self, worker: Worker, deliveries: Deliveries, request: Any, received_at: float) -> None:
         self._worker = worker
         self._leases = worker.leases
         self._deliveries = deliveries
         self._request = request
+        self._received_at = received_at
         self._tag: int = request.message.delivery_tag
         self._acks_late: bool = request.task.acks_late
         self._is_accepted = self._is_over = False
@@ -57,26 +63,23 @@ class Run:
     def execute(self, pool: Any, **options: Any) -> Any:
         """Pass the request to the pool, as `Request.execute_using_pool` does."""
         request = self._request
-        self._discard_if_cancelled(TaskRevokedError)
         self._leases.in_pool.add(self._tag)
+        self._admit(TaskRevokedError, starts=self._worker.starts_on_dispatch, defers_write=True)
         with _replacing(request, {name: getattr(self, name) for name in _CALLBACKS}):
-            result = request.execute_using_pool(pool, **options)
-        if self._worker.starts_on_dispatch and not self._acks_late:
-            self._leases.start(self._tag)  # the event loop flushes before it writes to the pool's pipes
-        return result
+            return request.execute_using_pool(pool, **options)
 
     def on_accepted(self, pid: int, *args: Any, **kwargs: Any) -> None:
         in_worker.set(True)
         worker = self._worker
-        if not self._acks_late and not worker.starts_on_dispatch:
-            self._leases.start(self._tag)
-            worker.flush()
         if worker.pool.is_green:  # in this process, the task has not begun yet, and may have waited for a slot
             from greenlet import GreenletExit
 
-            self._discard_if_cancelled(GreenletExit)
+            self._admit(GreenletExit, starts=True)
         elif pid == os.getpid():
-            self._discard_if_cancelled(TaskRevokedError)
+            self._admit(TaskRevokedError, starts=True)
+        elif not self._acks_late and not worker.starts_on_dispatch:
+            self._leases.start(self._tag)
+            worker.flush()
         self._is_accepted = True
         worker.running[self._tag] = time.monotonic(), self._acks_late
         self._original("on_accepted", pid, *args, **kwargs)
@@ -105,20 +108,41 @@ class Run:
     def _original(self, name: str, *args: Any, **kwargs: Any) -> Any:
         return getattr(type(self._request), name)(self._request, *args, **kwargs)
 
-    def _discard_if_cancelled(self, exception: type[BaseException]) -> None:
-        """Raise `exception` if the task was revoked, or its lease lost, since it was received."""
+    def _admit(self, exception: type[BaseException], *, starts: bool, defers_write: bool = False) -> None:
+        """Raise `exception` if the task was revoked or its lease lost, or if the queue cannot confirm otherwise.
+
+        No other exception may escape: the pool would forget this task, or the one whose end made room for it.
+        """
         from celery.worker import state
 
         request = self._request
-        if job := self._leases.job(self._tag):
-            self._worker.revocations.enforce(job, request.request_dict)
-            if not request.revoked():
-                return
-        else:
-            state.task_ready(request)
-            request.acknowledge()
-        self._end(None)
+        outcome = outcomes.RELEASED  # an acknowledgement could still complete a job whose lease is lost
+        try:
+            if job := self._leases.job(self._tag):
+                self._worker.revocations.enforce(job, request.request_dict)
+                if request.revoked():
+                    outcome = outcomes.ACKNOWLEDGED
+                elif not starts or self._start(defers_write):
+                    return
+        except Exception as error:  # noqa: BLE001  # a revocation is stored in the result backend, which may be any
+            log.warning("cannot start task %s, so it returns to the queue: %r", request.id, error)
+            if not isinstance(error, JobError):
+                outcome = Outcome(error=repr(error), requeued=True)
+        self._end(outcome)
+        state.task_ready(request)
+        request.acknowledge()
         raise exception(request.id)
+
+    def _start(self, defers_write: bool) -> bool:
+        """Record the start, and return whether the lease is still held."""
+        is_fresh = time.monotonic() - self._received_at < _FRESH_SECS
+        if not self._acks_late:
+            self._leases.start(self._tag)
+            if not (is_fresh and defers_write):  # otherwise the event loop flushes before it writes to the pool's pipes
+                self._leases.flush()
+        elif not is_fresh:
+            self._leases.confirm(self._tag)
+        return self._leases.job(self._tag) is not None
 
     def _report(self, outcome: Outcome, callback: str, *args: Any, **kwargs: Any) -> Any:
         """Run Celery's callback, whose events show what it has decided, and then end the job."""
@@ -135,6 +159,10 @@ class Run:
                 return self._original(callback, *args, **kwargs)
             with _replacing(request, {"send_event": note_event}):
                 return self._original(callback, *args, **kwargs)
+        except Exception:
+            if self._acks_late and not request.acknowledged:  # nothing else would settle the message
+                request.acknowledge()
+            raise
         finally:
             self._end(self._decided(outcome))
             if not self._worker.has_event_loop:
@@ -165,6 +193,28 @@ class Run:
         elif self._request.acknowledged:
             self._leases.end(self._tag, outcomes.ACKNOWLEDGED)
         self._worker.notify()
+
+
+def report_internal_errors(pool: Any) -> None:
+    """Make an in-process pool report an exception outside a task's body, as prefork does.
+
+    An unreachable result backend raises one. Celery would drop it, and never settle the message.
+    """
+    on_apply = pool.on_apply
+
+    def apply(target: Callable[..., Any], *args: Any, **options: Any) -> Any:
+        def run(*args: Any, **kwargs: Any) -> Any:
+            try:
+                return target(*args, **kwargs)
+            except Exception:
+                if report := options.get("error_callback"):
+                    report(ExceptionInfo())
+                raise
+
+        return on_apply(run, *args, **options)
+
+    if pool.is_green or isinstance(pool, (solo.TaskPool, thread.TaskPool)):
+        pool.on_apply = apply
 
 
 @contextmanager

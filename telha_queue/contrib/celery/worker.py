@@ -20,7 +20,7 @@ from telha_queue.contrib.celery.overflow import Overflow, in_worker
 from telha_queue.contrib.celery.periodic import Periodic
 from telha_queue.contrib.celery.prefork import await_starts_before_flush
 from telha_queue.contrib.celery.revocations import Revocations, retried_at_us
-from telha_queue.contrib.celery.runs import Run
+from telha_queue.contrib.celery.runs import Run, report_internal_errors
 from telha_queue.errors import JobError, JobNotFound, LeaseConflict
 
 _TICK_SECS = 0.25
@@ -80,6 +80,7 @@ class Worker:
         ]
         if self.starts_on_dispatch:
             await_starts_before_flush(self.pool, consumer.hub)
+        report_internal_errors(self.pool)
         signals.task_received.connect(self._on_received)
         signals.task_revoked.connect(self._on_revoked)
 
@@ -108,7 +109,7 @@ class Worker:
         """Give the room that a lease has made to accepted work, before a publisher takes it."""
         self._fetched_at = time.monotonic()
         if self._limits.bounds_backlog:
-            self._overflow.drain()
+            self._overflow.refill()
 
     def notify(self) -> None:
         """Make the consuming thread write outcomes and fill free slots."""
@@ -144,10 +145,11 @@ class Worker:
         if sender is not self._consumer or (job := self.leases.job(request.message.delivery_tag)) is None:
             return
         deliveries, reference = self._channel.consumers.deliveries, weakref.ref(request)
+        received_at = time.monotonic()
 
         def execute(pool: Any, **options: Any) -> Any:
             del reference().execute_using_pool  # type: ignore[union-attr]
-            return Run(self, deliveries, reference()).execute(pool, **options)
+            return Run(self, deliveries, reference(), received_at).execute(pool, **options)
 
         request.execute_using_pool = execute
         if retried_at_us(job) and request.store_errors and request.task.backend.persistent:
@@ -183,7 +185,10 @@ class Worker:
         self._limits.refresh(self._queue_names())
         if counted_leases and not self._limits.counts_leases:
             self.notify()
-        return _TICK_SECS if self._overflow.drain() else None
+        began_at = time.monotonic()
+        if not self._overflow.drain():
+            return None
+        return max(_TICK_SECS, 4 * (time.monotonic() - began_at))  # a pass over many full lanes is slow
 
     def _queue_names(self) -> list[str]:
         return list(self._consumer.app.amqp.queues.consume_from)

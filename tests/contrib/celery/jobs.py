@@ -9,7 +9,7 @@ from telha_queue.causes import cause_of
 from telha_queue.search import JobFilter
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.outcome_tasks import INCLUDE
-from tests.contrib.celery.support import SCOPE
+from tests.contrib.celery.support import SCOPE, wait_until
 
 FLAGS = ("--without-mingle", "--without-gossip", INCLUDE)
 POOLS = ("prefork", "threads", "solo", "gevent")
@@ -17,7 +17,8 @@ on_directory = pytest.mark.parametrize("broker", ["directory"], indirect=True)
 
 
 def jobs_of(broker, result):
-    jobs = broker.queue.search(JobFilter(SCOPE, header=f"task_id={result.id}")).jobs
+    """Repeats an empty search, which can miss a job that changes state meanwhile."""
+    jobs = wait_until(lambda: broker.queue.search(JobFilter(SCOPE, header=f"task_id={result.id}")).jobs)
     return sorted(jobs, key=lambda job: job.created_at)
 
 

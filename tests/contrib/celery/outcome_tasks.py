@@ -5,11 +5,13 @@ import signal
 import socket
 from pathlib import Path
 
-from celery import Task, shared_task
+from celery import Task, current_app, shared_task
+from celery.backends.base import DisabledBackend
 from celery.exceptions import Ignore, Reject
 from celery.worker.control import control_command
 from celery.worker.request import Request
 
+from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.errors import StorageError
 from tests.contrib.celery.tasks import echo
 
@@ -79,3 +81,27 @@ def lose_connection(state):
         raise StorageError("the queue is unreachable")
 
     state.consumer.call_soon(fail)
+
+
+@control_command()
+def break_next(_):
+    """Make the next check for a task's revocation fail."""
+
+    def fail(self, job, headers):
+        if "task" in headers:
+            Revocations.enforce = enforce
+            raise StorageError("the queue is unreachable")
+
+    enforce, Revocations.enforce = Revocations.enforce, fail
+    return True
+
+
+class DownBackend(DisabledBackend):
+    def store_result(self, *_, **__):
+        raise ConnectionError("the backend is down")
+
+
+@shared_task(name="unstorable", backend=DownBackend(current_app))
+def unstorable(rejects):
+    if rejects:
+        raise Reject("unwanted")
