@@ -28,7 +28,7 @@ _ANNOUNCE_SECS = 1
 _UPKEEP_SECS = 10
 
 
-class Worker(Protocol):
+class TaskReceiver(Protocol):
     """What consumers use of `worker.Worker`."""
 
     leases: Leases
@@ -51,7 +51,7 @@ class Consumers:
         self.deliveries = Deliveries(queue, options.lease_ttl_secs)
         self.prefetch_count = 0
         """The limit on unacknowledged messages, or 0 for none."""
-        self.worker: Worker | None = None
+        self.worker: TaskReceiver | None = None
         """The Celery worker whose tasks these consumers receive, if any."""
         self._queue = queue
         self._options = options
@@ -62,7 +62,7 @@ class Consumers:
         self._subscriptions: dict[tuple[Scope, bool], tuple[Subscription, ExitStack]] = {}
         """By scope and `no_ack`, each with its cleanup."""
 
-    def serve(self, worker: Worker) -> None:
+    def serve(self, worker: TaskReceiver) -> None:
         """Lease for a Celery worker. Call it before the first delivery."""
         self.worker = worker
         self.deliveries.use(worker.leases)
@@ -141,7 +141,7 @@ class Consumers:
             return _BATCH_JOBS
         capacity = max(self.prefetch_count - len(self.deliveries), 0) if self.prefetch_count else _BATCH_JOBS
         max_fetch = None if self.worker is None else self.worker.max_fetch()
-        return min(capacity, _BATCH_JOBS if max_fetch is None else max_fetch, _BATCH_JOBS)
+        return min(capacity, _BATCH_JOBS, capacity if max_fetch is None else max_fetch)
 
     def _deliver_next(self, subscription: Subscription, no_ack: bool) -> bool:
         tag = subscription.fetched.popleft()

@@ -132,6 +132,7 @@ class Leases:
             self._keeper.close()
 
     def _write(self, batch: dict[int, Outcome | None]) -> None:
+        logged = set()
         try:
             with self._queue.transaction() as tx:
                 for tag, outcome in batch.items():
@@ -142,6 +143,8 @@ class Leases:
                         tx.checkpoint(job, STARTED, lease_ttl_secs=self._started_ttl_secs)
                     elif outcome.error is not None:
                         tx.fail(job, outcome.error, retryable=outcome.requeued, delay_secs=0, cause=outcome.cause)
+                        if outcome.is_logged and not outcome.requeued:
+                            logged.add(job.job_id)
                     elif outcome.requeued:
                         tx.release(job)
                     else:
@@ -155,7 +158,8 @@ class Leases:
                     self._write({tag: outcome})
         else:
             for job in tx.jobs:
-                log_if_dead(job)
+                if job.job_id not in logged:
+                    log_if_dead(job)
 
     def _forget(self, batch: dict[int, Outcome | None]) -> None:
         self._drop([tag for tag, outcome in batch.items() if outcome is not None])

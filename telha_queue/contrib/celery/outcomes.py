@@ -9,6 +9,7 @@ from celery import states
 from celery.exceptions import Ignore, Reject, Retry, TimeLimitExceeded
 
 from telha_queue.causes import headline
+from telha_queue.render.text import clipped
 
 _MAX_RESULT_CHARS = 256
 _REPLACED = "Replaced by new task"  # the argument of the Ignore that `Task.replace` raises
@@ -21,6 +22,8 @@ class Outcome(NamedTuple):
     error: str | None = None
     requeued: bool = False
     cause: str = "error"
+    is_logged: bool = False
+    """Whether Celery logs this failure itself."""
 
 
 ACKNOWLEDGED = Outcome()
@@ -29,7 +32,7 @@ RELEASED = Outcome(requeued=True)
 
 def completed(state: str, **details: object) -> Outcome:
     """Describe a task that ended without failing."""
-    texts = {name: _clipped(str(value)) for name, value in details.items() if value is not None}
+    texts = {name: clipped(str(value), _MAX_RESULT_CHARS) for name, value in details.items() if value is not None}
     return Outcome(json.dumps({"state": state, **texts}).encode())
 
 
@@ -45,7 +48,9 @@ UNREPORTED = interrupted("the pool did not report an outcome")
 
 def timed_out(limit_secs: float) -> Outcome:
     """Describe a task that was stopped at its hard time limit."""
-    return Outcome(error=f"TimeLimitExceeded: the hard time limit of {limit_secs} s was exceeded", cause="timeout")
+    return Outcome(
+        error=f"TimeLimitExceeded: the hard time limit of {limit_secs} s was exceeded", cause="timeout", is_logged=True
+    )
 
 
 def raised(info: Any) -> Outcome:
@@ -60,8 +65,4 @@ def raised(info: Any) -> Outcome:
     if isinstance(error, TimeLimitExceeded) and error.args:
         return timed_out(error.args[0])
     summary = f"rejected by the task: {error.reason!r}" if isinstance(error, Reject) else headline(info.traceback)
-    return Outcome(error=f"{summary}\n{info.traceback}")
-
-
-def _clipped(text: str) -> str:
-    return text if len(text) <= _MAX_RESULT_CHARS else text[: _MAX_RESULT_CHARS - 1] + "…"
+    return Outcome(error=f"{summary}\n{info.traceback}", is_logged=True)

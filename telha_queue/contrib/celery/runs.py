@@ -31,7 +31,7 @@ _FRESH_SECS = 0.25
 """A task that has waited for less than this starts without a round trip to check its lease."""
 
 
-class Worker(Protocol):
+class PoolOwner(Protocol):
     """What a run uses of `worker.Worker`."""
 
     leases: Leases
@@ -49,7 +49,7 @@ class Worker(Protocol):
 class Run:
     """One request's stay in the pool. Only the pool refers to it, so it is finalized if the pool forgets the task."""
 
-    def __init__(self, worker: Worker, deliveries: Deliveries, request: Any, received_at: float) -> None:
+    def __init__(self, worker: PoolOwner, deliveries: Deliveries, request: Any, received_at: float) -> None:
         self._worker = worker
         self._leases = worker.leases
         self._deliveries = deliveries

@@ -16,6 +16,7 @@ from telha_queue import JobRecord, JobState, Queue, Scope, Unique
 from telha_queue.contrib.celery.leases import log
 from telha_queue.contrib.celery.messages import kind_prefix, to_message
 from telha_queue.errors import JobError
+from telha_queue.render.celery_tasks import ID_HEADER
 
 MAX_EXAMINED_JOBS = 10_000
 """Per queue. The worker delivers no task while it answers."""
@@ -60,7 +61,7 @@ class Node(pidbox.Node):
             for source in consumer.queues
             if self._claim(queue, transport.options.control_scope, source.name)
             for job in _delayed_jobs(queue, transport.options.scope_of(source.name), source.name)
-            if task_ids is None or (job.headers or {}).get("task_id") in task_ids
+            if task_ids is None or (job.headers or {}).get(ID_HEADER) in task_ids
         ]
         room_bytes = queue.config.max_payload_bytes // 3  # a reply is escaped twice
         for job in sorted(jobs, key=lambda job: job.not_before or 0):

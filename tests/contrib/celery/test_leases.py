@@ -65,3 +65,11 @@ def test_signal_handler_can_wait_for_a_thread_that_flushes(jobs, monkeypatch):
     monkeypatch.setattr(Queue, "transaction", interrupt)
     leases.flush()
     assert jobs.counts(SCOPE)[JobState.COMPLETED] == 1
+
+
+@pytest.mark.parametrize("is_logged", [False, True])
+def test_failure_is_logged_once(jobs, caplog, is_logged):
+    leases = Leases(jobs, 30, "w")
+    leases.end(leases.lease(SCOPE, ["q:"], 1)[0], Outcome(error="no good", is_logged=is_logged))
+    leases.flush()
+    assert ("is dead: no good" in caplog.text) != is_logged
