@@ -7,16 +7,25 @@ from uuid import UUID
 
 from telha_queue.scope import Scope
 
-__all__ = ["Limit", "LimitUsage", "WaitReason"]
+__all__ = ["Limit", "LimitOverride", "LimitUsage", "WaitReason"]
 
 MAX_LIMITS = 64
 MAX_LIMIT_NAME_BYTES = 128
 MAX_LIMIT_JOBS = 2**31 - 1
 """Upper bound of `running` and `waiting`."""
 MAX_RATE_COUNT = 1_000_000
+MAX_COST = 10**12
+"""Of one job."""
+MAX_BUDGET = 10**15
+MAX_THROTTLE_SECS = 86_400
+THROTTLE_ACTOR = "throttled"
+"""The actor of the pause by which `Queue.throttle` holds back a kind that has no limit."""
 MAX_WEIGHT = 1000
 LIMIT_KEYS = ("group", "scope", "kind", "all")
 """The values of `Limit.by`."""
+
+Rate = tuple[int, float]
+"""An amount, and the seconds of the sliding window that admits it."""
 
 
 class Limit(NamedTuple):
@@ -32,6 +41,21 @@ class Limit(NamedTuple):
     """(starts, seconds)."""
     ordered: bool = False
     waiting: int | None = None
+    cost_rate: tuple[int, float] | None = None
+    """(cost, seconds)."""
+
+
+class LimitOverride(NamedTuple):
+    """The numbers that replace a limit's own for one key. Those that are None are inherited."""
+
+    scope: Scope | None
+    """Set if the limit is by "group" or "scope"."""
+    key: str | None
+    """The group or the kind, if the limit is by "group" or "kind"."""
+    running: int | None = None
+    rate: tuple[int, float] | None = None
+    cost_rate: tuple[int, float] | None = None
+    waiting: int | None = None
 
 
 class LimitUsage(NamedTuple):
@@ -45,16 +69,26 @@ class LimitUsage(NamedTuple):
     """The number of leased jobs, and of cancelled leases whose slots are still reserved."""
     starts: int
     """The number of leases in the current rate window, or 0 if the limit has no rate."""
+    cost: int = 0
+    """The cost of the leases in the current window of `cost_rate`."""
+    waiting: int = 0
+    """The number of pending jobs, or 0 if the limit has no `waiting`."""
+    oversized: int = 0
+    """The number of due jobs that cost more than the key's whole budget."""
+    cooldown_until: int | None = None
+    """When the key's cooldown ends, in microseconds since the Unix epoch."""
+    override: LimitOverride | None = None
 
 
 class WaitReason(NamedTuple):
     """One reason why a pending job cannot be leased now."""
 
     reason: str
-    """One of "expired", "delay", "pause" and "dependencies", or a limit's "running", "rate" or "ordered"."""
+    """One of "expired", "delay", "pause" and "dependencies", or a limit's "running", "rate", "ordered", "cost",
+    "oversized" or "cooldown"."""
     limit: str | None = None
-    """The name of the limit, for the last three reasons."""
+    """The name of the limit, for the reasons of one."""
     until: int | None = None
-    """When a "delay" ends or a "rate" allows the next start, in microseconds since the Unix epoch."""
+    """When the reason ends by itself, if that is known, in microseconds since the Unix epoch."""
     jobs: tuple[UUID, ...] = ()
-    """The jobs that must end first, for "dependencies" and "ordered"."""
+    """The jobs that must end first, for "dependencies" and "ordered", or the job that "cost" keeps room for."""

@@ -22,12 +22,14 @@ from typing import TYPE_CHECKING, Any, Self
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
+from telha_queue._internal import limit_arguments as check_limit
 from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._facade import QueueBase, kind_filter, new_jobs, scope_key, token, tokens, worker
 from telha_queue._internal.arguments import Failures
 from telha_queue._internal.clock import MAX_TIME_US, Clock, ForkedClock, GuardedClock
 from telha_queue._internal.process import close_queues_before_stores, reserve_standard_descriptors, unwatch, watch
 from telha_queue._internal.process_settings import ProcessSettings
+from telha_queue._internal.throttling import MayHold, throttle
 from telha_queue._internal.waiting import (
     MAX_TICKET,
     LeaseRequest,
@@ -46,6 +48,7 @@ from telha_queue.engines.interface import (
     LeaseToken,
     LimitSpec,
     NewJob,
+    OverrideSpec,
     TransactionResult,
     kind_patterns,
 )
@@ -76,7 +79,7 @@ from telha_queue.job import (
     position_of,
 )
 from telha_queue.keeper import LeaseKeeper, create_backend
-from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitUsage, WaitReason
+from telha_queue.limits import MAX_LIMITS, MAX_WEIGHT, Limit, LimitOverride, LimitUsage, Rate, WaitReason
 from telha_queue.reaper import Reaper
 from telha_queue.reports import (
     MAX_ACTOR_BYTES,
@@ -396,6 +399,13 @@ class Queue(QueueBase):
         """Append a "stats" event with up to 4 KiB of text to the job's event trail."""
         return self._engine.stats(token(lease), check.detail(detail), self._now_us())
 
+    def report_cost(self, lease: JobRecord | Lease, cost: int) -> JobRecord:
+        """Replace the estimate that a lease took from each `cost_rate` with its actual cost, from 0 to 10^12.
+
+        The cost still counts from the time of the lease, and may exceed the budget. A retry uses the job's own `cost`.
+        """
+        return self._engine.report_cost(token(lease), check_limit.reported_cost(cost), self._now_us())
+
     # Ending a lease (`complete` and `finish_many` are compiled)
 
     def complete_many(
@@ -471,6 +481,15 @@ class Queue(QueueBase):
     def release(self, lease: JobRecord | Lease, *, delay_secs: float = 0) -> JobRecord:
         """Return a leased job to the queue without counting an attempt. It is due again after `delay_secs`."""
         return self._engine.release(token(lease), check.duration_us("delay_secs", delay_secs), self._now_us())
+
+    def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
+        """Release a job for `delay_secs`, at most a day, and hold back the jobs that share its limits for as long.
+
+        The job's key cools down in the limit named `limit`. By default, that is every matching limit with `rate` or
+        `cost_rate`, or else every one with `running`. Without such a limit, the job's kind is paused in its scope.
+        Longer cooldowns and pauses are kept. Raises InvalidArgument if the named limit does not apply to the job.
+        """
+        return self._throttle(lease, check_limit.throttle_us(delay_secs), limit, lambda scope: True)
 
     # Transactions and application data
 
@@ -634,7 +653,7 @@ class Queue(QueueBase):
         """Return the timestamp at which the longest-waiting ready job became ready, or None if no job is ready.
 
         A job becomes ready at the later of `created_at` and `not_before`, which after a failure is the end of the
-        backoff. Paused, expired and dependency-blocked jobs are ignored, but jobs that wait only for a limit count. The
+        backoff. Jobs that are paused, expired, or blocked by a dependency or a limit are ignored. Without limits, the
         first call scans the head of the queue; after that the cost does not depend on the number of jobs. See
         docs/guides/monitoring.md.
         """
@@ -811,18 +830,28 @@ class Queue(QueueBase):
         detail = check.optional_audit_detail(actor, reason)
         return action_of(action).apply(self._engine, [*by_key.values()], detail, now_us)
 
-    def pause(self, scope: Scope | None = None, kind: str | None = None, *, actor: str = "") -> None:
+    def pause(
+        self,
+        scope: Scope | None = None,
+        kind: str | None = None,
+        *,
+        actor: str = "",
+        duration_secs: float | None = None,
+    ) -> None:
         """Stop leasing the jobs of a scope, of an exact kind in all scopes, or of one kind in one scope.
 
         The pause applies to every lease call that starts after this returns, and survives restarts. Existing leases can
-        still be extended and finished. Pausing twice has no effect. `actor` (up to 128 bytes) is stored with the pause.
-        Raises InvalidArgument if 4,096 pauses already exist.
+        still be extended and finished. It lasts until `resume`, or for `duration_secs`; pausing again can only lengthen
+        it. `actor` (up to 128 bytes) is stored with the pause. Raises InvalidArgument if 4,096 pauses already exist.
         """
         key = check.pause_target(scope, kind)
         actor = actor if type(actor) is str and not actor else check.name("actor", actor, MAX_ACTOR_BYTES)
         now_us = self._now_us()
+        until_us = None if duration_secs is None else _end_us("duration_secs", duration_secs, now_us)
+        if until_us == now_us:
+            raise InvalidArgument(f"duration_secs must be positive, not {duration_secs}; resume() ends a pause")
         self._ensure_scope_name(scope)
-        if not self._engine.pause(*key, actor, now_us):
+        if not self._engine.pause(*key, actor, now_us, until_us):
             raise InvalidArgument(f"the limit of {MAX_PAUSES} paused scopes and kinds is reached; resume some first")
 
     def resume(self, scope: Scope | None = None, kind: str | None = None) -> bool:
@@ -834,8 +863,7 @@ class Queue(QueueBase):
 
     def paused(self) -> builtins.list[Pause]:
         """Return all pauses, starting with those that apply to every scope."""
-        self._now_us()  # raises StoreForked in a forked child
-        return self._engine.paused()
+        return self._engine.paused(self._now_us())
 
     # Limits and fairness
 
@@ -850,6 +878,7 @@ class Queue(QueueBase):
         rate: tuple[int, float] | None = None,
         ordered: bool = False,
         waiting: int | None = None,
+        cost_rate: tuple[int, float] | None = None,
     ) -> None:
         """Create or replace a limit on the jobs that match `scope` and `kinds`. It is stored in the queue.
 
@@ -857,39 +886,98 @@ class Queue(QueueBase):
         Jobs without a group are exempt from a limit by "group". Each key is allowed:
         - `running` leased jobs. Lowering it leaves existing leases alone.
         - `rate=(600, 60)`: 600 leases, including retries, in any 60 seconds. At most 1,000,000 per window.
+        - `cost_rate=(90_000, 60)`: leases whose `cost` totals 90,000 in any 60 seconds.
         - `waiting` pending jobs. Beyond that, creating a job raises BacklogFull; retries and releases never do.
 
         With `ordered`, which requires `running=1`, a job that was leased before holds back the other jobs of its key
         until it ends, even during its backoff.
 
-        A job is leased when every matching limit allows it. Replacing a limit keeps its recent starts unless `scope`,
-        `kinds` or `by` changes. Raises InvalidArgument if 64 other limits exist.
+        A job is leased when every matching limit allows it. Replacing a limit keeps its recent starts and costs unless
+        `scope`, `kinds` or `by` changes, and its overrides and cooldowns unless `by` does. Raises InvalidArgument if 64
+        other limits exist.
         """
-        spec, now_us = check.limit_spec(name, scope, kinds, by, running, rate, ordered, waiting), self._now_us()
+        spec = check_limit.limit_spec(name, scope, kinds, by, running, rate, ordered, waiting, cost_rate)
+        now_us = self._now_us()
         self._ensure_scope_name(scope)
         if not self._engine.set_limit(spec, now_us):
             raise InvalidArgument(f"a queue can have at most {MAX_LIMITS} limits; remove one first")
 
     def remove_limit(self, name: str) -> bool:
         """Remove a limit and return whether it existed. Waiting lease calls are woken."""
-        return self._engine.remove_limit(check.limit_name(name), self._now_us())
+        return self._engine.remove_limit(check_limit.limit_name(name), self._now_us())
 
     def limits(self) -> builtins.list[Limit]:
         """Return all limits, sorted by name."""
         self._now_us()  # raises StoreForked in a forked child
         return [self._limit_of(spec) for spec in self._engine.limits()]
 
-    def limit_usage(self, name: str, *, max_keys: int = 100) -> builtins.list[LimitUsage]:
-        """Return up to `max_keys` (1 to 1,000) keys of a limit that have leased jobs or recent starts, busiest first.
+    def set_limit_override(
+        self,
+        name: str,
+        *,
+        scope: Scope | None = None,
+        group: str | None = None,
+        kind: str | None = None,
+        running: int | None = None,
+        rate: tuple[int, float] | None = None,
+        cost_rate: tuple[int, float] | None = None,
+        waiting: int | None = None,
+    ) -> None:
+        """Replace some of a limit's numbers for one key, and any earlier override of that key.
 
-        The list is empty if there is no such limit.
+        Name the key as the limit's `by` requires: a `scope`, a `scope` and a `group`, or a `kind`. The scope defaults
+        to the limit's own. Raises InvalidArgument if there is no such limit, or it lacks a rule that is specified.
+        """
+        now_us, limit = self._now_us(), self._stored_limit(name)
+        key = check_limit.limit_key(limit, scope, group, kind)
+        spec = check_limit.override_spec(name, key, running, rate, cost_rate, waiting)
+        check_limit.require_overridable(limit, spec)
+        self._ensure_scope_name(scope)
+        if not self._engine.set_override(spec, now_us):
+            raise _limit_changed(name)
+
+    def remove_limit_override(
+        self, name: str, *, scope: Scope | None = None, group: str | None = None, kind: str | None = None
+    ) -> bool:
+        """Return a key to its limit's numbers, and return whether it had an override."""
+        now_us = self._now_us()
+        key = check_limit.limit_key(self._stored_limit(name), scope, group, kind)
+        return self._engine.set_override(OverrideSpec(name, *key), now_us)
+
+    def limit_overrides(
+        self, name: str, *, limit: int = MAX_LIST, after: LimitOverride | None = None
+    ) -> builtins.list[LimitOverride]:
+        """Return up to `limit` (1 to 1,000) overrides of a limit in key order. Pass the last one to get the next page."""
+        check.integer("limit", limit, 1, MAX_LIST)
+        self._now_us()  # raises StoreForked in a forked child
+        specs = self._engine.overrides(check_limit.limit_name(name), limit, check_limit.page_key(after))
+        return [self._override_of(spec) for spec in specs]
+
+    def cool_down(
+        self, name: str, secs: float, *, scope: Scope | None = None, group: str | None = None, kind: str | None = None
+    ) -> None:
+        """Lease no job of one key of a limit for `secs` from now. This replaces the key's cooldown, so 0 ends it.
+
+        The key is named as for `set_limit_override`. Raises InvalidArgument if the limit only has `waiting`.
+        """
+        now_us, limit = self._now_us(), self._stored_limit(name)
+        key, until_us = check_limit.limit_key(limit, scope, group, kind), _end_us("secs", secs, now_us)
+        if not limit.restricts_leases:
+            raise InvalidArgument(
+                f"limit {name!r} only bounds a backlog, so it cannot cool down; pause its jobs instead"
+            )
+        self._ensure_scope_name(scope)
+        if not self._engine.cool_down(name, *key, until_us, False, now_us):
+            raise _limit_changed(name)
+
+    def limit_usage(self, name: str, *, max_keys: int = 100) -> builtins.list[LimitUsage]:
+        """Return up to `max_keys` (1 to 1,000) keys of a limit that are in use, or none if there is no such limit.
+
+        Those with a cooldown, oversized jobs or a full backlog come first, and then the busiest.
         """
         check.integer("max_keys", max_keys, 1, MAX_LIST)
-        rows = self._engine.limit_usage(check.limit_name(name), max_keys, self._now_us())
-        return [
-            LimitUsage(None if scope is None else self._engine.scope_of(scope), key, running, starts)
-            for scope, key, running, starts in rows
-        ]
+        rows = self._engine.limit_usage(check_limit.limit_name(name), max_keys, self._now_us())
+        return [LimitUsage(self._scope_of(row[0]), *row[1:8], row[8] and self._override_of(row[8])) for row in rows]
 
     def why_waiting(self, job: JobRecord) -> builtins.list[WaitReason]:
         """Return every reason why a job cannot be leased now. The job is read again, so the record may be out of date.
@@ -907,8 +995,11 @@ class Queue(QueueBase):
             reasons.append(WaitReason("expired"))
         if job.not_before is not None and job.not_before > now_us:
             reasons.append(WaitReason("delay", until=job.not_before))
-        if any(pause.scope in (None, job.scope) and pause.kind in (None, job.kind) for pause in self._engine.paused()):
-            reasons.append(WaitReason("pause"))
+        pauses = self._engine.paused(now_us)
+        if ends := [
+            pause.until for pause in pauses if pause.scope in (None, job.scope) and pause.kind in (None, job.kind)
+        ]:
+            reasons.append(WaitReason("pause", until=None if None in ends else max(filter(None, ends))))
         if job.is_held:
             reasons.append(WaitReason("dependencies", jobs=job.waits_for))
         for name, rule, until_us, holder in self._engine.blocking_limits(key, id_bytes, now_us):
@@ -1164,11 +1255,27 @@ class Queue(QueueBase):
         if scope is not None and scope.name is not None and scope.key not in self._named_scopes:
             self._store_scope_name(scope.key, scope.name)
 
+    def _throttle(self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold) -> JobRecord:
+        name = None if limit is None else check_limit.limit_name(limit)
+        return throttle(self._engine, token(lease), delay_us, name, may_hold, self._now_us())
+
+    def _stored_limit(self, name: str) -> LimitSpec:
+        check_limit.limit_name(name)
+        for spec in self._engine.limits():
+            if spec.name == name:
+                return spec
+        raise InvalidArgument(f"there is no limit named {name!r}; create it with set_limit")
+
+    def _scope_of(self, key: bytes | None) -> Scope | None:
+        return None if key is None else self._engine.scope_of(key)
+
     def _limit_of(self, spec: LimitSpec) -> Limit:
-        scope = None if spec.scope is None else self._engine.scope_of(spec.scope)
-        kinds = kind_patterns(spec.kinds)
-        rate = (spec.rate_count, spec.rate_us / 1_000_000) if spec.rate_count and spec.rate_us else None
-        return Limit(spec.name, scope, kinds, spec.by, spec.running, rate, spec.ordered, spec.waiting)
+        scope, kinds = self._scope_of(spec.scope), kind_patterns(spec.kinds)
+        rate, cost_rate = _rates_of(spec)
+        return Limit(spec.name, scope, kinds, spec.by, spec.running, rate, spec.ordered, spec.waiting, cost_rate)
+
+    def _override_of(self, spec: OverrideSpec) -> LimitOverride:
+        return LimitOverride(self._scope_of(spec.scope), spec.key, spec.running, *_rates_of(spec), spec.waiting)
 
     def _commit(self, work: WriteSet, needs_sync: bool) -> TransactionResult:
         for scope in work.groups:
@@ -1259,6 +1366,22 @@ def _enqueue_valid(
         return outcomes
     remaining = iter(outcomes)
     return [next(remaining) if isinstance(job, NewJob) else job for job in jobs]
+
+
+def _rates_of(spec: LimitSpec | OverrideSpec) -> tuple[Rate | None, Rate | None]:
+    rate, cost_rate = (
+        (count, window_us / 1_000_000) if count and window_us else None
+        for count, window_us in ((spec.rate_count, spec.rate_us), (spec.cost_count, spec.cost_us))
+    )
+    return rate, cost_rate
+
+
+def _end_us(label: str, secs: float, now_us: int) -> int:
+    return min(now_us + check.duration_us(label, secs), MAX_TIME_US)
+
+
+def _limit_changed(name: str) -> InvalidArgument:
+    return InvalidArgument(f"limit {name!r} was removed or redefined during the call; check it and try again")
 
 
 def _format_seconds(us: int) -> str:

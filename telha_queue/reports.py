@@ -196,6 +196,8 @@ class Pause(NamedTuple):
     """When the pause began, in microseconds since the Unix epoch, or 0 if the stored time is corrupt."""
     actor: str = ""
     """Who requested the pause, if specified."""
+    until: int | None = None
+    """When the pause ends by itself, or None if it lasts until it is resumed."""
 
 
 class WorkerSchedule(NamedTuple):

@@ -36,7 +36,7 @@ from telha_queue.config import (
     TRACE_HEADERS,
     QueueConfig,
 )
-from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, LimitSpec, NewJob, kind_patterns
+from telha_queue.engines.interface import Engine, FailureInfo, Kinds, LeaseToken, NewJob, kind_patterns
 from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     BATCH_REFERENCE_PREFIX,
@@ -56,7 +56,7 @@ from telha_queue.job import (
     Unique,
     pack_ids,
 )
-from telha_queue.limits import LIMIT_KEYS, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT
+from telha_queue.limits import MAX_LIMIT_JOBS
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
@@ -354,57 +354,12 @@ def pause_target(scope: Scope | None, kind: str | None) -> tuple[bytes | None, s
     return None if scope is None else scope_key(scope), None if kind is None else name("kind", kind, MAX_KIND_BYTES)
 
 
-# Groups and limits
+# Groups
 
 
 def group_name(value: str | None) -> str | None:
     """Validate an optional group of 1 to 255 bytes."""
     return None if value is None else name("group", value, MAX_GROUP_BYTES)
-
-
-def limit_name(value: str) -> str:
-    """Validate a limit name of 1 to 128 bytes."""
-    return name("a limit name", value, MAX_LIMIT_NAME_BYTES)
-
-
-def limit_spec(
-    name: str,
-    scope: Scope | None,
-    kinds: KindArgument,
-    by: str,
-    running: int | None,
-    rate: tuple[int, float] | None,
-    ordered: bool,
-    waiting: int | None,
-) -> LimitSpec:
-    """Validate the arguments of `Queue.set_limit`."""
-    rate_count, rate_us = (None, None) if rate is None else _rate(rate)
-    spec = LimitSpec(
-        limit_name(name),
-        None if scope is None else scope_key(scope),
-        kind_filter(kinds, MAX_KINDS),
-        choice("by", by, {key: key for key in LIMIT_KEYS}),
-        None if running is None else integer("running", running, 1, MAX_LIMIT_JOBS),
-        rate_count,
-        rate_us,
-        flag("ordered", ordered),
-        None if waiting is None else integer("waiting", waiting, 1, MAX_LIMIT_JOBS),
-    )
-    if ordered and running != 1:
-        raise InvalidArgument(f"ordered requires running=1, not running={running}")
-    if running is None and rate is None and waiting is None:
-        raise InvalidArgument("nothing to limit: specify running, rate or waiting")
-    # Sorted, so that passing a set, whose order varies between processes, does not reset the recorded starts.
-    return spec._replace(kinds=spec.kinds and tuple(sorted(set(spec.kinds))))
-
-
-def _rate(rate: tuple[int, float]) -> tuple[int, int]:
-    if type(rate) not in (tuple, list) or len(rate) != 2:
-        raise InvalidType(f"rate must be a (starts, seconds) pair, such as (600, 60), not {short_repr(rate)}")
-    count, window_us = integer("a rate's starts", rate[0], 1, MAX_RATE_COUNT), duration_us("a rate's window", rate[1])
-    if window_us == 0:
-        raise InvalidArgument(f"a rate's window must be at least a microsecond, not {rate[1]} seconds")
-    return count, window_us
 
 
 # Workers

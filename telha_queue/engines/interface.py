@@ -42,9 +42,11 @@ TransactionResult = tuple[JobRecords, list[JobRecords]]
 ScopeNames = list[tuple[bytes, str | None]]
 Weights = list[tuple[bytes, int]]
 LimitBlocks = list[tuple[str, str, int | None, bytes | None]]
-"""(limit name, "running", "rate" or "ordered", when a rate allows the next start, id of the job that must go first)."""
-KeyUsages = list[tuple[bytes | None, str | None, int, int]]
-"""(scope, group or kind, leased jobs, starts in the rate window). Parts that are not in the limit's key are None."""
+"""(limit name, reason, when it ends, id of the job that must go first), as in `WaitReason`."""
+LimitKey = tuple[bytes | None, str | None]
+"""(scope, group or kind), with None for a part that the limit does not count by."""
+KeyUsages = list[tuple[bytes | None, str | None, int, int, int, int, int, int | None, "OverrideSpec | None"]]
+"""The fields of `LimitUsage`, for each key."""
 
 
 def kind_pairs(patterns: Sequence[str] | None) -> Kinds:
@@ -124,6 +126,27 @@ class LimitSpec(NamedTuple):
     rate_us: int | None
     ordered: bool
     waiting: int | None
+    cost_count: int | None = None
+    cost_us: int | None = None
+
+    @property
+    def restricts_leases(self) -> bool:
+        """Whether the limit has a rule other than `waiting`."""
+        return bool(self.running or self.rate_count or self.cost_count)
+
+
+class OverrideSpec(NamedTuple):
+    """The validated arguments of `Queue.set_limit_override`. `scope` and `key` form a `LimitKey`."""
+
+    name: str
+    scope: bytes | None
+    key: str | None
+    running: int | None = None
+    rate_count: int | None = None
+    rate_us: int | None = None
+    cost_count: int | None = None
+    cost_us: int | None = None
+    waiting: int | None = None
 
 
 class Engine(Protocol):
@@ -196,6 +219,9 @@ class Engine(Protocol):
 
     def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         """Append a "stats" event to the job's event trail."""
+
+    def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
+        """Replace the lease's cost in every window that still has it, and append the "stats" event "cost N"."""
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         """Complete a job and store its result in one write.
@@ -322,7 +348,7 @@ class Engine(Protocol):
         """Return `counts` for each kind that has jobs, in UTF-8 byte order. Corrupt rows have the kind ""."""
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
-        """Return the minimum of max(created_at, not_before) over the ready jobs, ignoring limits, or None."""
+        """Return the minimum of max(created_at, not_before) over the ready jobs that no limit blocks, or None."""
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
         """Count the jobs that an unbounded `lease_many(scope, kinds)` in priority order would return, by kind.
@@ -355,7 +381,7 @@ class Engine(Protocol):
         """Return the earliest due time of the matching jobs that were delayed at `now_us`, or None.
 
         This must include jobs that have become due since `now_us`, even if another call has already noticed them.
-        A job that a rate limit held back at `now_us` is due when the window allows the next start.
+        A job that a rate, budget, cooldown or timed pause held back at `now_us` is due when that allows it.
         """
 
     def finished_ticket(self, job_id: bytes) -> int:
@@ -397,16 +423,19 @@ class Engine(Protocol):
         changed since it was read, even back to the same finished state. Extending a lease does not count as a change.
         """
 
-    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
+    def pause(
+        self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
+    ) -> bool:
         """Exclude a scope and kind from all lease calls that start afterwards. None matches any scope or kind.
 
-        An existing pause is left unchanged. Returns False if a new pause would exceed `MAX_PAUSES`.
+        The pause ceases to exist at `until_us`. An existing pause keeps the later end, and takes `actor` if its end
+        moves. Returns False if a new pause would exceed `MAX_PAUSES`.
         """
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         """Remove a pause and wake waiters. Returns whether the pause existed."""
 
-    def paused(self) -> builtins.list[Pause]:
+    def paused(self, now_us: int) -> builtins.list[Pause]:
         """Return all pauses, sorted by scope and kind with None first."""
 
     # Limits and fairness
@@ -414,26 +443,42 @@ class Engine(Protocol):
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
         """Create or replace a limit and wake waiters. Returns False if a new limit would exceed `MAX_LIMITS`.
 
-        Recorded starts are kept if the limit still has a rate and the same `scope`, `kinds` and `by`. Starts that had
-        left the previous window may or may not count in a longer one.
+        Recorded starts are kept if the limit still has a rate and the same `scope`, `kinds` and `by`, and likewise
+        costs. Those that had left the previous window may or may not count in a longer one. Overrides and cooldowns are
+        kept unless `by` changes.
         """
 
     def remove_limit(self, name: str, now_us: int) -> bool:
-        """Remove a limit and its recorded starts, and wake waiters. Returns whether the limit existed."""
+        """Remove a limit and all that is stored for its keys, and wake waiters. Returns whether the limit existed."""
 
     def limits(self) -> builtins.list[LimitSpec]:
         """Return all limits, in the UTF-8 byte order of their names."""
 
-    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        """Return a limit's keys that have leased jobs or starts, or nothing if there is no such limit.
+    def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
+        """Store an override and wake waiters. Returns False if there is no such limit, or it has no such key.
 
-        They are sorted by leased jobs and then starts, both descending, and then by key.
+        An override without numbers is deleted instead, and the result is whether it existed.
+        """
+
+    def overrides(self, name: str, limit: int, after: LimitKey | None) -> builtins.list[OverrideSpec]:
+        """Return a limit's overrides in the byte order of their keys, starting after the key `after`."""
+
+    def cool_down(
+        self, name: str, scope: bytes | None, key: str | None, until_us: int, only_extends: bool, now_us: int
+    ) -> bool:
+        """Close a key until a time, or open it if that has passed. Returns False as `set_override` does."""
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        """Return a limit's keys that are in use, or nothing if there is no such limit.
+
+        Keys with a cooldown, oversized jobs or a full backlog come first. The others are listed if they have running
+        jobs, starts or cost. Both parts are sorted by those three numbers, descending, and then by key.
         """
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
         """Return every rule that forbids leasing a job now, due or not, or nothing if the job is not pending.
 
-        They are sorted by limit name, and within a limit as "running", "rate", "ordered".
+        They are sorted by limit name, and then as "running", "rate", "ordered", "cost", "oversized", "cooldown".
         """
 
     def set_weight(self, scope: bytes, weight: int) -> None:

@@ -13,6 +13,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
+from telha_queue._internal import limit_arguments
 from telha_queue._internal._facade import results_of, worker
 from telha_queue._internal._loop import check_each, check_job, check_jobs, check_optional, check_token
 from telha_queue._internal.clock import MAX_TIME_US
@@ -163,7 +164,7 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "directory": _absolute_path,
         "group": check.group_name,
         "spec": _limit,
-        **dict.fromkeys(("remove_limit.name", "limit_usage.name"), check.limit_name),
+        **dict.fromkeys(("remove_limit.name", "limit_usage.name"), limit_arguments.limit_name),
         "max_keys": _integer("max_keys", 1, MAX_LIST),
         "weight": _integer("weight", 1, MAX_WEIGHT),
         "worker": _worker_info,
@@ -226,7 +227,9 @@ def _terms(encoded: bytes) -> LeaseTerms:
 def _limit(spec: LimitSpec) -> LimitSpec:
     name, scope, kinds, by, running, rate_count, rate_us, ordered, waiting = spec
     rate = None if rate_count is None else (rate_count, _duration(rate_us) / 1_000_000)
-    return check.limit_spec(name, check_optional(Scope, scope), _patterns(kinds), by, running, rate, ordered, waiting)
+    return limit_arguments.limit_spec(
+        name, check_optional(Scope, scope), _patterns(kinds), by, running, rate, ordered, waiting
+    )
 
 
 def _worker_info(fields: tuple[Any, ...]) -> WorkerInfo:

@@ -8,12 +8,10 @@ from typing import NamedTuple
 from telha_queue._internal.long_filter import LongFilter
 from telha_queue.config import CONTROL_KINDS
 from telha_queue.engines.interface import Kinds, LimitSpec, NewJob
+from telha_queue.engines.interface import LimitKey as LimitKey
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.errors import BacklogFull
 from telha_queue.job import JobState
-
-LimitKey = tuple[bytes | None, str | None]
-"""(scope, group or kind), with None for a part that the limit does not count by."""
 
 
 def matches_kind(kind: str, kinds: Kinds) -> bool:

@@ -1,0 +1,36 @@
+"""`Queue.throttle`, composed of engine operations."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue.engines.interface import Engine, LeaseToken, LimitKey, LimitSpec
+from telha_queue.engines.rules.limits import limit_key
+from telha_queue.errors import InvalidArgument
+from telha_queue.job import JobRecord
+from telha_queue.limits import THROTTLE_ACTOR
+
+MayHold = Callable[[bytes | None], bool]
+"""Whether the caller may hold back a key that lies within this scope, or that spans scopes if it is None."""
+
+
+def throttle(
+    engine: Engine, token: LeaseToken, delay_us: int, name: str | None, may_hold: MayHold, now_us: int
+) -> JobRecord:
+    """Hold back the job's keys and then release it, so that its slot never goes to a job that is held back too."""
+    limits = [limit for limit in engine.limits() if limit.restricts_leases and name in (None, limit.name)]
+    if name is not None and not _keys(limits, engine.find(token.job_id)):
+        raise InvalidArgument(f"no limit {name!r} with running, rate or cost_rate applies to the job; omit the name")
+    job = engine.stats(token, f"throttled for {delay_us / 1_000_000:g} s", now_us)  # verifies the lease
+    keys = [(limit, key) for limit, key in _keys(limits, job) if may_hold(key[0] or limit.scope)]
+    metered = [(limit, key) for limit, key in keys if limit.rate_count or limit.cost_count]
+    if (until_us := min(now_us + delay_us, MAX_TIME_US)) > now_us:
+        held = [engine.cool_down(limit.name, *key, until_us, True, now_us) for limit, key in metered or keys]
+        if not any(held):
+            engine.pause(job.scope.key, job.kind, THROTTLE_ACTOR, now_us, until_us)
+    return engine.release(token, delay_us, now_us)
+
+
+def _keys(limits: list[LimitSpec], job: JobRecord) -> list[tuple[LimitSpec, LimitKey]]:
+    return [(limit, key) for limit in limits if (key := limit_key(limit, job.scope.key, job.kind, job.group))]
