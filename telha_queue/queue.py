@@ -947,7 +947,7 @@ class Queue(QueueBase):
     def limit_overrides(
         self, name: str, *, limit: int = MAX_LIST, after: LimitOverride | None = None
     ) -> builtins.list[LimitOverride]:
-        """Return up to `limit` (1 to 1,000) overrides of a limit in key order. Pass the last one to get the next page."""
+        """Return up to `limit` (1 to 1,000) overrides of a limit in key order. `after` ends the previous page."""
         check.integer("limit", limit, 1, MAX_LIST)
         self._now_us()  # raises StoreForked in a forked child
         specs = self._engine.overrides(check_limit.limit_name(name), limit, check_limit.page_key(after))
