@@ -332,12 +332,15 @@ cdef int _put_token(string* out, LeaseToken token) except -1:
 
 
 cdef int _put_plain_job(string* out, NewJob job) except -1:
-    out.push_back(c"J" if job.group is None else c"G")
+    cdef char tag = c"C" if job.cost != 1 else c"J" if job.group is None else c"G"
+    out.push_back(tag)
     out.push_back(<char>job.priority)
     _put_text(out, job.kind)
     _put_span(out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
     _put(out, job.idempotency_key, 0)
-    return 0 if job.group is None else _put(out, job.group, 0)
+    if tag != c"J":
+        _put(out, job.group, 0)
+    return _put_u64(out, <uint64_t>job.cost) if tag == c"C" else 0
 
 
 # Decoding.
@@ -388,8 +391,8 @@ cdef class _Reader:
             return read_record(&self.rest, self.source, self.is_trusted)
         if tag == c"L":
             return self.token()
-        if tag == c"J" or tag == c"G":
-            return self.plain_job(depth, tag == c"G")
+        if tag == c"J" or tag == c"G" or tag == c"C":
+            return self.plain_job(depth, tag)
         size = read_u32(&self.rest)
         if tag == c"b":
             return self.take(size)
@@ -447,13 +450,14 @@ cdef class _Reader:
         token.worker = checked_utf8("worker_id", token._worker_id)
         return token
 
-    cdef NewJob plain_job(self, int depth, bint has_group):
+    cdef NewJob plain_job(self, int depth, char tag):
         cdef NewJob job = NewJob.__new__(NewJob)
         job.not_before_us = job.attempt_limit = job.expires_at_us = -1
         job.priority = <uint8_t>read_bytes(&self.rest, 1)[0]
         job.kind = self.name()
         job.payload = self.take(read_u32(&self.rest))
         job.idempotency_key = self.value(depth + 1)
-        if has_group:
+        if tag != c"J":
             job.group = self.value(depth + 1)
+        job.cost = <int64_t>self.u64() if tag == c"C" else 1
         return job

@@ -18,8 +18,8 @@ from python.values cimport (
 )
 from record.command cimport APPLIED, COALESCE, CoalescedFields, Command, make_command
 from record.record cimport (
-    Bytes, RecordView, Row, archived_row_of, decode, finished_at_us, is_nil, kOk, kProgressScale, kUnsupportedVersion,
-    matches_key, nil, row_of,
+    Bytes, RecordView, Row, archived_row_of, cost_of, decode, finished_at_us, is_nil, kMaxCost, kOk, kProgressScale,
+    kUnsupportedVersion, matches_key, nil, row_of,
 )
 
 cdef enum:
@@ -290,6 +290,11 @@ cdef class JobRecord:
         return text_or_none(self.view().group)
 
     @property
+    def cost(self):
+        """The amount that each lease of the job takes from a limit's `cost_rate`. The default is 1."""
+        return cost_of(self.view()[0])
+
+    @property
     def unique_key(self):
         """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
         return text_or_none(self.view().unique_key)
@@ -465,6 +470,7 @@ def decode_record(bytes value not None):
         held_not_before=int_or_none(view.held_not_before),
         has_dependents=int_or_none(view.has_dependents),
         group=text_or_none(view.group),
+        cost=int_or_none(view.cost),
         extra=read_values(view.extra, view.extra_count),
     )
 
@@ -488,6 +494,7 @@ def step(bytes value not None, command, now_us, policy):
     if c_command.operation == COALESCE:
         coalesced.payload = nil() if command.payload is None else checked_bytes("payload", command.payload)
         coalesced.payload_bytes = checked_uint("payload_bytes", command.payload_bytes, UINT64_MAX)
+        coalesced.cost = -1 if command.cost is None else <int64_t>checked_uint("cost", command.cost, kMaxCost)
         coalesced.headers = nil()
         if command.headers is not None:
             append_value(&headers, command.headers, 1)

@@ -13,7 +13,9 @@ from libcpp.string cimport string
 
 from python.values cimport append_value, checked_bytes, checked_utf8, int_or_none, read_values, text_or_none
 from record.keys cimport JOB_ID_BYTES, LEASED, SCOPE_BYTES, key_state
-from record.record cimport Bytes, is_printable_ascii, kMaxBatchJobs, kMaxGroupBytes, kMaxKindBytes, read_lease_owner
+from record.record cimport (
+    Bytes, is_printable_ascii, kMaxBatchJobs, kMaxCost, kMaxGroupBytes, kMaxKindBytes, read_lease_owner,
+)
 from telha_queue._internal._codec cimport JobRecord
 
 from time import monotonic
@@ -36,7 +38,7 @@ cdef extern from "cache/clock.hpp" namespace "telha" nogil:
 cdef enum:
     MAX_WORKER_ID_BYTES = 128
     MAX_IDEMPOTENCY_KEY_BYTES = 255
-    SPEC_FIELDS = 14
+    SPEC_FIELDS = 15
     MAX_BATCH_BYTES = 16 << 20
     MAX_CACHED_FILTERS = 64
 
@@ -98,10 +100,12 @@ cdef class NewJob:
 
     def __init__(self, str kind not None, bytes payload not None, uint8_t priority, not_before, str idempotency_key,
                  max_attempts, tuple headers=None, expires_at=None, tuple unique=None, bytes depends_on=None,
-                 uint8_t dependency_policy=0, str group=None):
+                 uint8_t dependency_policy=0, str group=None, int64_t cost=1, int64_t max_wait_us=0):
         cdef string value
         if self.kind is not None:
             raise TypeError("NewJob is already initialized")
+        if not 0 <= cost <= kMaxCost or max_wait_us < 0:  # a record with such a cost would not decode
+            raise ValueError(f"cost must be from 0 to {kMaxCost}, and max_wait_us must not be negative")
         self.kind = kind
         self.payload = payload
         self.priority = priority
@@ -114,6 +118,8 @@ cdef class NewJob:
         self.depends_on = depends_on
         self.dependency_policy = dependency_policy
         self.group = group
+        self.cost = cost
+        self.max_wait_us = max_wait_us
         if headers is not None:
             append_value(&value, headers, 1)
             self.headers_value = PyBytes_FromStringAndSize(value.data(), <Py_ssize_t>value.size())
@@ -183,7 +189,8 @@ cdef class LeaseToken:
         return text_or_none(self.worker)
 
 
-# The defaults of `dependency_policy` and `late`. Python interns these literals, so fast paths can compare by identity.
+# The defaults of `cost`, `dependency_policy` and `late`. Python shares these objects, so fast paths compare identities.
+cdef object DEFAULT_COST = 1
 cdef str HOLD = "hold"
 cdef str REFUSE = "refuse"
 
@@ -214,20 +221,20 @@ cpdef object worker(worker_id):
 
 cpdef object new_job(
     kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at, expires_secs,
-    unique, depends_on, dependency_policy, group, int64_t max_payload_bytes, now_us
+    unique, depends_on, dependency_policy, group, cost, int64_t max_payload_bytes, now_us
 ):
     job = None
     if expires_at is None and expires_secs is None and unique is None and depends_on is None \
             and dependency_policy is HOLD:
         job = _fast_new_job(
-            kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group,
+            kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group, cost,
             max_payload_bytes
         )
     if job is not None:
         return job
     return _checks().new_job(
         kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-        expires_secs, unique, depends_on, dependency_policy, group, max_payload_bytes, now_us
+        expires_secs, unique, depends_on, dependency_policy, group, cost, max_payload_bytes, now_us
     )
 
 
@@ -245,7 +252,8 @@ def new_jobs(specs, int64_t max_payload_bytes, now_us, bint atomic, first=0):
                     or spec[12] is not HOLD:
                 break
             job = _fast_new_job(
-                spec[0], spec[1], spec[2], spec[3], spec[4], spec[5], spec[6], spec[7], spec[13], max_payload_bytes
+                spec[0], spec[1], spec[2], spec[3], spec[4], spec[5], spec[6], spec[7], spec[13], spec[14],
+                max_payload_bytes
             )
             if job is None:
                 break
@@ -345,6 +353,7 @@ cdef class QueueBase:
         depends_on: Iterable[UUID | JobRecord] | None = None,
         dependency_policy: str = "hold",
         group: str | None = None,
+        cost: int = 1,
         durability: str | None = None,
     ) -> JobRecord:
         """Add a job to the queue and return its record.
@@ -368,6 +377,7 @@ cdef class QueueBase:
             dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
                 "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
             group: Up to 255 bytes that name related jobs in this scope, such as a customer's. See `set_limit`.
+            cost: What each lease of the job takes from a limit's `cost_rate`, such as API tokens: 0 to 10^12.
             durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
 
         Raises:
@@ -382,7 +392,7 @@ cdef class QueueBase:
         now_us = self._time_us()
         job = new_job(
             kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, expires_at,
-            expires_secs, unique, depends_on, dependency_policy, group, self._max_payload_bytes, now_us
+            expires_secs, unique, depends_on, dependency_policy, group, cost, self._max_payload_bytes, now_us
         )
         if key not in self._named_scopes and _scope_name(scope) is not None:
             self._store_scope_name(key, scope.name)
@@ -546,7 +556,7 @@ cdef class QueueBase:
 
 
 cdef NewJob _fast_new_job(
-    kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group,
+    kind, payload, priority, not_before, delay_secs, idempotency_key, max_attempts, headers, group, cost,
     int64_t max_payload_bytes
 ):
     """Build a NewJob, or return None if the arguments need full validation."""
@@ -561,6 +571,7 @@ cdef NewJob _fast_new_job(
         or (idempotency_key is not None and not _is_simple_text(idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES))
         or (max_attempts is not None and not _is_simple_int(max_attempts, 1, UINT32_MAX))
         or (group is not None and not _is_simple_text(group, kMaxGroupBytes))
+        or (cost is not DEFAULT_COST and not _is_simple_int(cost, 0, kMaxCost))
     ):
         return None
     job = NewJob.__new__(NewJob)
@@ -571,6 +582,7 @@ cdef NewJob _fast_new_job(
     job.idempotency_key = idempotency_key
     job.attempt_limit = -1 if max_attempts is None else max_attempts
     job.expires_at_us = -1
+    job.cost = 1 if cost is DEFAULT_COST else <int64_t>cost
     if group is not None:
         job.group = group
     return job

@@ -20,6 +20,7 @@ from python.sockets cimport (
 from telha_queue._internal._channel cimport (
     MAX_REQUEST_BYTES, READ_BYTES, frame_bytes, read_request, recycle, write_frame,
 )
+from record.record cimport kMaxCost
 from telha_queue._internal._facade cimport LeaseToken, NewJob
 
 import select
@@ -474,7 +475,7 @@ def check_job(check_options, max_payload_bytes, NewJob job not None):
         return check_options(job)
     return new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, None, None, None, None, None, None,
-        "hold", job.group, max_payload_bytes, 0
+        "hold", job.group, job.cost, max_payload_bytes, 0
     )
 
 
@@ -497,7 +498,7 @@ def check_jobs(check, values):
 cdef bint _is_covered_by(NewJob job, NewJob valid) noexcept:
     """Return whether a job must be valid, because it is a plain one of a valid job's kind and no larger."""
     return job is not None and valid is not None and is_plain(job) and job.idempotency_key is None \
-        and job.group is None \
+        and job.group is None and 0 <= job.cost <= kMaxCost \
         and job.kind is valid.kind and PyBytes_GET_SIZE(job.payload) <= PyBytes_GET_SIZE(valid.payload)
 
 

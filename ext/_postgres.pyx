@@ -17,7 +17,7 @@ from python.values cimport (
 from record.backoff cimport Policy
 from record.command cimport APPLIED, FAIL, LEASE, Command
 from record.record cimport (
-    Bytes, NewEvent, RecordView, decode, encode_row, equal, is_nil, kOk, row_of, text,
+    Bytes, NewEvent, RecordView, decode, encode_row, equal, is_nil, kOk, row_of, stored_cost, text,
 )
 from record.transitions cimport step_and_encode
 from telha_queue._internal._codec cimport JobRecord
@@ -177,6 +177,7 @@ cdef class JobWrites:
             view.payload = _optional(None if view.payload_bytes > max_inline_bytes else job.payload)
             view.headers = _optional(job.headers_value)
             view.group = checked_utf8("group", job.group)
+            view.cost = stored_cost(job.cost)
             view.priority, view.max_attempts = job.priority, job.attempt_limit
             view.not_before, view.expires_at = job.not_before_us, job.expires_at_us
             keys.make_job_id(job_id, view.created_at, bits)

@@ -36,10 +36,14 @@ cdef extern from "Python.h":
 
 cdef enum:
     NIL = 0xC0  # MessagePack nil
-    KIND = 0  # KIND through IDEMPOTENCY_KEY are field indexes in JobSpec
+    KIND = 0  # KIND through COST are field indexes in JobSpec
     PAYLOAD = 1
     PRIORITY = 2
     IDEMPOTENCY_KEY = 5
+    COST = 14
+
+# Set in a new job's payload size if a 64-bit cost follows it. A reader that predates costs finds the data truncated.
+cdef uint32_t HAS_COST = 0x80000000U
 
 
 cdef inline Input _input_of(bytes data) noexcept:
@@ -120,7 +124,7 @@ def unpack_tokens(bytes data not None, Py_ssize_t max_items=PY_SSIZE_T_MAX):
 
 
 def pack_new_jobs(jobs not None):
-    """Pack NewJobs. Returns None if any sets a field other than kind, payload, priority and idempotency key."""
+    """Pack NewJobs. Returns None if any sets a field other than kind, payload, priority, idempotency key and cost."""
     cdef string out
     cdef NewJob job
     cdef bytes kind, key
@@ -133,7 +137,9 @@ def pack_new_jobs(jobs not None):
         key = b"" if job.idempotency_key is None else job.idempotency_key.encode()
         sizes[0], sizes[1], sizes[2] = job.priority, <uint8_t>PyBytes_GET_SIZE(kind), <uint8_t>PyBytes_GET_SIZE(key)
         put_bytes(&out, <const char*>sizes, 3)
-        put_u32(&out, <uint32_t>PyBytes_GET_SIZE(job.payload))
+        put_u32(&out, <uint32_t>PyBytes_GET_SIZE(job.payload) | <uint32_t>(HAS_COST if job.cost != 1 else 0))
+        if job.cost != 1:
+            put_bytes(&out, <const char*>&job.cost, sizeof(job.cost))
         put_bytes(&out, PyBytes_AS_STRING(kind), PyBytes_GET_SIZE(kind))
         put_bytes(&out, PyBytes_AS_STRING(key), PyBytes_GET_SIZE(key))
         put_bytes(&out, PyBytes_AS_STRING(job.payload), PyBytes_GET_SIZE(job.payload))
@@ -153,11 +159,17 @@ def unpack_new_jobs(bytes data not None, defaults not None, Py_ssize_t max_items
     cdef const char* sizes
     cdef uint8_t kind_size, key_size
     cdef uint32_t payload_size
+    cdef uint64_t cost
     last_kind.pos = last_kind.end = NULL
     while packed.pos != packed.end and len(specs) < max_items:
         sizes = read_bytes(&packed, 3)
         kind_size, key_size = <uint8_t>sizes[1], <uint8_t>sizes[2]
         payload_size = read_u32(&packed)
+        cost = 1
+        if payload_size & HAS_COST:
+            payload_size &= ~HAS_COST
+            memcpy(&cost, read_bytes(&packed, sizeof(cost)), sizeof(cost))
+        fields[COST] = cost
         fields[KIND] = kind = decode_cached(read_bytes(&packed, kind_size), kind_size, &last_kind, kind)
         fields[IDEMPOTENCY_KEY] = (
             PyUnicode_DecodeUTF8(read_bytes(&packed, key_size), key_size, NULL) if key_size else None

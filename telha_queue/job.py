@@ -91,6 +91,7 @@ class JobSpec(NamedTuple):
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None = None
     dependency_policy: str = "hold"
     group: str | None = None
+    cost: int = 1
 
 
 class Lease(NamedTuple):
@@ -170,17 +171,29 @@ class Unique(NamedTuple):
     - "return": store nothing and return that job;
     - "raise": raise UniqueConflict;
     - "replace": cancel that job and store the new one, atomically;
-    - "coalesce": give that job, which must be pending and of the same kind, the new payload and headers.
+    - "coalesce": give that job, which must be pending and of the same kind, the new payload, headers and cost;
+    - "debounce": coalesce, and postpone that job to the new job's due time, but at most until `max_wait_secs` after it
+      was first enqueued.
     """
 
     key: str
     until: str | float = "done"
     on_conflict: str = "return"
+    max_wait_secs: float | None = None
 
     @classmethod
     def one_waiting(cls, key: str) -> Unique:
         """Allow one pending job in addition to running ones. While it is pending, further enqueues return it."""
         return cls(key, until="leased")
+
+    @classmethod
+    def debounce(cls, key: str, max_wait_secs: float) -> Unique:
+        """Run once for a burst of enqueues, with the last payload.
+
+        Pass `delay_secs` with each enqueue. The job is due that long after the last one, but no later than
+        `max_wait_secs` after the first. An enqueue while the job is running adds a new job.
+        """
+        return cls(key, "leased", "debounce", max_wait_secs)
 
 
 # Stored values of `Unique.until`. Any larger value is a timestamp.
@@ -189,8 +202,8 @@ UNTIL_DONE = 2
 UNTIL = {"leased": UNTIL_LEASED, "done": UNTIL_DONE}
 
 # Values of `Unique.on_conflict` in the engine interface.
-RETURN, RAISE, REPLACE, COALESCE = range(4)
-CONFLICTS = {"return": RETURN, "raise": RAISE, "replace": REPLACE, "coalesce": COALESCE}
+RETURN, RAISE, REPLACE, COALESCE, DEBOUNCE = range(5)
+CONFLICTS = {"return": RETURN, "raise": RAISE, "replace": REPLACE, "coalesce": COALESCE, "debounce": DEBOUNCE}
 
 # Stored values of `dependency_policy`, which decides what happens to a job when one of its dependencies dies.
 HOLD, CANCEL, PROCEED = range(3)

@@ -12,6 +12,7 @@ import msgpack
 
 from telha_queue.errors import CorruptRecord, InvalidArgument, UnsupportedVersion
 from telha_queue.job import JobEvent, JobState
+from telha_queue.limits import MAX_COST
 from telha_queue.model.record import PROGRESS_SCALE, ExtendedEvent, RecordFields
 
 VALUE_VERSION = 1
@@ -161,5 +162,6 @@ _FIELDS: dict[str, Callable[[Any], bool]] = {
     "held_not_before": _is_optional(_is_time),
     "has_dependents": _is_optional(_is_time),
     "group": _is_optional(lambda value: type(value) is str and 0 < len(value.encode()) <= MAX_GROUP_BYTES),
+    "cost": _is_optional(lambda value: type(value) is int and 0 <= value <= MAX_COST),
 }
 _EVENTS_INDEX = RecordFields._fields.index("events")

@@ -167,6 +167,7 @@ cdef inline Status _stage_constrained(
         if status.ok():
             request.key, request.on_conflict = job.unique_key, job.on_conflict
             request.kind, request.payload, request.headers = job.kind, job.payload, job.headers
+            request.cost, request.not_before, request.max_wait_us = job.cost, job.not_before, job.max_wait_us
             outcome.row = owner_row
             status = resolve_conflict(store, &request, &owner, now_us, batch, pending, outcome, &replaces_owner)
             if not replaces_owner:
@@ -181,7 +182,9 @@ cdef inline Status _stage_constrained(
     _stage_job(store, scope, job, &dependencies, now_us, row_key, batch, outcome)
     link_dependencies(store, &dependencies, now_us, batch, pending, outcome)
     if replaces_owner:
-        status = replace_key_owner(store, pending.latest(owner_row), outcome.row.job_id(), now_us, batch, pending)
+        status = replace_key_owner(
+            store, pending.latest(owner_row), job.on_conflict, outcome.row.job_id(), now_us, batch, pending
+        )
     if not is_nil(job.unique_key):
         put_unique_key(store, key, outcome.row, batch, pending)
     return status
@@ -280,6 +283,7 @@ cdef inline void _stage_job(
     record.max_attempts = job.max_attempts
     record.headers = job.headers
     record.group = job.group
+    record.cost = job.cost
     record.expires_at = job.expires_at
     if dependencies != NULL:
         fill_constraints(job, dependencies, &record)

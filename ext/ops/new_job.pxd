@@ -19,9 +19,11 @@ cdef struct NewJobView:
     int64_t not_before  # -1 if unset, as are max_attempts and expires_at
     int64_t max_attempts
     int64_t expires_at
-    Bytes unique_key  # if nil, unique_until and on_conflict are ignored
+    int64_t cost  # as stored: -1 stands for 1
+    Bytes unique_key  # if nil, unique_until, on_conflict and max_wait_us are ignored
     int64_t unique_until
     uint8_t on_conflict
+    int64_t max_wait_us
     Bytes depends_on  # concatenated ids or batch references; nil if unset
     uint8_t dependency_policy
 

@@ -9,9 +9,10 @@ from libc.string cimport memcmp, memcpy
 from libcpp.string cimport string
 
 from cache.cache cimport Outcome, PendingChanges, UniqueKeyOwner, append_bytes, assign_bytes
-from record.command cimport CANCEL, COALESCE, CoalescedFields, Command
+from record.command cimport CANCEL, COALESCE, EXPIRE, CoalescedFields, Command, make_command
 from record.keys cimport DEAD, ID_TEXT_BYTES, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, format_job_id, key_state
 from record.record cimport Bytes, RecordView, Row, equal, is_nil, nil
+from record.transitions cimport is_expired
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
 from storage.storage cimport (
     CODE_NOT_FOUND, CODE_UNIQUE_CONFLICT, PAYLOADS, UNIQUE, Status, status_corrupt, status_of, status_rejected,
@@ -31,6 +32,7 @@ cdef enum OnConflict:
     CONFLICT_RAISE = 1
     CONFLICT_REPLACE = 2
     CONFLICT_COALESCE = 3
+    CONFLICT_DEBOUNCE = 4
 
 cdef enum:
     REPLACED_AT = 12  # len("replaced by ")
@@ -44,6 +46,9 @@ cdef struct UniqueRequest:
     Bytes kind
     Bytes payload
     Bytes headers
+    int64_t cost
+    int64_t not_before
+    int64_t max_wait_us
 
 
 cdef inline void encode_unique_row(const char* scope, Bytes key, string* out) noexcept nogil:
@@ -99,17 +104,20 @@ cdef inline Status resolve_conflict(
 ) noexcept nogil:
     """Apply a new job's conflict policy. On entry, `outcome.row` is the owner's row.
 
-    The result is the owner (possibly coalesced) or an error. For CONFLICT_REPLACE this only sets `replaces_owner`, and
-    the caller must stage the new job and call `replace_key_owner`.
+    The result is the owner (possibly coalesced) or an error. If the owner must give way, this only sets
+    `replaces_owner`, and the caller must stage the new job and call `replace_key_owner`.
     """
     if request.on_conflict == CONFLICT_RETURN:
         return Status()
     if request.on_conflict == CONFLICT_REPLACE:
         replaces_owner[0] = True
         return Status()
-    if request.on_conflict == CONFLICT_COALESCE and owner.state == PENDING and equal(owner.kind, request.kind):
-        return _coalesce(store, request, owner, now_us, batch, pending, outcome)
-    return status_rejected(CODE_UNIQUE_CONFLICT, 0, owner.state)
+    if request.on_conflict == CONFLICT_RAISE or owner.state != PENDING or not equal(owner.kind, request.kind):
+        return status_rejected(CODE_UNIQUE_CONFLICT, 0, owner.state)
+    if is_expired(owner, now_us):  # it would never run the new payload
+        replaces_owner[0] = True
+        return Status()
+    return _coalesce(store, request, owner, now_us, batch, pending, outcome)
 
 
 cdef inline Status _coalesce(
@@ -121,16 +129,18 @@ cdef inline Status _coalesce(
     PendingChanges* pending,
     Outcome* outcome,
 ) noexcept nogil:
-    """Replace the owner's payload and headers, keeping its queue position. An external payload stays external."""
+    """Replace the owner's payload, headers and cost, keeping its position. An external payload stays external."""
     cdef Outcome updated
-    cdef Command command
+    cdef Command command = make_command(COALESCE)
     cdef CoalescedFields fields
     cdef Status status
     cdef bint is_external = is_nil(owner.payload) or request.payload.size > MAX_INLINE_BYTES
     fields.payload = nil() if is_external else request.payload
     fields.payload_bytes = request.payload.size
     fields.headers = request.headers
-    command.operation = COALESCE
+    fields.cost = request.cost
+    if request.on_conflict == CONFLICT_DEBOUNCE:
+        command.not_before, command.delay_us = request.not_before, request.max_wait_us
     command.coalesced = &fields
     status = apply_decoded(store, outcome.row, owner, &command, now_us, batch, &updated)
     if not status.ok():
@@ -145,16 +155,17 @@ cdef inline Status _coalesce(
 
 
 cdef inline Status replace_key_owner(
-    Store* store, const Row& row, const char* new_id, int64_t now_us, WriteBatch* batch, PendingChanges* pending
+    Store* store, const Row& row, uint8_t on_conflict, const char* new_id, int64_t now_us, WriteBatch* batch,
+    PendingChanges* pending
 ) noexcept nogil:
-    """Cancel a key's previous owner in favor of the job `new_id`. A finished owner is left unchanged."""
+    """Cancel or expire a key's previous owner in favor of the job `new_id`. A finished owner is left unchanged."""
     cdef char[REPLACED_BYTES] detail
     cdef Command command
     cdef Outcome updated
     cdef Status status
     if key_state(row.key()) != PENDING and key_state(row.key()) != LEASED:
         return status
-    command.operation = CANCEL
+    command.operation = CANCEL if on_conflict == CONFLICT_REPLACE else EXPIRE
     command.detail.data = detail
     command.detail.size = REPLACED_BYTES
     memcpy(detail, b"replaced by ", REPLACED_AT)

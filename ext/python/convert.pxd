@@ -14,7 +14,7 @@ from ops.update cimport JobUpdate
 from python.values cimport read_command
 from record.command cimport COMPLETE, FAIL, Cause, Command, make_command
 from record.keys cimport JOB_ID_BYTES, SCOPE_BYTES
-from record.record cimport Bytes, nil
+from record.record cimport Bytes, nil, stored_cost
 from storage.storage cimport Durability, JobSettings, Settings
 from store.apply cimport MAX_INLINE_BYTES
 from store.lease_order cimport LeaseRequest
@@ -147,6 +147,7 @@ cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
         out.unique_key = borrow_utf8(job.unique_key)
         out.unique_until = job.unique_until
         out.on_conflict = job.on_conflict
+        out.max_wait_us = job.max_wait_us
     out.depends_on.data = NULL
     out.depends_on.size = 0
     if job.depends_on is not None:
@@ -156,6 +157,7 @@ cdef inline int read_new_job(NewJob job, NewJobView* out) except -1:
         out.dependency_policy = job.dependency_policy
     out.max_attempts = job.attempt_limit
     out.expires_at = job.expires_at_us
+    out.cost = stored_cost(job.cost)
     return 0
 
 

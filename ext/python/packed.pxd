@@ -82,7 +82,7 @@ cdef inline JobRecord read_record(Input* packed, source, bint is_trusted):
 
 
 cdef inline bint is_plain(NewJob job) noexcept:
-    """Return whether a job is initialized and sets only kind, payload, priority, idempotency key and group."""
+    """Return whether a job is initialized and sets only kind, payload, priority, idempotency key, group and cost."""
     return (
         job.not_before_us == -1
         and job.attempt_limit == -1

@@ -41,6 +41,7 @@ cdef struct CoalescedFields:
     Bytes payload  # nil if stored in a separate row
     uint64_t payload_bytes
     Bytes headers
+    int64_t cost  # as stored: -1 stands for 1
 
 
 cdef struct Command:
@@ -52,10 +53,10 @@ cdef struct Command:
     Bytes continuation
     bint retryable
     bint accept_late
-    int64_t delay_us  # -1 selects the default: no delay for RELEASE, backoff for FAIL
+    int64_t delay_us  # -1 means no delay for RELEASE and backoff for FAIL. COALESCE: a debounce's maximum wait, or -1
     Cause cause
     int64_t default_max_attempts  # FAIL: the attempt limit to give a job that has none, or -1
-    int64_t not_before  # RESCHEDULE: -1 leaves it unchanged, 0 clears it
+    int64_t not_before  # RESCHEDULE: -1 leaves it unchanged, 0 clears it. COALESCE: the due time to postpone to
     int16_t priority  # RESCHEDULE: -1 leaves it unchanged
     bint durable  # CHECKPOINT: store in durable_continuation, which outlives the lease
     int64_t progress

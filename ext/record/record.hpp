@@ -15,8 +15,9 @@ namespace telha::record {
 using msgpack::Reader;
 using msgpack::Writer;
 
-constexpr uint32_t kOptionalFields = 14;
+constexpr uint32_t kOptionalFields = 15;
 constexpr uint64_t kProgressScale = 1'000'000;
+constexpr int64_t kMaxCost = 1'000'000'000'000;
 constexpr uint64_t kMaxOptionalNumber = INT64_MAX;
 
 // The trailing fields of a record, which few jobs use. Trailing nils are not written, so a job without these fields
@@ -29,6 +30,7 @@ struct OptionalFields {
   int64_t dependency_policy = -1;
   int64_t held_not_before = -1;
   int64_t has_dependents = -1;
+  int64_t cost = -1;  // nil stands for 1; see cost_of()
   Bytes progress_text;
   Bytes durable_continuation;
   Bytes result;  // nil with result_bytes >= 0: stored in a separate row
@@ -37,6 +39,12 @@ struct OptionalFields {
   Bytes waits_for;   // concatenated job ids
   Bytes group;
 };
+
+// The amount that a lease of the job takes from a budget.
+inline int64_t cost_of(const OptionalFields& fields) noexcept { return fields.cost < 0 ? 1 : fields.cost; }
+
+// The value of the `cost` field for a cost. The default is stored as nil, so that it takes no space.
+inline int64_t stored_cost(int64_t cost) noexcept { return cost == 1 ? -1 : cost; }
 
 // Reads a list of job ids.
 inline bool optional_ids(Reader& in, Bytes* out) noexcept {
@@ -65,6 +73,7 @@ inline bool optional_group(Reader& in, Bytes* out) noexcept {
   if (count > 11 && !in.optional_uint(&out->held_not_before, kMaxOptionalNumber)) return "held_not_before";
   if (count > 12 && !in.optional_uint(&out->has_dependents, kMaxOptionalNumber)) return "has_dependents";
   if (count > 13 && !optional_group(in, &out->group)) return "group";
+  if (count > 14 && !in.optional_uint(&out->cost, kMaxCost)) return "cost";
   return nullptr;
 }
 
@@ -75,6 +84,7 @@ inline bool has_external_result(const OptionalFields& fields) noexcept {
 
 // Returns the number of optional fields to write: all up to the last one that is not nil.
 inline uint32_t optional_field_count(const OptionalFields& fields) noexcept {
+  if (fields.cost >= 0) return 15;
   if (!is_nil(fields.group)) return 14;
   const bool has_bytes = !is_nil(fields.progress_text) || !is_nil(fields.durable_continuation) ||
                          !is_nil(fields.result) || !is_nil(fields.unique_key) || !is_nil(fields.depends_on) ||
@@ -119,6 +129,7 @@ inline size_t max_optional_bytes(const OptionalFields& fields) noexcept {
   if (count > 11) writer.optional_uint(fields.held_not_before);
   if (count > 12) writer.optional_uint(fields.has_dependents);
   if (count > 13) writer.optional_text(fields.group);
+  if (count > 14) writer.optional_uint(fields.cost);
   return writer;
 }
 

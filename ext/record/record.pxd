@@ -25,6 +25,8 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     enum:
         kProgressScale
 
+    const int64_t kMaxCost
+
     ctypedef struct NewEvent:
         int64_t at
         Bytes transition
@@ -70,6 +72,7 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
         int64_t dependency_policy
         int64_t held_not_before
         int64_t has_dependents
+        int64_t cost
         uint32_t attempts
         uint32_t crashes
         uint32_t events_count
@@ -92,6 +95,8 @@ cdef extern from "record/record.hpp" namespace "telha::record" nogil:
     Bytes kind_of(const Bytes& record) noexcept
     bint may_be_blocked(const Bytes& record) noexcept
     void extend_trail(RecordView* view, const NewEvent& event, string* buffer) noexcept
+    int64_t cost_of(const RecordView& view) noexcept
+    int64_t stored_cost(int64_t cost) noexcept
     bint has_external_result(const RecordView& view) noexcept
     bint has_event(const RecordView& view, const char* transition) noexcept
     int64_t finished_at_us(const RecordView& view) noexcept

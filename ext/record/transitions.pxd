@@ -304,8 +304,20 @@ cdef inline int _coalesce(
     job.payload = command.coalesced.payload
     job.payload_bytes = command.coalesced.payload_bytes
     job.headers = command.coalesced.headers
+    job.cost = command.coalesced.cost
     job.head = nil()  # the encoded head contains the old payload
+    job.reaped_worker_id = nil()  # that worker ran the old payload, so it may not complete the job late
+    if command.delay_us >= 0:
+        _debounce(job, command)
     return _set_event(emitted, now_us, b"coalesced", nil())
+
+
+cdef inline void _debounce(RecordView* job, const Command* command) noexcept nogil:
+    cdef int64_t* due_us = &job.not_before if is_nil(job.waits_for) else &job.held_not_before
+    cdef int64_t later_us = min(command.not_before, add_duration_us(<int64_t>job.created_at, command.delay_us))
+    if later_us > max(due_us[0], 0) and not is_expired(job, later_us):
+        due_us[0] = later_us
+    job.durable_continuation = nil()  # it describes work on the old payload
 
 
 cdef inline int settle(

@@ -180,6 +180,10 @@ class JobRecord:
         """The job's group within its scope, such as a customer, or None. Limits can apply per group."""
 
     @property
+    def cost(self) -> int:
+        """The amount that each lease of the job takes from a limit's `cost_rate`. The default is 1."""
+
+    @property
     def unique_key(self) -> str | None:
         """The key of the job's `Unique` constraint, or None. Only one job per scope holds a key at a time."""
 

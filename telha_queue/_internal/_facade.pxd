@@ -20,6 +20,8 @@ cdef class NewJob:
     cdef readonly bytes depends_on  # concatenated 16-byte job ids, or None
     cdef readonly uint8_t dependency_policy
     cdef readonly str group
+    cdef readonly int64_t cost
+    cdef readonly int64_t max_wait_us  # 0 unless on_conflict is DEBOUNCE
 
 
 cdef class LeaseToken:

@@ -47,6 +47,8 @@ class NewJob:
         depends_on: bytes | None = None,
         dependency_policy: int = 0,
         group: str | None = None,
+        cost: int = 1,
+        max_wait_us: int = 0,
     ) -> None: ...
     @property
     def kind(self) -> str: ...
@@ -72,6 +74,10 @@ class NewJob:
     def dependency_policy(self) -> int: ...
     @property
     def group(self) -> str | None: ...
+    @property
+    def cost(self) -> int: ...
+    @property
+    def max_wait_us(self) -> int: ...
 
 @final
 class LeaseToken:
@@ -117,6 +123,7 @@ class QueueBase:
         depends_on: Iterable[UUID | JobRecord] | None = None,
         dependency_policy: str = "hold",
         group: str | None = None,
+        cost: int = 1,
         durability: str | None = None,
     ) -> JobRecord:
         """Add a job to the queue and return its record.
@@ -140,6 +147,7 @@ class QueueBase:
             dependency_policy: What happens if a dependency dies. "hold" waits until it is retried and completes,
                 "cancel" makes this job dead too, and "proceed" treats the dependency as completed.
             group: Up to 255 bytes that name related jobs in this scope, such as a customer's. See `set_limit`.
+            cost: What each lease of the job takes from a limit's `cost_rate`, such as API tokens: 0 to 10^12.
             durability: "sync" waits until the write is on disk, whatever the queue's durability mode.
 
         Raises:
@@ -258,6 +266,7 @@ def new_job(
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None,
     dependency_policy: str,
     group: str | None,
+    cost: int,
     max_payload_bytes: int,
     now_us: int,
 ) -> NewJob: ...

@@ -41,6 +41,7 @@ from telha_queue.errors import InvalidArgument, InvalidScope, InvalidType, Paylo
 from telha_queue.job import (
     BATCH_REFERENCE_PREFIX,
     CONFLICTS,
+    DEBOUNCE,
     KEY_BYTES,
     MAX_DEPENDENCIES,
     POLICIES,
@@ -56,7 +57,7 @@ from telha_queue.job import (
     Unique,
     pack_ids,
 )
-from telha_queue.limits import MAX_LIMIT_JOBS
+from telha_queue.limits import MAX_COST, MAX_LIMIT_JOBS
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION
 from telha_queue.reports import MAX_ACTOR_BYTES, MAX_SCHEDULE_BYTES, MAX_SCHEDULE_TICKS, WorkerInfo, WorkerSchedule
@@ -449,6 +450,7 @@ def new_job(
     depends_on: Iterable[UUID | JobRecord | JobSpec] | None,
     dependency_policy: str,
     group: str | None,
+    cost: int,
     max_payload_bytes: int,
     now_us: int,
     position: int = 0,
@@ -456,6 +458,13 @@ def new_job(
 ) -> NewJob:
     """Validate a job to enqueue. `position` is its index in `batch`."""
     due_us = not_before_us(not_before, delay_secs, now_us)
+    expires_us = expiry_us(expires_at, expires_secs, now_us)
+    constraint = None if unique is None else _unique(unique, now_us)
+    max_wait_us = 0 if unique is None else _max_wait_us(unique)
+    if max_wait_us and due_us:
+        due_us = min(due_us, now_us + max_wait_us)
+        if expires_us is not None and expires_us <= due_us:
+            raise InvalidArgument("a debounced job would expire before it is due; shorten its delay or expire it later")
     return NewJob(
         name("kind", kind, MAX_KIND_BYTES),
         blob("payload", payload, max_payload_bytes),
@@ -464,11 +473,13 @@ def new_job(
         None if idempotency_key is None else name("idempotency_key", idempotency_key, MAX_IDEMPOTENCY_KEY_BYTES),
         None if max_attempts is None else integer("max_attempts", max_attempts, 1, MAX_ATTEMPTS),
         None if headers is None else _headers(headers),
-        expiry_us(expires_at, expires_secs, now_us),
-        None if unique is None else _unique(unique, now_us),
+        expires_us,
+        constraint,
         None if depends_on is None else _dependency_ids(depends_on, position, batch),
         choice("dependency_policy", dependency_policy, POLICIES),
         group_name(group),
+        integer("cost", cost, 0, MAX_COST),
+        max_wait_us,
     )
 
 
@@ -528,6 +539,22 @@ def _unique(unique: Unique, now_us: int) -> tuple[str, int, int]:
     if lifetime_us == 0:
         raise InvalidArgument("until must be greater than 0 seconds")
     return key, min(now_us + lifetime_us, MAX_TIME_US), on_conflict
+
+
+def _max_wait_us(unique: Unique) -> int:
+    """Return the maximum wait of a constraint that `_unique` has accepted, or 0 if it does not debounce."""
+    if choice("on_conflict", unique.on_conflict, CONFLICTS) != DEBOUNCE:
+        if unique.max_wait_secs is not None:
+            raise InvalidArgument(
+                f"max_wait_secs applies only to on_conflict='debounce', not {short_repr(unique.on_conflict)}; remove it"
+            )
+        return 0
+    if unique.max_wait_secs is None:
+        raise InvalidArgument("on_conflict='debounce' requires max_wait_secs, as in Unique.debounce(key, 60)")
+    max_wait_us = duration_us("max_wait_secs", unique.max_wait_secs)
+    if max_wait_us == 0:
+        raise InvalidArgument(f"max_wait_secs must be greater than 0, not {unique.max_wait_secs}")
+    return max_wait_us
 
 
 def _dependency_ids(

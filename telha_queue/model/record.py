@@ -13,7 +13,8 @@ class RecordFields(NamedTuple):
     """The fields of a job record, in storage order.
 
     Times are integer microseconds. `payload` is None if it is stored in a separate row. `headers` alternates names and
-    values. `depends_on` and `waits_for` are concatenated job ids. `extra` preserves fields added by a newer release.
+    values. `depends_on` and `waits_for` are concatenated job ids. A `cost` of None stands for 1. `extra` preserves
+    fields added by a newer release.
     """
 
     job_id: bytes
@@ -52,7 +53,18 @@ class RecordFields(NamedTuple):
     held_not_before: int | None = None
     has_dependents: int | None = None
     group: str | None = None
+    cost: int | None = None
     extra: tuple[Any, ...] = ()
+
+
+def cost_of(fields: RecordFields) -> int:
+    """Return the amount that a lease of the job takes from a budget."""
+    return 1 if fields.cost is None else fields.cost
+
+
+def stored_cost(cost: int) -> int | None:
+    """Return the value of the `cost` field for a cost. The default is stored as None, so that it takes no space."""
+    return None if cost == 1 else cost
 
 
 class ExtendedEvent(JobEvent):

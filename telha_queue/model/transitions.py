@@ -68,10 +68,11 @@ class Command(NamedTuple):
     retryable: bool = True
     accept_late: bool = False
     delay_us: int | None = None
-    """Delay until the job is due again. None means no delay for RELEASE and the backoff for FAIL."""
+    """Delay until the job is due again. None means no delay for RELEASE and the backoff for FAIL.
+    COALESCE: the maximum wait of a debounce, or None for plain coalescing."""
     cause: Cause = Cause.ERROR
     not_before: int | None = None
-    """RESCHEDULE: None keeps the current value and 0 clears it."""
+    """RESCHEDULE: None keeps the current value and 0 clears it. COALESCE: the due time that a debounce asks for."""
     priority: int | None = None
     """RESCHEDULE: None keeps the current value."""
     durable: bool = False
@@ -90,6 +91,8 @@ class Command(NamedTuple):
     """SETTLE: whether the dependency died instead of completing. `detail` holds its id as text."""
     default_max_attempts: int | None = None
     """FAIL: the attempt limit to give a job that has none."""
+    cost: int | None = None
+    """COALESCE: the new cost, as stored."""
 
 
 class Policy(NamedTuple):
@@ -270,12 +273,7 @@ def _reschedule(record: RecordFields, command: Command, now_us: int, policy: Pol
     if command.priority is not None:
         updated = updated._replace(priority=command.priority)
     if command.not_before is not None:
-        due_us = command.not_before or None
-        updated = (
-            updated._replace(not_before=due_us)
-            if record.waits_for is None
-            else updated._replace(held_not_before=due_us)
-        )
+        updated = _set_due(updated, command.not_before or None)
     return log_event(updated, now_us, "rescheduled", command.detail)
 
 
@@ -291,8 +289,25 @@ def _progress(record: RecordFields, command: Command, now_us: int, policy: Polic
 def _coalesce(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
     if record.state != JobState.PENDING:
         return Rejection.INVALID_TRANSITION
-    updated = record._replace(payload=command.payload, payload_bytes=command.payload_bytes, headers=command.headers)
+    updated = record._replace(
+        payload=command.payload,
+        payload_bytes=command.payload_bytes,
+        headers=command.headers,
+        cost=command.cost,
+        reaped_worker_id=None,  # that worker ran the old payload, so it may not complete the job late
+    )
+    if command.delay_us is not None:
+        updated = _debounce(updated, command.not_before or 0, command.delay_us)
     return log_event(updated, now_us, "coalesced")
+
+
+def _debounce(record: RecordFields, not_before: int, max_wait_us: int) -> RecordFields:
+    """Postpone a job as far as its maximum wait and expiry allow, and drop the checkpoint of its old payload."""
+    due_us = record.not_before if record.waits_for is None else record.held_not_before
+    later_us = min(not_before, _add_duration_us(record.created_at, max_wait_us))
+    if later_us > (due_us or 0) and not is_expired(record, later_us):
+        record = _set_due(record, later_us)
+    return record._replace(durable_continuation=None)
 
 
 def _settle(record: RecordFields, command: Command, now_us: int, policy: Policy) -> RecordFields | Rejection:
@@ -382,6 +397,11 @@ def _count_failed_attempt(record: RecordFields, has_crashed: bool) -> RecordFiel
         attempts=min(record.attempts + 1, MAX_ATTEMPTS),
         crashes=min(record.crashes + has_crashed, MAX_ATTEMPTS),
     )
+
+
+def _set_due(record: RecordFields, due_us: int | None) -> RecordFields:
+    """Set a pending job's own due time, which is kept aside while the job is blocked."""
+    return record._replace(not_before=due_us) if record.waits_for is None else record._replace(held_not_before=due_us)
 
 
 def _set_delayed(record: RecordFields, now_us: int, delay_us: int) -> RecordFields:

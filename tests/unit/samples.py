@@ -7,6 +7,7 @@ from typing import Any
 from hypothesis import strategies as st
 
 from telha_queue.job import JobEvent, JobState
+from telha_queue.limits import MAX_COST
 from telha_queue.model.record import PROGRESS_SCALE, ExtendedEvent, RecordFields
 
 NOW = 1_760_000_000_123_456
@@ -111,5 +112,6 @@ def records(draw: st.DrawFn) -> RecordFields:
         held_not_before=draw(mostly_none(times)),
         has_dependents=draw(mostly_none(times)),
         group=draw(mostly_none(st.text(min_size=1, max_size=63))),
+        cost=draw(mostly_none(st.integers(0, MAX_COST))),
         extra=draw(extras),
     )

@@ -51,6 +51,7 @@ SPECS = st.builds(
     st.sampled_from([None, None, [], [UUID(int=1)], [UUID(int=1), UUID(int=2), UUID(int=1)], [None], "x", 5]),
     st.sampled_from(["hold", "hold", StrSubclass("hold"), "cancel", "proceed", "never", None]),
     st.none() | STRINGS,
+    st.just(1) | NUMBERS,
 )
 
 
@@ -67,7 +68,7 @@ def comparable(result):
     if isinstance(result, InvalidArgument):
         return type(result), str(result)
     names = ("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at")
-    names += ("unique", "depends_on", "dependency_policy", "group")
+    names += ("unique", "depends_on", "dependency_policy", "group", "cost", "max_wait_us")
     if isinstance(result, _facade.LeaseToken):
         names = ("scope", "job_id", "worker_id", "lease_generation")
     if isinstance(result, (_facade.LeaseToken, _facade.NewJob)):

@@ -6,7 +6,8 @@ Each file in golden/ was generated once, as format version 1 gained fields:
 - record_v1_headers.json: with headers, before the optional trailing fields (the tail).
 - record_v1_tail.json: with the tail, before the uniqueness and dependency fields.
 - record_v1_links.json: with those fields, before the group.
-- record_v1_group.json: all current fields.
+- record_v1_group.json: with the group, before the cost.
+- record_v1_cost.json: all current fields.
 
 A failure here means that the format has changed; see docs/internals/format.md. Never regenerate a file to make a test
 pass. The keys of JOBS must match the names in those files.
@@ -32,9 +33,10 @@ HEADERS = json.loads((GOLDEN_DIR / "record_v1_headers.json").read_text())
 TAIL = json.loads((GOLDEN_DIR / "record_v1_tail.json").read_text())
 LINKS = json.loads((GOLDEN_DIR / "record_v1_links.json").read_text())
 GROUP = json.loads((GOLDEN_DIR / "record_v1_group.json").read_text())
+COST = json.loads((GOLDEN_DIR / "record_v1_cost.json").read_text())
 # These samples put placeholder future fields at positions that the tail has since taken.
-del HEADERS["later fields"], TAIL["later fields"], LINKS["later fields"]
-CURRENT = HEADERS | TAIL | LINKS | GROUP
+del HEADERS["later fields"], TAIL["later fields"], LINKS["later fields"], GROUP["later fields"]
+CURRENT = HEADERS | TAIL | LINKS | GROUP | COST
 
 STATS_EVENTS = tuple(JobEvent(NOW + at, "stats", f"page {at}") for at in range(256))
 
@@ -100,6 +102,8 @@ JOBS = {
     ),
     "depended on": (Scope.named("acme"), leased(has_dependents=1)),
     "group": (Scope.named("acme"), fresh(group="São Paulo")),
+    "cost": (Scope.named("acme"), fresh(cost=10**12)),
+    "free": (Scope.named("acme"), leased(group="g", cost=0)),
     "later fields": (
         Scope.named("acme"),
         fresh(
@@ -125,7 +129,8 @@ def test_encoding_matches_golden_bytes(name):
 
 
 @pytest.mark.parametrize(
-    ("name", "golden"), [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items(), *GROUP.items()]
+    ("name", "golden"),
+    [*ORIGINAL.items(), *HEADERS.items(), *TAIL.items(), *LINKS.items(), *GROUP.items(), *COST.items()],
 )
 def test_golden_bytes_decode(name, golden):
     scope, fields = JOBS[name]

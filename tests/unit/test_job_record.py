@@ -21,7 +21,7 @@ from telha_queue.scope import Scope
 
 ACME = Scope.named("acme")
 CONVERTED_FIELDS = {"job_id", "payload", "headers", "progress", "result", "depends_on", "waits_for", "extra"}
-CONVERTED_FIELDS |= {"not_before", "held_not_before", "dependency_policy", "has_dependents"}
+CONVERTED_FIELDS |= {"not_before", "held_not_before", "dependency_policy", "has_dependents", "cost"}
 PLAIN_FIELDS = set(RecordFields._fields) - CONVERTED_FIELDS
 
 
@@ -46,6 +46,7 @@ out_of_line = pytest.mark.parametrize(("name", "fields"), OUT_OF_LINE)
 def test_record_fields_match_stored_values(fields):
     job = record_of(fields, lambda _: b"aside")
     assert {name: getattr(job, name) for name in PLAIN_FIELDS} == {name: getattr(fields, name) for name in PLAIN_FIELDS}
+    assert job.cost == (1 if fields.cost is None else fields.cost)
     assert dict(job.headers) == dict(zip(*[iter(fields.headers or ())] * 2, strict=True))
     assert (job.scope, job.job_id) == (ACME, UUID(bytes=fields.job_id))
     assert job.payload == (b"aside" if fields.payload is None else fields.payload)

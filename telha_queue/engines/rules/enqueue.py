@@ -11,9 +11,9 @@ from telha_queue.engines.rules import dependencies, keys, updates
 from telha_queue.engines.rules.limits import Backlog
 from telha_queue.engines.rules.store import Store, StoredJob, get
 from telha_queue.errors import BacklogFull, CorruptRecord, IdempotencyConflict, JobNotFound, UniqueConflict
-from telha_queue.job import CANCEL, COALESCE, FINISHED_STATES, REPLACE, RETURN, JobEvent, JobRecord, JobState
-from telha_queue.model.record import RecordFields
-from telha_queue.model.transitions import Command, Operation
+from telha_queue.job import CANCEL, DEBOUNCE, FINISHED_STATES, RAISE, REPLACE, RETURN, JobEvent, JobRecord, JobState
+from telha_queue.model.record import RecordFields, stored_cost
+from telha_queue.model.transitions import Command, Operation, is_expired
 
 
 def enqueue_many(
@@ -68,6 +68,7 @@ def new_fields(job: NewJob, job_id: bytes, created_at: int, now_us: int) -> Reco
         unique_key=unique_key,
         group=job.group,
         unique_until=unique_until,
+        cost=stored_cost(job.cost),
     )
 
 
@@ -90,16 +91,22 @@ def _enqueue(
     unique_key, _, on_conflict = job.unique or (None, None, None)
     owner = keys.unique_owner(store, scope, unique_key, now_us)
     if owner is not None and on_conflict != REPLACE:
-        return store.record(_resolve_conflict(store, owner, job, on_conflict, now_us))
+        if on_conflict == RETURN:
+            return store.record(owner)
+        if on_conflict == RAISE or owner.fields.state != JobState.PENDING or owner.fields.kind != job.kind:
+            raise UniqueConflict(UUID(bytes=owner.fields.job_id), state=owner.fields.state)
+        if not is_expired(owner.fields, now_us):  # an expired owner would never run the new payload
+            return store.record(_coalesce(store, owner, job, on_conflict == DEBOUNCE, now_us))
     depends_on = dependencies.resolve(store, scope, job, earlier)
     dies_at_once = job.dependency_policy == CANCEL and any(other.state == JobState.DEAD for other in depends_on)
     if backlog is not None and not dies_at_once:
         backlog.require_room(scope, job, owner)
     stored = _insert(store, scope, job, depends_on, now_us)
     if owner is not None and owner.fields.state not in FINISHED_STATES:
-        cancel = Command(Operation.CANCEL, detail=f"replaced by {UUID(bytes=stored.fields.job_id)}")
+        operation = Operation.CANCEL if on_conflict == REPLACE else Operation.EXPIRE
+        command = Command(operation, detail=f"replaced by {UUID(bytes=stored.fields.job_id)}")
         # Read the owner again: it has changed if the new job depends on it.
-        updates.apply(store, get(store, scope, owner.fields.job_id), cancel, now_us)
+        updates.apply(store, get(store, scope, owner.fields.job_id), command, now_us)
     return store.record(stored, is_new=True)
 
 
@@ -118,16 +125,19 @@ def _insert(store: Store, scope: bytes, job: NewJob, depends_on: list[RecordFiel
     return stored
 
 
-def _resolve_conflict(store: Store, owner: StoredJob, job: NewJob, on_conflict: int | None, now_us: int) -> StoredJob:
-    """Return the owner of a new job's unique key, coalesce the job into it, or raise UniqueConflict."""
-    if on_conflict == RETURN:
-        return owner
+def _coalesce(store: Store, owner: StoredJob, job: NewJob, debounces: bool, now_us: int) -> StoredJob:
+    """Give the owner of a new job's unique key that job's payload, headers and cost. A debounce also postpones it."""
     fields = owner.fields
-    if on_conflict != COALESCE or fields.state != JobState.PENDING or fields.kind != job.kind:
-        raise UniqueConflict(UUID(bytes=fields.job_id), state=fields.state)
     is_external = fields.payload is None or len(job.payload) > MAX_INLINE_BYTES
     if is_external:
         store.put_payload(fields.job_id, job.payload)
-    payload = None if is_external else job.payload
-    command = Command(Operation.COALESCE, payload=payload, payload_bytes=len(job.payload), headers=job.headers)
+    command = Command(
+        Operation.COALESCE,
+        payload=None if is_external else job.payload,
+        payload_bytes=len(job.payload),
+        headers=job.headers,
+        cost=stored_cost(job.cost),
+        not_before=job.not_before if debounces else None,
+        delay_us=job.max_wait_us if debounces else None,
+    )
     return updates.apply(store, owner, command, now_us)
