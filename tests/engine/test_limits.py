@@ -34,7 +34,7 @@ def test_all_rules_apply_together(queue, clock):
         add(queue, "c", group="g")
     assert queue.ready_count() == 1
     (lease,) = lease_all(queue)
-    assert queue.limit_usage("crm") == [LimitUsage(ACME, "g", 1, 1)]
+    assert queue.limit_usage("crm") == [LimitUsage(ACME, "g", 1, 1, waiting=1)]
     rate = WaitReason("rate", "crm", clock() + 5_000_000)
     assert queue.why_waiting(second) == [WaitReason("running", "crm"), rate]
     queue.release(lease)
@@ -89,10 +89,14 @@ def test_usage_lists_busiest_keys_first(queue):
     add(queue, "e", GLOBEX, "mail", group="g")
     lease_all(queue)
     add(queue, "f", group="idle")
-    assert queue.limit_usage("group") == [(ACME, "g", 2, 2), (GLOBEX, "g", 1, 1), (ACME, "done", 0, 2)]
-    assert queue.limit_usage("scope", max_keys=1) == [(ACME, None, 2, 0)]
-    assert queue.limit_usage("kind") == [(None, "sync", 2, 0), (None, "mail", 1, 0)]
-    assert queue.limit_usage("all") == [(None, None, 3, 0)]
+    assert queue.limit_usage("group") == [
+        LimitUsage(ACME, "g", 2, 2),
+        LimitUsage(GLOBEX, "g", 1, 1),
+        LimitUsage(ACME, "done", 0, 2),
+    ]
+    assert queue.limit_usage("scope", max_keys=1) == [LimitUsage(ACME, None, 2, 0)]
+    assert queue.limit_usage("kind") == [LimitUsage(None, "sync", 2, 0), LimitUsage(None, "mail", 1, 0)]
+    assert queue.limit_usage("all") == [LimitUsage(None, None, 3, 0)]
     assert queue.limit_usage("unknown") == []
 
 

@@ -94,7 +94,7 @@ def test_job_without_a_slot_does_not_make_waiters_spin(queue, clock):
     clock.advance(secs=2)
     assert names(lease_all(queue)) == "a"
     assert queue.next_due(ACME, None, queue.ready_ticket(ACME)) is None
-    assert queue.oldest_ready() == clock() - 1_000_000
+    assert queue.oldest_ready() is None
 
 
 def test_late_and_rejected_completions_free_no_slot(queue, clock):

@@ -11,7 +11,7 @@ import os
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from heapq import nlargest
-from itertools import islice
+from itertools import filterfalse, islice
 from secrets import randbits
 from typing import Any, Never
 
@@ -31,9 +31,11 @@ from telha_queue.engines.interface import (
     LeaseTerms,
     LeaseToken,
     LimitBlocks,
+    LimitKey,
     LimitSpec,
     NewJob,
     Outcomes,
+    OverrideSpec,
     Results,
     ScopeNames,
     TransactionResult,
@@ -41,9 +43,12 @@ from telha_queue.engines.interface import (
 )
 from telha_queue.engines.memory.fairness import RoundRobin
 from telha_queue.engines.memory.monitor import Monitor
+from telha_queue.engines.memory.pauses import Pauses, StoredPause
 from telha_queue.engines.memory.store import MemoryStore
+from telha_queue.engines.memory.usage import Usage
 from telha_queue.engines.rules import enqueue, owned_rows, retention, updates
-from telha_queue.engines.rules.limits import matches_kind
+from telha_queue.engines.rules.budgets import Call
+from telha_queue.engines.rules.limits import key_order, matches_kind
 from telha_queue.engines.rules.store import JobKey, KeyType, StoredJob, get
 from telha_queue.engines.rules.workers import WorkerRegistry
 from telha_queue.errors import UnsupportedByEngine
@@ -59,7 +64,7 @@ from telha_queue.job import (
 )
 from telha_queue.model.record import RecordFields
 from telha_queue.model.transitions import Command, Operation, is_expired
-from telha_queue.reports import MAX_PAUSES, Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
+from telha_queue.reports import Changes, FsckReport, Pause, Setting, SnapshotReport, WorkerInfo
 from telha_queue.scope import Scope, warn_if_lookalike
 
 
@@ -81,7 +86,7 @@ class MemoryEngine:
         self._rows = self._store.rows
         self._limits = self._store.limits
         self._round_robin = RoundRobin()
-        self._pauses: dict[tuple[bytes | None, str | None], tuple[int, str]] = {}
+        self._pauses = Pauses()
         self._workers = WorkerRegistry()
 
     # Enqueueing and leasing
@@ -110,7 +115,7 @@ class MemoryEngine:
         self, scope: bytes | None, n: int, max_bytes: int, kinds: Kinds, worker_id: str, ttl_us: int, now_us: int
     ) -> JobRecords:
         command = Command(Operation.LEASE, worker_id=worker_id, ttl_us=ttl_us)
-        is_fair = scope is None and self._store.config.fairness == "fair"
+        is_fair = self._is_fair(scope)
         with self._store.writing() as store:
             now_us = max(now_us, self._limits.trimmed_at_us)  # another thread may have overtaken this call
             leased: list[StoredJob] = []
@@ -125,7 +130,9 @@ class MemoryEngine:
                     leased.append(StoredJob(job.scope, updated))
                     if is_fair:
                         self._round_robin.advance(kinds, job.scope)
-            self._limits.record_starts(leased, now_us)
+            self._limits.record_leases(leased, now_us)
+            if any(map(self._limits.has_budget, leased)):  # other jobs may have waited behind these
+                self._monitor.notify_ready()
             return [store.record(updates.save(store, job, now_us)) for job in leased]
 
     # Fenced operations
@@ -145,6 +152,13 @@ class MemoryEngine:
 
     def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.STATS, detail=detail), now_us)
+
+    def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
+        with self._monitor.locked():
+            job = self.stats(token, f"cost {cost}", now_us)
+            self._limits.report_cost(token.job_id, token.lease_generation, cost, now_us)
+            self._monitor.notify_ready()
+            return job
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         command = Command(Operation.COMPLETE, accept_late=accept_late)
@@ -292,7 +306,7 @@ class MemoryEngine:
 
     def oldest_ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         with self._monitor.locked():
-            rows = (job.fields for job in self._due(scope, kinds, now_us))
+            rows = (job.fields for job in filterfalse(self._usage(now_us).is_blocked, self._due(scope, kinds, now_us)))
             return min((max(row.created_at, row.not_before or 0) for row in rows), default=None)
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
@@ -319,8 +333,16 @@ class MemoryEngine:
     def next_due_us(self, scope: bytes | None, kinds: Kinds, now_us: int) -> int | None:
         # Includes due times that have already passed. Omitting them could let the caller sleep while a job is ready.
         with self._monitor.locked():
-            times = map(self._limits.usage(now_us).due_us, self._leasable(scope, kinds, now_us))
-            ends = (slot.ends_at for slot in self._limits.reserved_at(now_us))
+            if any(spec.cost_count for spec in self._limits.specs()):
+                # A later call may have trimmed the costs that blocked a job.
+                ready = (
+                    self._ready_in_turns(kinds, now_us) if self._is_fair(scope) else self._ready(scope, kinds, now_us)
+                )
+                if any(map(self._limits.has_budget, ready)):
+                    return now_us
+            times = map(self._usage(now_us).due_us, self._leasable(scope, kinds, now_us))
+            ends = [pause.until for pause in self._pauses.at(now_us).values()]
+            ends += (slot.ends_at for slot in self._limits.reserved_at(now_us))
             return min(filter(None, (*times, *ends)), default=None)
 
     def finished_ticket(self, job_id: bytes) -> int:
@@ -355,27 +377,22 @@ class MemoryEngine:
         with self._store.writing() as store:
             return updates.operate_many(store, jobs, Command(Operation(operation), detail=detail), now_us)
 
-    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
+    def pause(
+        self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
+    ) -> bool:
         with self._monitor.locked():
-            if len(self._pauses) >= MAX_PAUSES and (scope, kind) not in self._pauses:
-                return False
-            self._pauses.setdefault((scope, kind), (now_us, actor))
-            return True
+            self._monitor.notify_ready()  # a budget keeps no room for a paused job
+            return self._pauses.add((scope, kind), StoredPause(now_us, actor, until_us))
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         with self._monitor.locked():
-            was_paused = self._pauses.pop((scope, kind), None) is not None
-            if was_paused:
-                self._monitor.notify_ready()
-            return was_paused
+            self._monitor.notify_ready()
+            return self._pauses.remove((scope, kind), now_us)
 
-    def paused(self) -> builtins.list[Pause]:
+    def paused(self, now_us: int) -> builtins.list[Pause]:
         with self._monitor.locked():
-            rows = sorted(self._pauses.items(), key=lambda row: (row[0][0] or b"", row[0][1] or ""))
-            return [
-                Pause(None if scope is None else self.scope_of(scope), kind, at, actor)
-                for (scope, kind), (at, actor) in rows
-            ]
+            rows = sorted(self._pauses.at(now_us).items(), key=lambda row: key_order(row[0]))
+            return [Pause(None if scope is None else self.scope_of(scope), kind, *row) for (scope, kind), row in rows]
 
     # Limits and fairness
 
@@ -393,14 +410,30 @@ class MemoryEngine:
         with self._monitor.locked():
             return self._limits.specs()
 
+    def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
+        with self._monitor.locked():
+            self._monitor.notify_ready()
+            return self._limits.set_override(spec)
+
+    def overrides(self, name: str, limit: int, after: LimitKey | None) -> builtins.list[OverrideSpec]:
+        with self._monitor.locked():
+            return self._limits.overrides(name, after)[:limit]
+
+    def cool_down(
+        self, name: str, scope: bytes | None, key: str | None, until_us: int, only_extends: bool, now_us: int
+    ) -> bool:
+        with self._monitor.locked():
+            self._monitor.notify_ready()
+            return self._limits.cool_down(name, (scope, key), until_us, only_extends, now_us)
+
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
         with self._monitor.locked():
-            return self._limits.usage(now_us).by_key(name)[:max_keys]
+            return self._usage(now_us).by_key(name)[:max_keys]
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
         with self._monitor.locked():
             job = get(self._store, scope, job_id)
-            return self._limits.usage(now_us).blocks(job) if job.fields.state == JobState.PENDING else []
+            return self._usage(now_us).blocks(job) if job.fields.state == JobState.PENDING else []
 
     def set_weight(self, scope: bytes, weight: int) -> None:
         with self._monitor.locked():
@@ -490,7 +523,6 @@ class MemoryEngine:
     def close(self) -> None:
         with self._monitor.closing():
             self._store.clear()
-            self._pauses.clear()
 
     # Helpers that acquire the lock
 
@@ -515,10 +547,11 @@ class MemoryEngine:
 
     # Helpers that require the lock
 
-    def _is_paused(self, scope: bytes, kind: str) -> bool:
-        return bool(self._pauses) and any(
-            paused in self._pauses for paused in ((scope, None), (None, kind), (scope, kind))
-        )
+    def _is_fair(self, scope: bytes | None) -> bool:
+        return scope is None and self._store.config.fairness == "fair"
+
+    def _usage(self, now_us: int) -> Usage:
+        return Usage(self._limits, self._rows, self._pauses, now_us)
 
     def _leasable(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
         """Yield, in priority order, the pending jobs that can be leased once they are due and the limits allow it."""
@@ -526,18 +559,19 @@ class MemoryEngine:
             row = job.fields
             if not matches_kind(row.kind, kinds) or is_expired(row, now_us) or row.waits_for:
                 continue
-            if not self._is_paused(job.scope, row.kind):
+            if not self._pauses.applies(job.scope, row.kind, now_us):
                 yield job
 
     def _due(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
         return (job for job in self._leasable(scope, kinds, now_us) if (job.fields.not_before or 0) <= now_us)
 
     def _ready(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        return self._limits.usage(now_us).admit(self._due(scope, kinds, now_us))
+        call = Call.PRIORITY if scope is None else Call.SCOPED
+        return self._usage(now_us).admit(self._due(scope, kinds, now_us), call)
 
     def _ready_in_turns(self, kinds: Kinds, now_us: int) -> Iterator[StoredJob]:
-        usage = self._limits.usage(now_us)
-        by_scope = {scope: usage.admit(self._due(scope, kinds, now_us)) for scope in self._rows.live.scopes()}
+        usage, scopes = self._usage(now_us), self._rows.live.scopes()
+        by_scope = {scope: usage.admit(self._due(scope, kinds, now_us), Call.FAIR) for scope in scopes}
         return self._round_robin.interleave(kinds, by_scope)
 
     def _kinds(self, scope: bytes | None, state: JobState) -> Iterator[str]:

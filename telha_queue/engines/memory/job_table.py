@@ -11,7 +11,7 @@ from telha_queue.job import FINISHED_STATES, KEY_BYTES, JobState
 from telha_queue.model.record import RecordFields
 from telha_queue.scope import SCOPE_BYTES
 
-_LEASE_ORDER_OFFSET = SCOPE_BYTES + 1
+LEASE_ORDER_OFFSET = SCOPE_BYTES + 1
 """Offset of (priority, created_at, job_id) in a key. This suffix defines the lease order across scopes."""
 
 
@@ -92,7 +92,7 @@ class SortedRows:
     def pending(self, scope: bytes | None) -> Iterator[bytes]:
         """Yield the keys of pending jobs in lease order."""
         scopes = self.scopes() if scope is None else [scope]
-        return merge(*(self.keys(key, JobState.PENDING) for key in scopes), key=lambda key: key[_LEASE_ORDER_OFFSET:])
+        return merge(*(self.keys(key, JobState.PENDING) for key in scopes), key=lambda key: key[LEASE_ORDER_OFFSET:])
 
     def count(self, scope: bytes | None, state: JobState) -> int:
         ranges = map(self._range, self._prefixes(scope, state))

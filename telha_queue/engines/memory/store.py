@@ -140,7 +140,7 @@ class MemoryStore:
             self._monitor.notify_ready()
         elif job.fields.state != JobState.LEASED:
             self._monitor.notify_finished()
-            if self.limits.limits_running(job.scope, job.fields.kind, job.fields.group):
+            if self.limits.limits_running(job.scope, job.fields.kind, job.fields.group) or self.limits.has_budget(job):
                 self._monitor.notify_ready()
 
     def publish_retention(self, job: StoredJob, transition: str, kind: str) -> None:

@@ -1,4 +1,4 @@
-"""Which jobs a limit applies to, and the bound on pending jobs."""
+"""Which jobs a limit applies to, the numbers and usage of its keys, and the bound on pending jobs."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from telha_queue._internal.long_filter import LongFilter
 from telha_queue.config import CONTROL_KINDS
-from telha_queue.engines.interface import Kinds, LimitSpec, NewJob
+from telha_queue.engines.interface import KeyUsages, Kinds, LimitSpec, NewJob, OverrideSpec
 from telha_queue.engines.interface import LimitKey as LimitKey
 from telha_queue.engines.rules.store import StoredJob
 from telha_queue.errors import BacklogFull
@@ -22,7 +22,7 @@ def matches_kind(kind: str, kinds: Kinds) -> bool:
 
 
 def limit_key(limit: LimitSpec, scope: bytes, kind: str, group: str | None) -> LimitKey | None:
-    """Return a job's key for the rules `running`, `rate` and `ordered`, or None if they do not apply to it."""
+    """Return a job's key for the rules that restrict leases, or None if they do not apply to it."""
     return None if kind in CONTROL_KINDS else backlog_key(limit, scope, kind, group)
 
 
@@ -50,6 +50,42 @@ def keeps_starts(old: LimitSpec, new: LimitSpec) -> bool:
     return new.rate_count is not None and (old.scope, old.kinds, old.by) == (new.scope, new.kinds, new.by)
 
 
+def keeps_costs(old: LimitSpec, new: LimitSpec) -> bool:
+    """Whether the recorded costs stay valid when a limit is replaced."""
+    return new.cost_count is not None and (old.scope, old.kinds, old.by) == (new.scope, new.kinds, new.by)
+
+
+def is_key_of(limit: LimitSpec, key: LimitKey) -> bool:
+    """Whether a key has the parts that the limit counts by."""
+    return (key[0] is not None, key[1] is not None) == (limit.by in ("group", "scope"), limit.by in ("group", "kind"))
+
+
+def key_order(key: LimitKey) -> tuple[bytes, str]:
+    """The sort key for the keys of a limit."""
+    return key[0] or b"", key[1] or ""
+
+
+def with_override(limit: LimitSpec, override: OverrideSpec | None) -> LimitSpec:
+    """Return a limit as it applies to one key. An override's number for a rule that the limit lacks is ignored."""
+    if override is None:
+        return limit
+    names = ("running", "rate_count", "rate_us", "cost_count", "cost_us", "waiting")
+    numbers = {name: getattr(limit, name) and (getattr(override, name) or getattr(limit, name)) for name in names}
+    return limit._replace(**numbers | ({"running": 1} if limit.ordered else {}))
+
+
+def sorted_usage(limit: LimitSpec, rows: KeyUsages) -> KeyUsages:
+    """Return the rows that `Engine.limit_usage` lists, in its order."""
+    listed = []
+    for row in rows:
+        scope, key, running, starts, cost, waiting, oversized, cooldown_until, override = row
+        capacity = with_override(limit, override).waiting
+        is_stalled = cooldown_until is not None or oversized > 0 or (capacity is not None and waiting >= capacity)
+        if is_stalled or running or starts or cost:
+            listed.append(((not is_stalled, -running, -starts, -cost, key_order((scope, key))), row))
+    return [row for _, row in sorted(listed)]
+
+
 class Backlog(NamedTuple):
     """Enforces `waiting` for one operation."""
 
@@ -57,6 +93,7 @@ class Backlog(NamedTuple):
     """Sorted by name."""
     pending_count: Callable[[LimitSpec, LimitKey], int]
     """Counts a key's pending jobs, including the changes that the operation has made so far."""
+    override: Callable[[LimitSpec, LimitKey], OverrideSpec | None] = lambda limit, key: None
 
     def require_room(self, scope: bytes, job: NewJob, replaced: StoredJob | None) -> None:
         """Raise BacklogFull unless a new job fits once the job that it replaces is cancelled."""
@@ -66,5 +103,6 @@ class Backlog(NamedTuple):
             count = self.pending_count(limit, key)
             if replaced and replaced.fields.state == JobState.PENDING and job_backlog_key(limit, replaced) == key:
                 count -= 1
-            if count >= limit.waiting:
-                raise BacklogFull(limit.name, waiting=limit.waiting)
+            capacity = with_override(limit, self.override(limit, key)).waiting or limit.waiting
+            if count >= capacity:
+                raise BacklogFull(limit.name, waiting=capacity)

@@ -10,7 +10,7 @@ from uuid import UUID
 from telha_queue._internal._codec import encode_key
 from telha_queue.errors import JobNotFound
 from telha_queue.job import JobRecord
-from telha_queue.model.record import RecordFields
+from telha_queue.model.record import RecordFields, cost_of
 from telha_queue.model.transitions import Command, Rejection
 
 
@@ -25,6 +25,10 @@ class StoredJob(NamedTuple):
     def key(self) -> bytes:
         fields = self.fields
         return encode_key(self.scope, fields.state, fields.priority, fields.created_at, fields.job_id)
+
+    @property
+    def cost(self) -> int:
+        return cost_of(self.fields)
 
 
 class KeyType(IntEnum):

@@ -1,0 +1,125 @@
+"""The rule `cost_rate`: which jobs a budget admits, so that cheap jobs cannot starve an expensive one."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from enum import Enum, IntEnum, auto
+from typing import NamedTuple
+
+from telha_queue._internal.clock import MAX_TIME_US
+from telha_queue.engines.interface import LimitSpec
+
+
+class Level(IntEnum):
+    """How wide a limit's keys are. A lease checks the narrowest budgets first, and those of one level by name."""
+
+    GROUP = 0
+    SCOPE = 1
+    QUEUE = 2
+
+
+def level_of(limit: LimitSpec) -> Level:
+    """Return the level of the keys of a limit."""
+    if limit.by == "group":
+        return Level.GROUP
+    return Level.SCOPE if limit.by == "scope" or limit.scope is not None else Level.QUEUE
+
+
+class Call(Enum):
+    """The order in which a lease call tries jobs."""
+
+    PRIORITY = auto()
+    """All scopes, in lease order."""
+    SCOPED = auto()
+    """One scope, in lease order."""
+    FAIR = auto()
+    """All scopes, in turns."""
+
+
+class Contender(NamedTuple):
+    """A pending job. Contenders sort in lease order."""
+
+    place: bytes
+    """(priority, created_at, job_id), as encoded in the job's key."""
+    scope: bytes
+    kind: str
+    cost: int
+
+
+class Budget:
+    """One key of a limit with `cost_rate`, during one call.
+
+    `limit` has the key's override applied. `spent` has the time and cost of each lease in the window, oldest first.
+    `waiting` has the key's jobs that are due, unexpired, unpaused and not oversized, in lease order.
+    """
+
+    def __init__(
+        self,
+        limit: LimitSpec,
+        spent: list[tuple[int, int]],
+        waiting: Iterable[Contender],
+        awaits_holder: Callable[[Contender], bool],
+    ) -> None:
+        self.level = level_of(limit)
+        self._size, self._window_us = limit.cost_count or 0, limit.cost_us or 0
+        self._spent = spent
+        self._room = self._size - sum(cost for _, cost in spent)
+        self._awaits_holder = awaits_holder
+        self._flows: dict[tuple[bytes, str], list[Contender]] = {}
+        for job in waiting:
+            self._flows.setdefault((job.scope, job.kind), []).append(job)
+        self._refused_kinds: set[str] = set()
+        self._is_closed = False
+
+    def admits(self, job: Contender, call: Call, is_holder: bool) -> bool:
+        """Whether a job fits. After a refusal, no job of its kind does, nor any job if scopes take turns in the key."""
+        if self._is_closed or job.kind in self._refused_kinds:
+            return False
+        if self.fits(job, call, is_holder):
+            return True
+        self._refused_kinds.add(job.kind)
+        self._is_closed = self._has_turns(call)
+        return False
+
+    def fits(self, job: Contender, call: Call, is_holder: bool) -> bool:
+        """Whether there is room for a job, and for the earlier job that it must leave room for."""
+        return self._need(job, call, is_holder) <= self._room
+
+    def fits_at(self, job: Contender, is_holder: bool) -> int | None:
+        """Return when enough leaves the window for a job that does not fit in priority order, or None if never."""
+        missing = self._need(job, Call.PRIORITY, is_holder) - self._room
+        for at_us, cost in self._spent:
+            missing -= cost
+            if missing <= 0:
+                return min(at_us + self._window_us, MAX_TIME_US)
+        return None
+
+    def kept_for(self, job: Contender, call: Call, is_holder: bool) -> Contender | None:
+        """Return the earlier job, if any, whose cost this one must leave in the budget.
+
+        Nothing is kept by the holder of an ordered key, or for a job that waits for one: each could await the other.
+        """
+        if is_holder:
+            return None
+        earlier = sorted(flow[0] for flow in self._flows.values() if flow and flow[0] < job)
+        kept = [
+            other for other in earlier if other.kind != job.kind or (call == Call.SCOPED and other.scope != job.scope)
+        ][:1]
+        if self._has_turns(call):
+            # A refused scope loses its turn whenever the call leases a job outside this key.
+            kept += [first for first in earlier[:1] if first.cost > job.cost]
+        kept = [other for other in kept if other.cost > 0 and not self._awaits_holder(other)]
+        return max(kept, key=lambda other: other.cost, default=None)
+
+    def take(self, job: Contender) -> None:
+        """Count a job as leased."""
+        self._room -= job.cost
+        self._flows[job.scope, job.kind].remove(job)
+
+    def _need(self, job: Contender, call: Call, is_holder: bool) -> int:
+        kept = self.kept_for(job, call, is_holder)
+        need = job.cost + (kept.cost if kept else 0)
+        return min(need, self._size) if self._has_turns(call) else need
+
+    def _has_turns(self, call: Call) -> bool:
+        return call == Call.FAIR and self.level == Level.QUEUE
