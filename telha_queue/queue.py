@@ -1257,6 +1257,9 @@ class Queue(QueueBase):
 
     def _throttle(self, lease: JobRecord | Lease, delay_us: int, limit: str | None, may_hold: MayHold) -> JobRecord:
         name = None if limit is None else check_limit.limit_name(limit)
+        if (remote := getattr(self._engine, "throttle", None)) is not None:  # the server knows the caller's rights
+            job: JobRecord = remote(token(lease), delay_us, name, self._now_us())
+            return job
         return throttle(self._engine, token(lease), delay_us, name, may_hold, self._now_us())
 
     def _stored_limit(self, name: str) -> LimitSpec:

@@ -125,6 +125,7 @@ def _with_clock_sync(name: str, parameter: str = "now_us") -> Any:
 for _name, _method in inspect.getmembers(Engine, inspect.isfunction):
     if "now_us" in inspect.signature(_method).parameters and _name != "next_due_us":
         setattr(ServedEngine, _name, _with_clock_sync(_name))
+ServedEngine.throttle = _with_clock_sync("throttle")  # type: ignore[method-assign]
 ServedEngine.list = _with_clock_sync("list", "ready_at_us")  # type: ignore[method-assign]
 
 

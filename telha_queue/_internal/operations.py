@@ -30,7 +30,7 @@ class Permission(StrEnum):
     WRITE = "write:work_item"
     """Retry, cancel, reschedule, archive and purge jobs; pause and resume."""
     ENQUEUE = "enqueue"
-    """Enqueue jobs. Replacing or coalescing an existing job also requires WRITE or LEASE."""
+    """Enqueue jobs. Replacing, coalescing or debouncing an existing job also requires WRITE or LEASE."""
     LEASE = "lease"
     """Lease jobs, use those leases, and announce workers."""
     ADMIN = "admin"
@@ -116,6 +116,8 @@ class Operations:
     checkpoint = Declaration(Queue.checkpoint, Permission.LEASE, Check.LEASE, "Checkpoint", ("lease", "continuation"))
     progress = Declaration(Queue.progress, Permission.LEASE, Check.LEASE, "Progress", ("lease", "fraction"))
     stats = Declaration(Queue.stats, Permission.LEASE, Check.LEASE, "Stats", ("lease", "detail"))
+    report_cost = Declaration(Queue.report_cost, Permission.LEASE, Check.LEASE, "ReportCost", ("lease", "cost"))
+    throttle = Declaration(Queue.throttle, Permission.LEASE, Check.CUSTOM, "Throttle", ("lease", "delay_secs"))
 
     # Managing jobs.
     retry = Declaration(Queue.retry, Permission.WRITE, Check.SCOPE_AND_ACTOR, "Retry", ("scope", "job_id"))
@@ -152,8 +154,16 @@ class Operations:
     # Limits and fairness. They protect tenants from each other, so a tenant cannot change even its own.
     set_limit = Declaration(Queue.set_limit, Permission.ADMIN, Check.ALL_SCOPES, "SetLimit", ("name",))
     remove_limit = Declaration(Queue.remove_limit, Permission.ADMIN, Check.ALL_SCOPES, "RemoveLimit", ("name",))
+    set_limit_override = Declaration(
+        Queue.set_limit_override, Permission.ADMIN, Check.ALL_SCOPES, "SetLimitOverride", ("name",)
+    )
+    remove_limit_override = Declaration(
+        Queue.remove_limit_override, Permission.ADMIN, Check.ALL_SCOPES, "RemoveLimitOverride", ("name",)
+    )
+    cool_down = Declaration(Queue.cool_down, Permission.ADMIN, Check.ALL_SCOPES, "CoolDown")
     set_weight = Declaration(Queue.set_weight, Permission.ADMIN, Check.ALL_SCOPES, "SetWeight", ("scope", "weight"))
     limits = Declaration(Queue.limits, Permission.READ, Check.CUSTOM, "Limits", or_permission=Permission.LEASE)
+    limit_overrides = Declaration(Queue.limit_overrides, Permission.READ, Check.CUSTOM, "LimitOverrides")
     limit_usage = Declaration(Queue.limit_usage, Permission.READ, Check.CUSTOM, "LimitUsage", ("name",))
     weights = Declaration(Queue.weights, Permission.READ, Check.CUSTOM, "Weights")
     why_waiting = Declaration(Queue.why_waiting, Permission.READ, Check.CUSTOM, "WhyWaiting")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from typing import cast
 
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.engines.interface import Engine, LeaseToken, LimitKey, LimitSpec
@@ -19,8 +20,9 @@ def throttle(
     engine: Engine, token: LeaseToken, delay_us: int, name: str | None, may_hold: MayHold, now_us: int
 ) -> JobRecord:
     """Hold back the job's keys and then release it, so that its slot never goes to a job that is held back too."""
+    scope = cast(bytes, token.scope)
     limits = [limit for limit in engine.limits() if limit.restricts_leases and name in (None, limit.name)]
-    if name is not None and not _keys(limits, engine.find(token.job_id)):
+    if name is not None and not _keys(limits, engine.get(scope, token.job_id)):
         raise InvalidArgument(f"no limit {name!r} with running, rate or cost_rate applies to the job; omit the name")
     job = engine.stats(token, f"throttled for {delay_us / 1_000_000:g} s", now_us)  # verifies the lease
     keys = [(limit, key) for limit, key in _keys(limits, job) if may_hold(key[0] or limit.scope)]
@@ -28,7 +30,7 @@ def throttle(
     if (until_us := min(now_us + delay_us, MAX_TIME_US)) > now_us:
         held = [engine.cool_down(limit.name, *key, until_us, True, now_us) for limit, key in metered or keys]
         if not any(held):
-            engine.pause(job.scope.key, job.kind, THROTTLE_ACTOR, now_us, until_us)
+            engine.pause(scope, job.kind, THROTTLE_ACTOR, now_us, until_us)
     return engine.release(token, delay_us, now_us)
 
 

@@ -14,6 +14,7 @@ from telha_queue._internal._pool import Connection, PoolBase
 from telha_queue._internal.green import green_library
 from telha_queue.client.local_transport import LocalTransport
 from telha_queue.errors import JobError, PayloadTooLarge, StorageError
+from telha_queue.shared.older_releases import adapted
 from telha_queue.shared.protocol import MAX_SENDS, METHODS, Channel, greet
 
 NOT_SENT = object()
@@ -76,7 +77,7 @@ class ChannelPool(PoolBase):
                 raise StorageError(_OUTCOME_UNKNOWN)
             transport.sleep(transport.wake_count, _RESEND_PAUSE_US)
             transport.refresh_handshake(deadline)  # the last greeting may have come from a server that was stopping
-        connection.channel = channel
+        channel = connection.channel = adapted(channel)
         return channel
 
     def _may_connect(self) -> bool:

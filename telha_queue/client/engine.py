@@ -9,7 +9,7 @@ import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Any, Never
+from typing import Any, Never, TypeVar
 from uuid import UUID
 
 from telha_queue._internal import arguments as check
@@ -29,9 +29,11 @@ from telha_queue.engines.interface import (
     LeaseTerms,
     LeaseToken,
     LimitBlocks,
+    LimitKey,
     LimitSpec,
     NewJob,
     Outcomes,
+    OverrideSpec,
     Results,
     ScopeNames,
     TransactionResult,
@@ -54,21 +56,26 @@ from telha_queue.reports import (
     WorkerInfo,
 )
 from telha_queue.scope import Scope, scope_as_stored
+from telha_queue.shared.older_releases import metering_in
 from telha_queue.wire import messages
 from telha_queue.wire.features import (
     FENCE_FEATURE,
     FINISH_FEATURE,
     LIMITS_FEATURE,
+    METERING_FEATURE,
     SEARCH_FEATURE,
     SETTINGS_FEATURE,
     WORKERS_FEATURE,
 )
 from telha_queue.wire.jobs import new_job_message, outcomes_of, record_of, records_of
-from telha_queue.wire.limits import limit_message, limit_of
+from telha_queue.wire.limits import limit_message, limit_of, number_fields, override_of, usages_of
+from telha_queue.wire.messages import METERED
 from telha_queue.wire.settings import configure_request, settings_of
 from telha_queue.wire.tickets import TICKET_BITS
 from telha_queue.wire.values import actor_and_reason, kinds_message, lease_message, scope_of
 from telha_queue.wire.workers import worker_message, worker_of
+
+T = TypeVar("T")
 
 _PROGRESS_SCALE = 1_000_000
 _ACCEPT_LATE = "accept_if_unclaimed"
@@ -85,6 +92,7 @@ _WAKE_COUNT_MASK = (1 << 64 - TICKET_BITS) - 1
 
 Pauses = list[Pause]  # inside the class, the `list` method shadows the builtin
 Limits = list[LimitSpec]
+Overrides = list[OverrideSpec]
 Workers = list[WorkerInfo]
 Rows = list[tuple[bytes, bytes]]
 
@@ -113,7 +121,7 @@ class ServerEngine:
             self._require_limits("groups")
         with self._sending_name(scope) as scope_message:
             request = messages.EnqueueRequest(scope=scope_message, job=new_job_message(job, now_us))
-            record = self._job("Enqueue", request)
+            record = self._write("Enqueue", request, metering_in([job]), self._job)
         if job.group is not None:
             self._verify_groups([job], [record])
         return record
@@ -124,11 +132,12 @@ class ServerEngine:
             packed = pack_new_jobs(jobs)
             if packed is not None:  # no job has a group
                 request.packed = packed
-                return self._outcomes("EnqueueMany", request)
-            self._require_groups(jobs)
-            request.jobs.extend(new_job_message(job, now_us) for job in jobs)
-            outcomes = self._outcomes("EnqueueMany", request)
-        self._verify_groups(jobs, outcomes)
+            else:
+                self._require_groups(jobs)
+                request.jobs.extend(new_job_message(job, now_us) for job in jobs)
+            outcomes = self._write("EnqueueMany", request, metering_in(jobs), self._outcomes)
+        if packed is None:
+            self._verify_groups(jobs, outcomes)
         return outcomes
 
     def lease_next(
@@ -168,6 +177,16 @@ class ServerEngine:
 
     def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         return self._job("Stats", messages.StatsRequest(lease=lease_message(token), detail=detail))
+
+    def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
+        with self._requiring_metering("report_cost"):
+            return self._job("ReportCost", messages.ReportCostRequest(lease=lease_message(token), cost=cost))
+
+    def throttle(self, token: LeaseToken, delay_us: int, limit: str | None, now_us: int) -> JobRecord:
+        """Run `Queue.throttle` in the server, because its steps alone would need more than the lease permission."""
+        with self._requiring_metering("throttle"):
+            request = messages.ThrottleRequest(lease=lease_message(token), delay_us=delay_us, limit=limit)
+            return self._job("Throttle", request)
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         return self._job("Complete", _completion(lease_message(token), accept_late, result))
@@ -284,7 +303,7 @@ class ServerEngine:
             family, row_key = split_key(key)
             request.puts.add(family=family, key=row_key, value=value)
         try:
-            reply = self.transport.call("Transact", request)
+            reply = self._write("Transact", request, metering_in(new_jobs), self.transport.call)
         except InvalidArgument:  # also how an older server rejects an unknown operation
             if any(change.HasField("extend") for change in request.changes):
                 self._greet_again()
@@ -425,21 +444,25 @@ class ServerEngine:
         ]
         return Changes(changes, page.after, page.lag)
 
-    def paused(self) -> Pauses:
+    def paused(self, now_us: int) -> Pauses:
         return [
             Pause(
                 scope_of(pause.scope) if pause.HasField("scope") else None,
                 pause.kind if pause.HasField("kind") else None,
                 pause.at,
                 pause.actor,
+                pause.until or None,
             )
             for pause in self.transport.call("Paused", messages.Nothing()).pauses
         ]
 
-    def pause(self, scope: bytes | None, kind: str | None, actor: str, now_us: int) -> bool:
+    def pause(
+        self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
+    ) -> bool:
+        duration_us, metering = (None, None) if until_us is None else (until_us - now_us, "timed pauses")
         with self._sending_name(scope) as scope_message:
-            request = messages.PauseRequest(scope=scope_message, kind=kind, actor=actor)
-            return bool(self.transport.call("Pause", request).done)
+            request = messages.PauseRequest(scope=scope_message, kind=kind, actor=actor, duration_us=duration_us)
+            return bool(self._write("Pause", request, metering, self.transport.call).done)
 
     def resume(self, scope: bytes | None, kind: str | None, now_us: int) -> bool:
         return bool(self.transport.call("Resume", messages.ResumeRequest(scope=_scope_message(scope), kind=kind)).done)
@@ -449,7 +472,8 @@ class ServerEngine:
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
         self._require_limits("limits")
         with self._sending_name(spec.scope) as scope_message:
-            self.transport.call("SetLimit", limit_message(spec, scope_message))
+            metering = None if spec.cost_count is None else "cost_rate"
+            self._write("SetLimit", limit_message(spec, scope_message), metering, self.transport.call)
         return True  # the server raises if there are too many
 
     def remove_limit(self, name: str, now_us: int) -> bool:
@@ -461,10 +485,32 @@ class ServerEngine:
 
     def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
         reply = self._read_limits("LimitUsage", messages.LimitUsageRequest(name=name, max_keys=max_keys))
-        return [
-            (self._key_of(row.scope) if row.HasField("scope") else None, row.key or None, row.running, row.starts)
-            for row in reply.keys
-        ]
+        return usages_of(name, reply, self._key_of)
+
+    def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
+        numbers = number_fields(spec)
+        with self._requiring_metering("limit overrides"), self._sending_name(spec.scope) as scope_message:
+            key = _key_fields(spec.name, scope_message, spec.key)
+            if not any(numbers.values()):
+                return bool(self.transport.call("RemoveLimitOverride", messages.RemoveLimitOverrideRequest(**key)).done)
+            self.transport.call("SetLimitOverride", messages.SetLimitOverrideRequest(**key, **numbers))
+        return True  # the server raises if there is no such key
+
+    def overrides(self, name: str, limit: int, after: LimitKey | None) -> Overrides:
+        position = after and messages.LimitOverride(scope=_scope_message(after[0]), key=after[1])
+        request = messages.LimitOverridesRequest(name=name, limit=limit, after=position)
+        reply = self._read_limits("LimitOverrides", request, METERING_FEATURE)
+        return [override_of(name, row, self._key_of) for row in reply.overrides]
+
+    def cool_down(
+        self, name: str, scope: bytes | None, key: str | None, until_us: int, only_extends: bool, now_us: int
+    ) -> bool:
+        if only_extends:
+            raise UnsupportedByEngine("a client extends a cooldown only through throttle")
+        with self._requiring_metering("cooldowns"), self._sending_name(scope) as scope_message:
+            fields = _key_fields(name, scope_message, key)
+            self.transport.call("CoolDown", messages.CoolDownRequest(**fields, duration_us=max(until_us - now_us, 0)))
+        return True  # the server raises if there is no such key
 
     def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
         reply = self._read_limits("WhyWaiting", messages.JobId(scope=_scope_message(scope), job_id=job_id))
@@ -636,6 +682,24 @@ class ServerEngine:
             version = self.transport.greeting.version
             raise UnsupportedByEngine(f"the server (telha-queue {version}) does not support {what}; upgrade it")
 
+    @contextmanager
+    def _requiring_metering(self, what: str) -> Iterator[None]:
+        """Guard a call that older servers lack, including one that has replaced the server since the handshake."""
+        self._require(what, METERING_FEATURE)
+        try:
+            yield
+        except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
+            self._greet_again()
+            self._require(what, METERING_FEATURE)
+            raise
+
+    def _write(self, name: str, request: Any, metering: str | None, call: Callable[[str, Any], T]) -> T:
+        """Make a call that every server has. `metering` names what an older one would ignore in this request."""
+        if metering is None:
+            return call(name, request)
+        with self._requiring_metering(metering):
+            return call(name + METERED, request)
+
     def _require_groups(self, jobs: Sequence[NewJob]) -> None:
         if any(job.group is not None for job in jobs):
             self._require_limits("groups")
@@ -651,14 +715,14 @@ class ServerEngine:
                     "the server has been replaced by a version that does not support groups; upgrade it"
                 )
 
-    def _read_limits(self, name: str, request: Any) -> Any:
-        """Make a call, or return an empty reply if the server does not support limits."""
+    def _read_limits(self, name: str, request: Any, feature: str = LIMITS_FEATURE) -> Any:
+        """Make a call, or return an empty reply if the server lacks the feature."""
         try:
-            if self._supports(LIMITS_FEATURE):
+            if self._supports(feature):
                 return self.transport.call(name, request)
         except (UnsupportedByEngine, InvalidArgument):  # how gRPC and the local socket reject an unknown call
             self._greet_again()
-            if self._supports(LIMITS_FEATURE):
+            if self._supports(feature):
                 raise
         return messages.CALLS[name].decode_reply(b"")
 
@@ -725,6 +789,11 @@ def scope_of_job(queue: Queue, job_id: UUID) -> Scope:
 
 def _counts_request(scope: bytes | None, kinds: Kinds = None) -> Any:
     return messages.CountsRequest(scope=_scope_message(scope), kinds=kinds_message(kinds))
+
+
+def _key_fields(name: str, scope: Any, key: str | None) -> dict[str, Any]:
+    """Name one key of a limit. Only a group belongs to a scope."""
+    return {"name": name, "scope": scope, "kind" if scope is None else "group": key}
 
 
 def _state_counts(reply: Any) -> dict[JobState, int]:

@@ -51,6 +51,7 @@ class LocalEngine(ServerEngine):
     extend = _forwarded("extend")
     extend_many = _forwarded("extend_many")
     progress = _forwarded("progress")
+    report_cost = _forwarded("report_cost")
     complete = _forwarded("complete")
     complete_many = _forwarded("complete_many")
     fail = _forwarded("fail")

@@ -2,31 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from contextlib import suppress
 from typing import Any
 
-from telha_queue.errors import JobError, PermissionDenied, UniqueConflict
+from telha_queue._internal import arguments as check
+from telha_queue.errors import InvalidArgument, JobError, PermissionDenied, UniqueConflict
 from telha_queue.job import JobSpec, Unique
 from telha_queue.server.access import Permission, Principal
 from telha_queue.server.redaction import redacted
 
-_CHANGING_ACTIONS = ("replace", "coalesce")
+_CHANGING_ACTIONS = ("replace", "coalesce", "debounce")
 
 
 class NewJobs:
     """The jobs of one call, restricted to what a principal may do.
 
-    Replacing or coalescing a job requires the write permission, or the lease permission, whose holder can finish the
-    scope's jobs anyway. For any other principal those actions become "raise", so that the engine refuses them
-    atomically, and only if the key is held.
+    Replacing, coalescing or debouncing a job requires the write permission, or the lease permission, whose holder can
+    finish the scope's jobs anyway. For any other principal those actions become "raise", so that the engine refuses
+    them atomically, and only if the key is held.
     """
 
-    def __init__(self, principal: Principal, jobs: Iterable[JobSpec]) -> None:
+    def __init__(self, principal: Principal, jobs: Iterable[JobSpec], now_us: Callable[[], int]) -> None:
         self._principal = principal
         self.requested = [*jobs]
         self._may_change = principal.has_permission(Permission.WRITE) or principal.has_permission(Permission.LEASE)
         is_restricted = not self._may_change and any(_action(job) in _CHANGING_ACTIONS for job in self.requested)
-        self.specs = _without_changes(self.requested) if is_restricted else self.requested
+        self.specs = _without_changes(self.requested, now_us()) if is_restricted else self.requested
         """The jobs to pass to the queue."""
 
     def replies(self, outcomes: list[Any]) -> list[Any]:
@@ -57,14 +59,26 @@ def _action(job: JobSpec) -> str | None:
     return job.unique.on_conflict if isinstance(job, JobSpec) and isinstance(job.unique, Unique) else None
 
 
-def _without_changes(jobs: list[JobSpec]) -> list[JobSpec]:
+def _without_changes(jobs: list[JobSpec], now_us: int) -> list[JobSpec]:
     """Copy the jobs. `depends_on` refers to an earlier job by identity, so it must refer to the copy."""
     copies: dict[int, JobSpec] = {}
     for job in jobs:
         copy = job
         if job.unique is not None and _action(job) in _CHANGING_ACTIONS:
-            copy = copy._replace(unique=job.unique._replace(on_conflict="raise"))
+            copy = _raising(job, job.unique, now_us)
         if job.depends_on:
             copy = copy._replace(depends_on=[copies.get(id(other), other) for other in job.depends_on])
         copies.setdefault(id(job), copy)
     return [copies[id(job)] for job in jobs]
+
+
+def _raising(job: JobSpec, unique: Unique, now_us: int) -> JobSpec:
+    """Make a conflict an error. A debounced job that is the first of its key still waits at most its maximum."""
+    try:
+        max_wait_us = check._max_wait_us(unique)
+    except InvalidArgument:
+        return job  # the queue rejects it with the same error
+    with suppress(InvalidArgument):  # likewise
+        if max_wait_us and (check.not_before_us(job.not_before, job.delay_secs, now_us) or 0) > now_us + max_wait_us:
+            job = job._replace(not_before=None, delay_secs=unique.max_wait_secs)
+    return job._replace(unique=unique._replace(on_conflict="raise", max_wait_secs=None))

@@ -6,21 +6,24 @@ what a caller without the read permission sees of a reply.
 
 from __future__ import annotations
 
+import builtins
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import lru_cache, partial, wraps
 from itertools import islice
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 
 from telha_queue import Outcomes
 from telha_queue._internal._facade import LeaseToken
 from telha_queue._internal.arguments import blob, integer, worker, worker_schedules
+from telha_queue._internal.limit_arguments import limit_name, page_key, throttle_us
 from telha_queue._internal.operations import OPERATIONS, Check, Operations
 from telha_queue._internal.wakeup_queue import WakeupQueue, always_connected
 from telha_queue.bulk import BulkReport
 from telha_queue.config import QueueConfig
 from telha_queue.data import MAX_KEY_BYTES, STEPS_FAMILY, Data, Rows
+from telha_queue.engines.interface import LimitKey
 from telha_queue.errors import (
     InvalidScope,
     JobError,
@@ -31,7 +34,7 @@ from telha_queue.errors import (
     UnsupportedByEngine,
 )
 from telha_queue.job import Exact, Failure, JobRecord, JobSpec, KindArgument, Lease
-from telha_queue.limits import Limit, LimitUsage, WaitReason
+from telha_queue.limits import Limit, LimitOverride, LimitUsage, WaitReason
 from telha_queue.queue import MAX_LIST, Queue
 from telha_queue.render.internal import INTERNAL_SCOPES_FAMILY, internal_scopes
 from telha_queue.reports import Changes, Pause, SnapshotReport, WorkerInfo, WorkerSchedule
@@ -51,9 +54,11 @@ Jobs = list[JobRecord]
 Scopes = list[Scope]
 Pauses = list[Pause]
 Limits = list[Limit]
+Overrides = list[LimitOverride]
 Usages = list[LimitUsage]
 Reasons = list[WaitReason]
 Workers = list[WorkerInfo]
+KeyRow = TypeVar("KeyRow", LimitUsage, LimitOverride)
 
 _TICKET_TIME_SHIFT = 64
 """A `Queue` ticket holds its timestamp above this many bits."""
@@ -201,7 +206,7 @@ class Session(Operations):
         self.principal.require_scope(scope)
         if options.get("unique") is None and options.get("idempotency_key") is None:  # it can reach no other job
             return self._target.enqueue(scope, kind, payload, **options)
-        jobs = NewJobs(self.principal, [JobSpec(kind, payload, **options)])
+        jobs = NewJobs(self.principal, [JobSpec(kind, payload, **options)], self._target.now_us)
         try:
             stored = self._target.enqueue(scope, **jobs.specs[0]._asdict())
         except UniqueConflict as conflict:
@@ -214,7 +219,7 @@ class Session(Operations):
     ) -> Outcomes:
         """Enqueue jobs, with the restrictions of `NewJobs`."""
         self.principal.require_scope(scope)
-        batch = NewJobs(self.principal, jobs)
+        batch = NewJobs(self.principal, jobs, self._target.now_us)
         try:
             return batch.replies(self._target.enqueue_many(scope, batch.specs, atomic=atomic))
         except UniqueConflict as conflict:
@@ -271,6 +276,16 @@ class Session(Operations):
             lease = Lease(self._find(job_id).scope, job_id, worker_id, lease_generation)
             return self._target.extend(lease, lease_ttl_secs=lease_ttl_secs)
         return self._target.extend_any(job_id, worker_id, lease_generation, lease_ttl_secs=lease_ttl_secs)
+
+    def throttle(self, lease: JobRecord | Lease, delay_secs: float, *, limit: str | None = None) -> JobRecord:
+        """Throttle the caller's own lease, holding back only keys that count no job outside its scopes."""
+        principal = self.principal
+        return self._target._throttle(
+            _bind_lease(principal, lease),
+            throttle_us(delay_secs),
+            limit,
+            lambda key: principal.can_access(None if key is None else _cached_scope(key)),
+        )
 
     def operate_many(
         self, action: str, jobs: Iterable[JobRecord], *, actor: str | None = None, reason: str = ""
@@ -329,18 +344,29 @@ class Session(Operations):
         if self.principal.scopes is None:
             return self._target.limit_usage(name, max_keys=max_keys)
         integer("max_keys", max_keys, 1, MAX_LIST)
-        limits = self.limits()
-        usages = self._target.limit_usage(name, max_keys=MAX_LIST)
-        # If the limit was replaced meanwhile, its scope says nothing about these keys.
-        scope = next((limit.scope for limit in self.limits() if limit.name == name and limit in limits), None)
-        return [usage for usage in usages if self.principal.can_access(usage.scope or scope)][:max_keys]
+        return self._own_keys(name, lambda _: self._target.limit_usage(name, max_keys=MAX_LIST))[:max_keys]
+
+    def limit_overrides(self, name: str, *, limit: int = MAX_LIST, after: LimitOverride | None = None) -> Overrides:
+        """Return the overrides of those keys that count only jobs in the caller's scopes."""
+        queue, scopes = self._target, self.principal.scopes
+        if scopes is None:
+            return queue.limit_overrides(name, limit=limit, after=after)
+        integer("limit", limit, 1, MAX_LIST)
+        position = page_key(after)
+
+        def read(stored: Limit) -> Overrides:
+            if stored.by == "kind":
+                return queue.limit_overrides(name, limit=limit, after=after)
+            return [*islice(_overrides_in(queue, stored, scopes, limit, position), limit)]
+
+        return self._own_keys(name, read)
 
     def weights(self) -> dict[Scope, int]:
         """Return the weights of the caller's scopes."""
         return {scope: weight for scope, weight in self._target.weights().items() if self.principal.can_access(scope)}
 
     def why_waiting(self, job: JobRecord) -> Reasons:
-        """Return why a job cannot be leased. An ordered limit can span scopes, so inaccessible job ids are omitted."""
+        """Return why a job cannot be leased. A limit's key can span scopes, so inaccessible job ids are omitted."""
         self.principal.require_scope(job.scope)
         return [
             reason._replace(jobs=tuple(filter(self._is_visible, reason.jobs))) if reason.limit else reason
@@ -425,7 +451,7 @@ class Session(Operations):
     def transaction(self) -> Iterator[SessionTransaction]:
         """Collect operations, authorizing each one, and commit them atomically when the block exits."""
         target = self._target.transaction()
-        transaction = SessionTransaction(target, self.principal)
+        transaction = SessionTransaction(target, self.principal, self._target.now_us)
         try:
             with target:
                 yield transaction
@@ -449,6 +475,17 @@ class Session(Operations):
         read = getattr(self._target._engine, "xmin_age", None)
         return None if read is None else int(read())
 
+    def _own_keys(self, name: str, read: Callable[[Limit], Iterable[KeyRow]]) -> builtins.list[KeyRow]:
+        """Read rows about a limit's keys, and keep those whose key counts only jobs in the caller's scopes."""
+        limit_name(name)
+        limit = next((limit for limit in self.limits() if limit.name == name), None)
+        if limit is None:
+            return []
+        rows = read(limit)
+        # If the limit was replaced meanwhile, its scope says nothing about these keys.
+        scope = limit.scope if limit in self.limits() else None
+        return [row for row in rows if self.principal.can_access(row.scope or scope)]
+
     def _is_visible(self, job_id: UUID) -> bool:
         try:
             self._find(job_id)
@@ -464,6 +501,22 @@ class Session(Operations):
             with suppress(JobNotFound):
                 return self._target.get(scope, job_id)
         raise JobNotFound(job_id)
+
+
+def _overrides_in(
+    queue: Queue, limit: Limit, scopes: Iterable[Scope], count: int, after: LimitKey | None
+) -> Iterator[LimitOverride]:
+    """Yield up to `count` overrides of each scope, in key order. Seeks to each, because others may have millions."""
+    after_scope, after_group = after or (None, None)
+    for key in sorted(scope.key for scope in scopes if scope.key >= (after_scope or b"")):
+        if limit.by == "group":
+            specs = queue._engine.overrides(limit.name, count, (key, after_group if key == after_scope else None))
+        elif key != after_scope and any(key):
+            previous = (int.from_bytes(key) - 1).to_bytes(SCOPE_BYTES)
+            specs = queue._engine.overrides(limit.name, 1, (previous, None))
+        else:
+            continue
+        yield from (queue._override_of(spec) for spec in specs if spec.scope == key)
 
 
 def _authorize_key(principal: Principal, permission: Permission, family: str, key: bytes) -> bytes:
@@ -511,8 +564,9 @@ def _buffered(name: str) -> Callable[..., None]:
 class SessionTransaction:
     """A `Transaction` for one principal. Adding a forbidden operation raises PermissionDenied, and nothing commits."""
 
-    def __init__(self, transaction: Transaction, principal: Principal) -> None:
+    def __init__(self, transaction: Transaction, principal: Principal, now_us: Callable[[], int]) -> None:
         self.principal = principal
+        self._now_us = now_us
         self._target = transaction
         self._steps: list[NewJobs | Permission | None] = []
         """For each call, in order: its new jobs, or the permission with which it changes one job."""
@@ -533,7 +587,7 @@ class SessionTransaction:
         """Enqueue jobs, with the restrictions of `NewJobs`."""
         self.principal.require_operation("enqueue_many")
         self.principal.require_scope(scope)
-        batch = NewJobs(self.principal, jobs)
+        batch = NewJobs(self.principal, jobs, self._now_us)
         self._target.enqueue_many(scope, batch.specs)
         self._steps.append(batch)
 
@@ -561,7 +615,8 @@ class SessionTransaction:
 
     def _visible_error(self, error: JobError) -> JobError:
         new_jobs = (job for step in self._steps if isinstance(step, NewJobs) for job in step.requested)
-        return NewJobs(self.principal, new_jobs).error(error if self.principal.may_read else without_holder(error))
+        batch = NewJobs(self.principal, new_jobs, self._now_us)
+        return batch.error(error if self.principal.may_read else without_holder(error))
 
 
 class SessionFactory:

@@ -149,6 +149,11 @@ class SharedEngine:
         jobs: JobRecords = self._pool.call("list", args, source=self)
         return jobs
 
+    def pause(
+        self, scope: bytes | None, kind: str | None, actor: str, now_us: int, until_us: int | None = None
+    ) -> bool:
+        return bool(self._pool.call(METHODS["pause"].wire_name, (scope, kind, actor, now_us, until_us), True))
+
     def announce_worker(self, worker: WorkerInfo, now_us: int) -> bool:
         """Send plain tuples. An older owner rejects an unknown method, but disconnects on an unknown type."""
         counts, schedules = (worker.concurrency, worker.running), [*map(tuple, worker.schedules)]
@@ -197,5 +202,5 @@ def _decodable_update(update: JobUpdate) -> JobUpdate:
 
 
 for _name in METHODS.keys() - vars(SharedEngine).keys():
-    _forward = forwarder(_name, METHODS[_name].writes)
+    _forward = forwarder(METHODS[_name].wire_name, METHODS[_name].writes)
     setattr(SharedEngine, _name, property(_forward) if _name in PROPERTIES else _forward)

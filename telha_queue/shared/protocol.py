@@ -18,7 +18,9 @@ from telha_queue.errors import ConfigError
 
 SOCKET_NAME = "shared.sock"
 PROTOCOL = 3
-"""Increment when the encoding, or the arguments or result of an existing method, change."""
+"""Processes with different protocols refuse each other. Prefer a new revision, which they can bridge."""
+REVISION = 1
+"""Increment when a method or a value changes, and extend older_releases.py. Revision 1 added metering."""
 MAX_SENDS = 20
 """A call fails after losing this many owners, because it may be what crashes them."""
 
@@ -41,11 +43,14 @@ class Greeting(NamedTuple):
     """The limits and priority of a background owner; see `inheritance.Allowances`."""
     resolved: dict[str, Any] = {}  # noqa: RUF012
     """The result of `Engine.settings`."""
+    revision: int = 0
 
 
 class Method(NamedTuple):
     """An engine method that clients can call. All arguments are positional and required."""
 
+    wire_name: str
+    """The name in a request. A method whose arguments or result have changed leaves its own name to older clients."""
     parameters: tuple[str, ...]
     writes: bool
     """Running it twice could have a different effect or result, so the call needs a call id."""
@@ -58,7 +63,7 @@ class Method(NamedTuple):
 _INLINE_WRITES = {
     *("enqueue", "enqueue_many", "lease_next", "lease_many", "extend", "extend_many", "checkpoint", "progress"),
     *("stats", "complete", "complete_many", "complete_and_lease", "fail", "fail_many", "release", "transact"),
-    "finish_many",
+    *("finish_many", "report_cost"),
 }
 _INLINE_READS = {
     *("get", "find", "data_get", "scope_of", "load_payload", "load_result", "ready_ticket", "finished_ticket"),
@@ -69,14 +74,15 @@ _REPEATABLE = {
     *_INLINE_READS,
     *("data_scan", "list", "dependents", "scopes", "counts", "counts_by_kind", "oldest_ready", "changes", "paused"),
     *("wait_ready", "wait_finished", "archived_estimate", "list_newest", "list_by_id_prefix", "list_by_key"),
-    *("ready_counts", "limits", "limit_usage", "blocking_limits", "weights", "workers"),
+    *("ready_counts", "limits", "limit_usage", "overrides", "blocking_limits", "weights", "workers"),
     *("set_scope_name", "flush", "reopen", "fsck", "reap_expired"),
 }
 _LARGE_REPLIES = {
     *("load_payload", "load_result", "data_get", "data_scan", "dependents", "changes", "scopes"),
-    *("list", "list_newest", "list_by_id_prefix", "list_by_key", "transact", "operate_many"),
+    *("list", "list_newest", "list_by_id_prefix", "list_by_key", "transact", "operate_many", "overrides"),
     *("enqueue_many", "lease_many", "extend_many", "complete_many", "fail_many", "finish_many"),
 }
+_REVISED = ("pause", "paused", "limits", "limit_usage")
 PROPERTIES = ("failure", "recovered", "corrupt_rows")
 """Attributes of the engine, which are read by a call without arguments."""
 _PARAMETERS: dict[str, tuple[str, ...]] = {
@@ -89,7 +95,13 @@ _PARAMETERS: dict[str, tuple[str, ...]] = {
     **dict.fromkeys((*PROPERTIES, "now_us"), ()),
 }
 METHODS = {
-    name: Method(parameters, name not in _REPEATABLE, name in _INLINE_WRITES | _INLINE_READS, name in _LARGE_REPLIES)
+    name: Method(
+        f"{name}.1" if name in _REVISED else name,
+        parameters,
+        name not in _REPEATABLE,
+        name in _INLINE_WRITES | _INLINE_READS,
+        name in _LARGE_REPLIES,
+    )
     for name, parameters in _PARAMETERS.items()
 }
 

@@ -34,7 +34,8 @@ from telha_queue.errors import InvalidPath, JobError, PermissionDenied, StorageE
 from telha_queue.queue import Queue
 from telha_queue.shared.election import require_files
 from telha_queue.shared.inheritance import allowances
-from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, SOCKET_NAME, Greeting, encode
+from telha_queue.shared.older_releases import older_functions
+from telha_queue.shared.protocol import METHODS, PROPERTIES, PROTOCOL, REVISION, SOCKET_NAME, Greeting, encode
 from telha_queue.shared.settings import to_settings
 from telha_queue.shared.validation import CALL_CHECKS, checks_by_method
 from telha_queue.shared.waits import ClientWaits
@@ -209,7 +210,7 @@ class Service:
         now_us = self._queue.now_us()
         is_full = self._max_connections is not None and len(self._pids) >= self._max_connections
         greeting = Greeting(PROTOCOL, __version__, os.getpid(), self._role, settings, now_us, self.instance, is_full)
-        greeting = greeting._replace(allowances=self._allowances, resolved=_resolved(self._queue))
+        greeting = greeting._replace(allowances=self._allowances, resolved=_resolved(self._queue), revision=REVISION)
         connection = self._loop.add(sock)
         self._pids[connection] = pid
         self._waits.add(pid, connection)
@@ -272,8 +273,8 @@ class Service:
             "ready_ticket": self._waits.ticket,
             "snapshot": partial(_snapshot, self._queue),
         }
-        routes = [
-            Route(
+        routes = {
+            method.wire_name: Route(
                 name,
                 self._checks[name],
                 functions.get(name),
@@ -281,11 +282,14 @@ class Service:
                 method.has_large_reply,
             )
             for name, method in METHODS.items()
-        ]
-        routes.append(Route("clients", (), self.clients, True))
+        }
+        older = older_functions(self._queue._engine, self._queue.now_us, functions["pause"])
+        for name, (count, function) in older.items():
+            routes[name] = Route(name, self._checks[name][:count], function, False)
+        routes["clients"] = Route("clients", (), self.clients, True)
         check_request = partial(blob, "the request", limit_bytes=MAX_BATCH_BYTES)
-        routes.append(Route("renew", (check_request,), partial(_renew, self._queue), True))
-        return {route.name: route for route in routes}
+        routes["renew"] = Route("renew", (check_request,), partial(_renew, self._queue), True)
+        return routes
 
 
 def _read_property(queue: Queue, name: str) -> object:

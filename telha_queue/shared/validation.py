@@ -37,14 +37,17 @@ from telha_queue.engines.interface import (
     Kinds,
     LeaseTerms,
     LeaseToken,
+    LimitKey,
     LimitSpec,
     NewJob,
+    OverrideSpec,
     Results,
     kind_patterns,
 )
 from telha_queue.errors import InvalidArgument, InvalidType, PayloadTooLarge, short_repr
 from telha_queue.job import (
     CONFLICTS,
+    DEBOUNCE,
     FINISHED_STATES,
     ID_BYTES,
     LAST_ID,
@@ -58,12 +61,12 @@ from telha_queue.job import (
     position_at,
     unpack_ids,
 )
-from telha_queue.limits import MAX_WEIGHT
+from telha_queue.limits import MAX_WEIGHT, Rate
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_GENERATION, Command, Operation
 from telha_queue.queue import MAX_CHANGE_NUMBER, MAX_KEPT_CHANGES, MAX_LIST, MIN_KEPT_CHANGES, Queue
 from telha_queue.reports import MAX_ACTOR_BYTES, WorkerInfo, WorkerSchedule
-from telha_queue.scope import Scope
+from telha_queue.scope import SCOPE_BYTES, Scope
 from telha_queue.shared.protocol import METHODS, decode
 
 Check = Callable[[Any], Any]
@@ -75,6 +78,7 @@ _HEARTBEATS = (Operation.CHECKPOINT, Operation.EXTEND, Operation.RESET)
 _FENCED = (Operation.COMPLETE, Operation.FAIL, Operation.RELEASE, *_HEARTBEATS)
 _POLICY_NAMES = {number: name for name, number in POLICIES.items()}
 _NEED_A_SCOPE = ("set_scope_name", "enqueue", "enqueue_many", "get", "dependents", "scope_of")
+_NAME_A_LIMIT = ("remove_limit", "limit_usage", "overrides", "cool_down")
 
 
 def checks_by_method(queue: Queue) -> dict[str, tuple[Check | None, ...]]:
@@ -164,7 +168,14 @@ def _checks(queue: Queue) -> dict[str, Check | None]:
         "directory": _absolute_path,
         "group": check.group_name,
         "spec": _limit,
-        **dict.fromkeys(("remove_limit.name", "limit_usage.name"), limit_arguments.limit_name),
+        **{f"{name}.name": limit_arguments.limit_name for name in _NAME_A_LIMIT},
+        "set_override.spec": _override,
+        "overrides.after": _optional(_key_position),
+        "cool_down.key": check.group_name,
+        "cool_down.until_us": _time,
+        "only_extends": partial(check.flag, "only_extends"),
+        "pause.until_us": _optional(_time),
+        "cost": limit_arguments.reported_cost,
         "max_keys": _integer("max_keys", 1, MAX_LIST),
         "weight": _integer("weight", 1, MAX_WEIGHT),
         "worker": _worker_info,
@@ -225,11 +236,35 @@ def _terms(encoded: bytes) -> LeaseTerms:
 
 
 def _limit(spec: LimitSpec) -> LimitSpec:
-    name, scope, kinds, by, running, rate_count, rate_us, ordered, waiting = spec
-    rate = None if rate_count is None else (rate_count, _duration(rate_us) / 1_000_000)
+    name, scope, kinds, by, running, rate_count, rate_us, ordered, waiting, cost_count, cost_us = spec
+    rate, cost_rate = _rate(rate_count, rate_us), _rate(cost_count, cost_us)
     return limit_arguments.limit_spec(
-        name, check_optional(Scope, scope), _patterns(kinds), by, running, rate, ordered, waiting
+        name, check_optional(Scope, scope), _patterns(kinds), by, running, rate, ordered, waiting, cost_rate
     )
+
+
+def _override(spec: OverrideSpec) -> OverrideSpec:
+    name, scope, key, running, rate_count, rate_us, cost_count, cost_us, waiting = spec
+    rates = _rate(rate_count, rate_us), _rate(cost_count, cost_us)
+    return limit_arguments.override_spec(limit_arguments.limit_name(name), _key(scope, key), running, *rates, waiting)
+
+
+def _rate(count: int | None, window_us: int | None) -> Rate | None:
+    return None if count is None else (count, _duration(window_us) / 1_000_000)
+
+
+def _key(scope: bytes | None, key: str | None) -> LimitKey:
+    if scope is None:
+        return None, None if key is None else check.name("kind", key, MAX_KIND_BYTES)
+    return _scope(scope), check.group_name(key)
+
+
+def _key_position(position: LimitKey) -> LimitKey:
+    """A listing may start after a key that no scope can have."""
+    scope, key = position
+    if scope is not None and (type(scope) is not bytes or len(scope) != SCOPE_BYTES):
+        raise InvalidType(f"a scope key must be {SCOPE_BYTES} bytes, not {short_repr(scope)}")
+    return scope, check.group_name(key)
 
 
 def _worker_info(fields: tuple[Any, ...]) -> WorkerInfo:
@@ -276,17 +311,20 @@ def _job_with_options(limit_bytes: int, job: NewJob) -> NewJob:
     depends_on = [UUID(bytes=job_id) for job_id in unpack_ids(packed_ids)] or None
     valid = check.new_job(
         job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, headers, None, None,
-        None, depends_on, _POLICY_NAMES[job.dependency_policy], job.group, limit_bytes, 0,
+        None, depends_on, _POLICY_NAMES[job.dependency_policy], job.group, job.cost, limit_bytes, 0,
     )  # fmt: skip
+    max_wait_us = 0
     if job.unique is not None:
         key, until, on_conflict = job.unique
         check.name("a unique key", key, MAX_UNIQUE_KEY_BYTES)
         check.integer("until", until, 1, MAX_TIME_US)
         check.integer("on_conflict", on_conflict, 0, max(CONFLICTS.values()))
+        if on_conflict == DEBOUNCE:
+            max_wait_us = check.integer("max_wait_us", job.max_wait_us, 1, MAX_US)
     return NewJob(
         valid.kind, valid.payload, valid.priority, check_optional(_time, job.not_before), valid.idempotency_key,
         valid.max_attempts, valid.headers, check_optional(_time, job.expires_at), job.unique, valid.depends_on,
-        valid.dependency_policy, valid.group,
+        valid.dependency_policy, valid.group, valid.cost, max_wait_us,
     )  # fmt: skip
 
 
@@ -370,6 +408,7 @@ CALL_CHECKS: dict[str, Callable[..., object]] = {
     "transact": _transaction_size,
     "finish_many": _finish_counts,
     "pause": lambda scope, kind, *_: check.pause_target(check_optional(Scope, scope), kind),
+    "cool_down": lambda name, scope, key, *_: _key(scope, key),
     "fail_many": lambda tokens, failures, *_: check.integer("len(failures)", len(failures), len(tokens), len(tokens)),
 }
 """Rules that involve several arguments. They run after the checks of the individual arguments."""

@@ -9,7 +9,7 @@ from typing import Any
 from uuid import UUID
 
 from telha_queue import errors
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob, OverrideSpec
 from telha_queue.job import Cause, DeadJob, Exact, JobState, ReapReport, Recovered
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.reports import (
@@ -26,7 +26,7 @@ from telha_queue.reports import (
 from telha_queue.scope import Scope
 
 _NAMED_TUPLES = (
-    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec),
+    *(Command, DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, OverrideSpec),
     *(Changes, DeadJob, Finding, FsckReport, JobChange, Pause, ReapReport, Recovered, SnapshotReport),
     *(WorkerInfo, WorkerSchedule),
 )
@@ -37,10 +37,17 @@ _FIELDS: dict[type, Callable[[Any], tuple[object, ...]]] = {
     Scope: attrgetter("key", "name"),
     NewJob: attrgetter(
         *("kind", "payload", "priority", "not_before", "idempotency_key", "max_attempts", "headers", "expires_at"),
-        *("unique", "depends_on", "dependency_policy", "group"),
+        *("unique", "depends_on", "dependency_policy", "group", "cost", "max_wait_us"),
     ),
 }
 """For each type, a function that returns the arguments of its constructor."""
+_ADDED_DEFAULTS: dict[type, tuple[object, ...]] = {
+    Command: (None,),
+    LimitSpec: (None, None),
+    NewJob: (1, 0),
+    Pause: (None,),
+}
+"""The defaults of the last fields, which revision 0 lacks. They are omitted, so that it can decode the value."""
 _TYPES = {cls.__name__: cls for cls in _FIELDS}
 _ERRORS = {
     name: cls for name, cls in vars(errors).items() if isinstance(cls, type) and issubclass(cls, errors.JobError)
@@ -51,7 +58,10 @@ def to_fields(value: object) -> tuple[object, ...]:
     """Return the name of a value's type, followed by its fields. Raises TypeError for an unsupported type."""
     cls = type(value)
     if cls in _FIELDS:
-        return (cls.__name__, *_FIELDS[cls](value))
+        fields, defaults = _FIELDS[cls](value), _ADDED_DEFAULTS.get(cls)
+        if defaults is not None and fields[-len(defaults) :] == defaults:
+            fields = fields[: -len(defaults)]
+        return (cls.__name__, *fields)
     if isinstance(value, errors.JobError):
         return next(base.__name__ for base in cls.__mro__ if base.__name__ in _ERRORS), value.args, vars(value)
     raise TypeError(f"a {cls.__name__} cannot be sent to another process")

@@ -12,4 +12,9 @@ SETTINGS_FEATURE = "settings"
 """The Configure and Settings calls."""
 FENCE_FEATURE = "fence"
 """`Change.extend` in a transaction."""
-FEATURES = (LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE, FINISH_FEATURE, SETTINGS_FEATURE, FENCE_FEATURE)
+METERING_FEATURE = "metering"
+"""Costs, budgets, debouncing, overrides, cooldowns and timed pauses."""
+FEATURES = (
+    *(LIMITS_FEATURE, SEARCH_FEATURE, WORKERS_FEATURE),
+    *(FINISH_FEATURE, SETTINGS_FEATURE, FENCE_FEATURE, METERING_FEATURE),
+)

@@ -151,6 +151,7 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
         max_attempts=job.max_attempts,
         expires_at=job.expires_at,
         group=job.group,
+        cost=None if job.cost == 1 else job.cost,
     )
     headers = job.headers or ()
     for name, value in zip(headers[::2], headers[1::2], strict=True):
@@ -162,6 +163,8 @@ def new_job_message(job: NewJob, now_us: int) -> Any:
         key, until, on_conflict = job.unique
         message.unique.key = key
         message.unique.on_conflict = _CONFLICT_NAMES[on_conflict]
+        if job.max_wait_us:
+            message.unique.max_wait_us = job.max_wait_us
         if until in _UNTIL_NAMES:
             message.unique.until = _UNTIL_NAMES[until]
         else:
@@ -180,7 +183,8 @@ def _dependency_of(reference: bytes, earlier: Sequence[JobSpec]) -> UUID | JobSp
 
 def _unique_of(message: Any) -> Unique:
     until = secs_of(message.until_us) if message.HasField("until_us") else message.until or "done"
-    return Unique(message.key, until, message.on_conflict or "return")
+    max_wait_secs = secs_of(message.max_wait_us) if message.HasField("max_wait_us") else None
+    return Unique(message.key, until, message.on_conflict or "return", max_wait_secs)
 
 
 def jobs_message(records: list[JobRecord], as_rows: bool, with_blobs: bool = False) -> Any:

@@ -13,6 +13,8 @@ from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 
 FILE = Path(__file__).with_name("jobs.binpb")
 SERVICE = "telha.jobs.v1.Jobs"
+METERED = "Metered"
+"""The suffix of an RPC's second name, which is unknown to the servers that would ignore some of its fields."""
 
 POOL = descriptor_pool.DescriptorPool()
 """A private pool, because the application may have generated its own classes from the same file."""

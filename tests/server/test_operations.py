@@ -12,24 +12,25 @@ from telha_queue.client import AsyncQueue, engine
 from telha_queue.queue import Queue
 from telha_queue.server.grpc import handlers, requests
 from telha_queue.server.session import Session
-from telha_queue.wire.messages import CALLS
+from telha_queue.wire.messages import CALLS, METERED
 
 DISPATCHER_RPCS = {"Greet", "LeaseStream"}
 UNDECLARED_RPCS = {"Transact", "DataGet", "DataScan", "Payload", "Result", "ScopeOfJob", "Health", "ListFiltered"}
 """RPCs that correspond to no single `Queue` method."""
+SECOND_NAMES = {name for name in CALLS if name.endswith(METERED)}
 DERIVED = {name: op.rpc for name, op in OPERATIONS.items() if op.rpc and op.rpc not in handlers._CUSTOM_HANDLERS}
 
 
 def test_every_rpc_is_declared_once_and_has_a_handler() -> None:
     declared = [operation.rpc for operation in OPERATIONS.values() if operation.rpc]
-    assert sorted([*declared, *UNDECLARED_RPCS, *DISPATCHER_RPCS]) == sorted(CALLS)
+    assert sorted([*declared, *UNDECLARED_RPCS, *DISPATCHER_RPCS, *SECOND_NAMES]) == sorted(CALLS)
     assert handlers.HANDLERS.keys() == CALLS.keys() - DISPATCHER_RPCS
 
 
 def test_client_engine_uses_every_rpc() -> None:
     calls = [node for node in ast.walk(ast.parse(inspect.getsource(engine))) if isinstance(node, ast.Call)]
     used = {call.args[0].value for call in calls if call.args and isinstance(call.args[0], ast.Constant)}
-    assert handlers.HANDLERS.keys() - used == set()
+    assert handlers.HANDLERS.keys() - used == SECOND_NAMES
 
 
 @pytest.mark.parametrize("name", OPERATIONS)

@@ -66,6 +66,7 @@ class Jobs:
         queue.pause(ACME, "secret-paused")
         queue.set_weight(ACME, 2)
         queue.set_limit("per-kind", scope=ACME, by="kind", running=9)
+        queue.set_limit_override("per-kind", kind="secret-kind", running=8)
         queue.announce_worker(ACME, worker_id="secret-worker", started_at=1)
         with queue.transaction() as transaction:
             transaction.put("notes", b"key", b"secret")
@@ -124,6 +125,9 @@ LEASE_CALLS: dict[str, Callable[[Session, Any], Any]] = {
     "checkpoint": lambda s, lease: s.checkpoint(lease, b""),
     "progress": lambda s, lease: s.progress(lease, 0.5),
     "stats": lambda s, lease: s.stats(lease, "x"),
+    "report_cost": lambda s, lease: s.report_cost(lease, 5),
+    "throttle": lambda s, lease: s.throttle(lease, 5),
+    "throttle:named": lambda s, lease: s.throttle(lease, 5, limit="per-kind"),
     "transaction.complete": lambda s, lease: transact(s, "complete", lease),
     "transaction.fail": lambda s, lease: transact(s, "fail", lease, "x"),
     "transaction.release": lambda s, lease: transact(s, "release", lease),
@@ -145,6 +149,7 @@ NEW_JOBS: dict[str, tuple[Callable[[Jobs], JobSpec], bool, type[JobError] | None
     "unique, leased": (lambda j: JobSpec("x", unique=Unique("leased")), True, None),
     "unique, dead": (lambda j: JobSpec("x", unique=Unique("dead")), True, None),
     "unique, raise": (lambda j: JobSpec("x", unique=Unique("leased", on_conflict="raise")), False, UniqueConflict),
+    "debounced": (lambda j: JobSpec("x", unique=Unique.debounce("free", 9), delay_secs=1, cost=5), False, None),
     "dependency": (lambda j: JobSpec("x", depends_on=[j.leased.job_id, j.done.job_id]), False, None),
     "dead dependency": (lambda j: JobSpec("x", depends_on=[j.dead.job_id], dependency_policy="cancel"), False, None),
 }
@@ -210,6 +215,7 @@ ROWS: dict[str, Row] = {
     "bulk": Row({READ, WRITE}, lambda s, j: s.bulk("cancel", JobFilter(ACME)), True),
     "bulk:preview": Row({READ, WRITE}, lambda s, j: s.bulk("retry", JobFilter(ACME), dry_run=True), True),
     "pause": Row(WRITE, lambda s, j: s.pause(ACME)),
+    "pause:timed": Row(WRITE, lambda s, j: s.pause(ACME, duration_secs=5)),
     "resume": Row(WRITE, lambda s, j: s.resume(ACME)),
     "scope_of_job": Row(WRITE, lambda s, j: s.scope_of_job(j.dead.job_id), reach="id"),
     "get": Row(READ, lambda s, j: s.get(ACME, j.dead.job_id), True),
@@ -233,12 +239,18 @@ ROWS: dict[str, Row] = {
     "weights": Row(READ, lambda s, j: s.weights(), reach="own"),
     "limits": Row((READ, LEASE), lambda s, j: s.limits(), reach="own"),
     "limit_usage": Row(READ, lambda s, j: s.limit_usage("per-kind"), True, "own"),
+    "limit_overrides": Row(READ, lambda s, j: s.limit_overrides("per-kind"), True, "own"),
     "data:get": Row(READ, lambda s, j: s.data("notes").get(b"key"), True, "all"),
     "data:scan": Row(READ, lambda s, j: s.data("notes").scan(), True, "all"),
     "archived_estimate": Row(READ, lambda s, j: s.archived_estimate(), reach="all"),
     "xmin_age": Row(READ, lambda s, j: s.xmin_age(), reach="all"),
     "set_limit": Row(ADMIN, lambda s, j: s.set_limit("x", scope=ACME, running=1), reach="all"),
     "remove_limit": Row(ADMIN, lambda s, j: s.remove_limit("per-kind"), reach="all"),
+    "set_limit_override": Row(ADMIN, lambda s, j: s.set_limit_override("per-kind", kind="x", running=1), reach="all"),
+    "remove_limit_override": Row(
+        ADMIN, lambda s, j: s.remove_limit_override("per-kind", kind="secret-kind"), reach="all"
+    ),
+    "cool_down": Row(ADMIN, lambda s, j: s.cool_down("per-kind", 5, kind="x"), reach="all"),
     "set_weight": Row(ADMIN, lambda s, j: s.set_weight(ACME, 3), reach="all"),
     "configure": Row(ADMIN, lambda s, j: s.configure(max_attempts=9), reach="all"),
     "keep_changes": Row(ADMIN, lambda s, j: s.keep_changes(), reach="all"),
@@ -281,7 +293,8 @@ def outcome_of(row: Row, session: Session, jobs: Jobs) -> Any:
 
 def state_of(queue: Queue) -> Any:
     rows = [queue.data(family).scan() for family in ("notes", STEPS_FAMILY)]
-    return queue.list(), queue.paused(), queue.limits(), queue.weights(), queue.workers(), rows
+    limits = queue.limits(), queue.limit_overrides("per-kind"), queue.limit_usage("per-kind")
+    return queue.list(), queue.paused(), limits, queue.weights(), queue.workers(), rows
 
 
 def new_queue() -> Queue:

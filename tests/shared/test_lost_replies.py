@@ -27,7 +27,7 @@ class LossyChannel:
 
     def call(self, method, *args):
         reply = self.channel.call(method, *args)
-        if method in WRITES and self.is_lost(reply):
+        if method.partition(".")[0] in WRITES and self.is_lost(reply):
             raise ConnectionResetError
         return reply
 

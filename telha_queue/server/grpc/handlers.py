@@ -20,8 +20,15 @@ from telha_queue.server.grpc.caller import DISCONNECT_POLL_SECS, Caller
 from telha_queue.server.session import Jobs
 from telha_queue.wire import messages
 from telha_queue.wire.jobs import job_message, jobs_message, outcomes_message
-from telha_queue.wire.limits import limits_message, reasons_message, usage_message, weights_message
-from telha_queue.wire.messages import CALLS
+from telha_queue.wire.limits import (
+    limits_message,
+    overrides_message,
+    position_of,
+    reasons_message,
+    usage_message,
+    weights_message,
+)
+from telha_queue.wire.messages import CALLS, METERED
 from telha_queue.wire.settings import settings_message, values_of
 from telha_queue.wire.status_codes import utf8_safe
 from telha_queue.wire.values import job_id_of, scope_message, scope_of, secs_of
@@ -53,7 +60,7 @@ def _pauses(pauses: list[Pause]) -> Any:
     reply = messages.Pauses()
     for pause in pauses:
         scope = None if pause.scope is None else scope_message(pause.scope)
-        reply.pauses.add(scope=scope, kind=pause.kind, at=pause.at, actor=pause.actor)
+        reply.pauses.add(scope=scope, kind=pause.kind, at=pause.at, actor=pause.actor, until=pause.until)
     return reply
 
 
@@ -177,6 +184,19 @@ def _pause(caller: Caller, request: Any) -> Any:
     (scope,), kwargs = caller.arguments(request, "scope")
     caller.session.pause(scope, **kwargs)
     return messages.Done(done=True)
+
+
+def _cool_down(caller: Caller, request: Any) -> Any:
+    (name, secs), key = caller.arguments(request, "name", "duration_secs")
+    caller.session.cool_down(name, secs, **key)
+    return messages.Nothing()
+
+
+def _limit_overrides(caller: Caller, request: Any) -> Any:
+    (name,), paging = caller.arguments(request, "name")
+    if "after" in paging:
+        paging["after"] = position_of(request.after)
+    return overrides_message(caller.session.limit_overrides(name, **paging))
 
 
 def _transact(caller: Caller, request: Any) -> Any:
@@ -329,6 +349,8 @@ _CUSTOM_HANDLERS: dict[str, Handler] = {
     "FinishMany": _finish_many,
     "Extend": _extend,
     "Pause": _pause,
+    "CoolDown": _cool_down,
+    "LimitOverrides": _limit_overrides,
     "Transact": _transact,
     "Get": _get,
     "Payload": _payload,
@@ -357,3 +379,4 @@ HANDLERS: dict[str, Handler] = _CUSTOM_HANDLERS | {
     if operation.rpc is not None and operation.rpc not in _CUSTOM_HANDLERS
 }
 """By RPC name. `Dispatcher` serves Greet and LeaseStream itself."""
+HANDLERS |= {name: HANDLERS[name.removesuffix(METERED)] for name in CALLS if name.endswith(METERED)}

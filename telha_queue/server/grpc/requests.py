@@ -14,7 +14,7 @@ from telha_queue.errors import InvalidArgument
 from telha_queue.job import Failure, JobSpec, JobState
 from telha_queue.server.grpc.bounds import MAX_LIST_ITEMS
 from telha_queue.wire.jobs import spec_of, specs_of
-from telha_queue.wire.limits import rate_of
+from telha_queue.wire.limits import cost_rate_of, rate_of
 from telha_queue.wire.values import job_id_of, kinds_of, lease_of, scope_of, secs_of
 from telha_queue.wire.workers import schedules_of
 
@@ -96,5 +96,6 @@ _DECODERS: dict[str, Callable[[Any], Any]] = {
     "job_ids": lambda ids: [*map(job_id_of, ids)],
     "state": _state_of,
     "rate": rate_of,
+    "cost_rate": cost_rate_of,
     "schedules": schedules_of,
 }

@@ -18,9 +18,9 @@ from telha_queue import JobRecord, Queue, QueueConfig, Scope
 from telha_queue._internal import arguments as check
 from telha_queue._internal._facade import token
 from telha_queue._internal.unix_socket import connect
-from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob
+from telha_queue.engines.interface import DataWrite, FailureInfo, JobGroup, JobUpdate, LimitSpec, NewJob, OverrideSpec
 from telha_queue.errors import JobError, StorageError
-from telha_queue.job import Cause, JobState
+from telha_queue.job import DEBOUNCE, Cause, JobState
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared.protocol import METHODS, SOCKET_NAME, Channel, encode, greet
 from telha_queue.shared.service import Service
@@ -58,17 +58,22 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
         return (b"\1" + packed + b"\0" + packed,)
     plain = NewJob("kind", b"payload", 7, None, None, None)
     full = NewJob("kind", b"", 7, now_us, job_id.hex(), 3, ("a", "b"), now_us + 10**9, (job_id.hex(), 2, 3), job_id, 1)
+    costly = NewJob("kind", b"payload", 7, None, None, None, cost=9)
+    debounced = NewJob("kind", b"", 7, now_us, None, None, unique=("key", 1, DEBOUNCE), cost=0, max_wait_us=10**6)
     failure = FailureInfo("error", True, 5, Cause.ERROR)
     command = Command(Operation.COMPLETE, "worker", lease.lease_generation)
     samples = {
-        **dict.fromkeys(("accept_late", "archived", "atomic", "durable", "repair"), False),
-        **dict.fromkeys(("actor", "detail", "reason", "text", "kind", "group"), "text"),
+        **dict.fromkeys(("accept_late", "archived", "atomic", "durable", "only_extends", "repair"), False),
+        **dict.fromkeys(("actor", "detail", "reason", "text", "kind", "group", "cool_down.key"), "text"),
         **dict.fromkeys(("continuation", "result", "key", "prefix", "data_scan.after"), b"\1fkey"),
         **dict.fromkeys(("delay_us", "limit", "millionths", "n", "priority", "ticket", "timeout_us"), 2),
         **dict.fromkeys(("kept", "max_bytes", "ttl_us"), 10**6),
         **dict.fromkeys(("not_before", "now_us", "started_at"), now_us),
-        **dict.fromkeys(("max_keys", "weight"), 3),
-        "spec": LimitSpec("fuzz", SCOPE.key, (("other", False),), "group", 1, 5, 10**6, True, 100),
+        "until_us": now_us + 10**6,
+        **dict.fromkeys(("cost", "max_keys", "weight"), 3),
+        "spec": LimitSpec("fuzz", SCOPE.key, (("other", False),), "group", 1, 5, 10**6, True, 100, 50, 10**6),
+        "set_override.spec": OverrideSpec("fuzz", SCOPE.key, "text", None, 7, 10**6, 70, 10**6, 200),
+        "overrides.after": (SCOPE.key, "text"),
         "worker": (SCOPE, (("k", True),), "worker", now_us, 4, 1, [("k", SCOPE, "every 1 s", (now_us,))]),
         "values": {"max_crashes": 9, "fairness": None},
         "is_worker": True,
@@ -80,7 +85,7 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
         "state": JobState.PENDING,
         "job": full,
         "jobs": [lease],
-        "enqueue_many.jobs": [plain, full],
+        "enqueue_many.jobs": [plain, full, costly, debounced],
         "kinds": (("k", False),),
         "token": token(lease),
         "tokens": [token(lease)],
@@ -100,7 +105,7 @@ def valid_arguments(method: str, lease: JobRecord, now_us: int) -> tuple[Any, ..
         "changes.after": 0,
         "operation": Operation.CANCEL,
         "changes": [JobUpdate(SCOPE.key, job_id, command)],
-        "groups": [JobGroup(SCOPE.key, [plain, full])],
+        "groups": [JobGroup(SCOPE.key, [plain, full, costly, debounced])],
         "puts": [DataWrite(b"\1fkey", b"value")],
     }
     return tuple(samples.get(f"{method}.{name}", samples.get(name)) for name in METHODS[method].parameters)
@@ -120,7 +125,7 @@ def mutate_value(value: Any, rng: random.Random) -> Any:
 
 def mutate_bytes(body: bytes, rng: random.Random) -> bytes:
     at = rng.randrange(len(body))
-    patch = rng.choice((rng.randbytes(1), bytes([rng.choice(b"NTiusb([{RLJO\0\1")]), b"\xff" * 4, bytes(8)))
+    patch = rng.choice((rng.randbytes(1), bytes([rng.choice(b"NTiusb([{RLJGCO\0\1")]), b"\xff" * 4, bytes(8)))
     replaced = len(patch) if rng.random() < 0.8 else rng.choice((0, 9, len(body)))
     return body[:at] + patch + body[at + replaced :]
 
@@ -136,10 +141,13 @@ def fuzz(directory: Path, frames: int, rng: random.Random) -> Result:
             method, lease = rng.choice(methods), new_lease(queue)
             args = valid_arguments(method, lease, queue.now_us())
             call_id = rng.choice((None, (rng.randbytes(16), queue.now_us(), False)))
+            name = METHODS[method].wire_name if method in METHODS else method
+            if name != method and rng.random() < 0.5:  # as an older client calls it
+                name, args = method, args[:-1] if method.startswith("pause") else args
             if rng.random() < 0.5:
-                body = encode((method, mutate_value(args, rng), call_id))
+                body = encode((name, mutate_value(args, rng), call_id))
             else:
-                body = mutate_bytes(encode((method, args, call_id)), rng)
+                body = mutate_bytes(encode((name, args, call_id)), rng)
             channel.sock.sendall(frame(body))
             try:
                 if not method.startswith("wait_"):
@@ -176,7 +184,7 @@ def invalid_jobs(queue: Queue) -> Iterator[str]:
                 check.scope_key(job.scope)
                 check.new_job(
                     job.kind, job.payload, job.priority, None, None, job.idempotency_key, job.max_attempts, job.headers,
-                    None, None, None, job.depends_on, job.dependency_policy or "hold", job.group,
+                    None, None, None, job.depends_on, job.dependency_policy or "hold", job.group, job.cost,
                     CONFIG.max_payload_bytes, 0,
                 )  # fmt: skip
                 for event in job.events:

@@ -1,0 +1,92 @@
+"""Calls between this release and those of revision 0, which predate metering.
+
+Such a process disconnects on a value that it cannot decode, so the newer side translates or refuses each call. It
+decides for each connection, because a call can be resent to an owner of another release.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import Any, cast
+
+from telha_queue.engines.interface import Engine, NewJob
+from telha_queue.errors import UnsupportedByEngine
+from telha_queue.shared.protocol import REVISION, Channel
+
+_NO_METERING = 0, 0, 0, None, None
+"""The last fields of a row of `KeyUsages`."""
+
+
+def metering_in(jobs: Iterable[NewJob]) -> str | None:
+    """Name an option of these jobs that an older release lacks, or return None."""
+    for job in jobs:
+        if job.max_wait_us:
+            return "debouncing"
+        if job.cost != 1:
+            return "job costs"
+    return None
+
+
+_REFUSED: dict[str, Callable[..., str | None]] = {
+    "enqueue": lambda scope, job, _: metering_in([job]),
+    "enqueue_many": lambda scope, jobs, *_: metering_in(jobs),
+    "transact": lambda changes, groups, *_: metering_in(job for _, jobs in groups for job in jobs),
+    "set_limit": lambda spec, _: None if spec.cost_count is None else "cost_rate",
+    "pause.1": lambda *args: None if args[-1] is None else "timed pauses",
+    "set_override": lambda *_: "limit overrides",
+    "cool_down": lambda *_: "cooldowns",
+    "report_cost": lambda *_: "report_cost",
+}
+"""By wire name. Each takes a call's arguments, and names what an older owner lacks for it."""
+
+
+def adapted(channel: Channel) -> Channel:
+    """Return a greeted channel, wrapped if its owner is of an older revision."""
+    return channel if channel.greeting.revision >= REVISION else cast(Channel, _OlderOwner(channel))
+
+
+class _OlderOwner:
+    """A proxy for a channel, which takes the calls of this revision."""
+
+    _channel: Channel
+
+    def __init__(self, channel: Channel) -> None:
+        vars(self)["_channel"] = channel
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._channel, name)
+
+    def __setattr__(self, name: str, value: object) -> None:
+        setattr(self._channel, name, value)
+
+    def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
+        call, greeting = self._channel.call, self._channel.greeting
+        if method in _REFUSED and (what := _REFUSED[method](*args)):
+            raise UnsupportedByEngine(
+                f"the queue's owner (process {greeting.pid}, telha-queue {greeting.version}) does not support {what}; "
+                "upgrade it and restart the processes that use the queue"
+            )
+        match method:
+            case "pause.1":
+                return call("pause", args[:-1], call_id)
+            case "paused.1":
+                return call("paused", ())
+            case "limits.1":
+                return call("limits", ())
+            case "limit_usage.1":
+                return [(*row, *_NO_METERING) for row in call("limit_usage", args)]
+            case "overrides":
+                return []
+        return call(method, args, call_id)
+
+
+def older_functions(
+    engine: Engine, now_us: Callable[[], int], pause: Callable[..., object]
+) -> dict[str, tuple[int, Callable[..., object]]]:
+    """Return the methods that only older clients call, each with the number of its arguments."""
+    return {
+        "pause": (4, pause),
+        "paused": (0, lambda: [each._replace(until=None) for each in engine.paused(now_us())]),
+        "limits": (0, lambda: [spec._replace(cost_count=None, cost_us=None) for spec in engine.limits()]),
+        "limit_usage": (3, lambda *args: [row[: -len(_NO_METERING)] for row in engine.limit_usage(*args)]),
+    }
