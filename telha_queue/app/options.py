@@ -25,6 +25,7 @@ class WorkflowOptions(TypedDict, total=False):
     concurrency: int | None
     priority: int
     max_attempts: int | None
+    cost: int
     backoff_base_secs: float | None
     """The delay before the second attempt. This and the next two default to the queue's settings."""
     backoff_factor: float | None
@@ -55,3 +56,4 @@ class JobOptions(TypedDict, total=False):
     depends_on: Iterable[Handle[Any] | UUID | JobRecord | JobSpec] | None
     dependency_policy: str
     group: str | None
+    cost: int

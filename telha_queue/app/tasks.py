@@ -87,9 +87,10 @@ class BoundTask(TaskWrapper, Generic[P, R, H]):
         """Return a copy that uses these options. `depends_on` also takes handles."""
         changed, overrides = copy(self), cast("dict[str, Any]", options)
         unique = overrides.get("unique")
-        if self._handle_class is WorkflowHandle and isinstance(unique, Unique) and unique.on_conflict == "coalesce":
+        action = unique.on_conflict if isinstance(unique, Unique) else None
+        if self._handle_class is WorkflowHandle and action in ("coalesce", "debounce"):
             raise InvalidArgument(
-                f"workflow {self.kind} cannot use on_conflict='coalesce', which would change the arguments of a "
+                f"workflow {self.kind} cannot use on_conflict={action!r}, which would change the arguments of a "
                 "half-finished run; use 'return', 'raise' or 'replace'"
             )
         if "scope" in overrides:

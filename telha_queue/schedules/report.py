@@ -69,7 +69,7 @@ def as_json(row: Row, *, with_payload: bool = False) -> dict[str, Any]:
 
 def _job_json(job: JobSpec, with_payload: bool) -> dict[str, Any]:
     return {
-        **{name: getattr(job, name) for name in ("kind", "priority", "group", "max_attempts", "delay_secs")},
+        **{name: getattr(job, name) for name in ("kind", "priority", "group", "cost", "max_attempts", "delay_secs")},
         "expires_secs": job.expires_secs,
         "headers": dict(job.headers or {}),
         "unique": job.unique and job.unique._asdict(),

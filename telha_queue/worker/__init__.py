@@ -14,7 +14,7 @@ from telha_queue.worker.codecs import JSON, MSGPACK, BadPayload, Codec
 from telha_queue.worker.job import Job, Lost
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.periodic import periodic
-from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, Retry
+from telha_queue.worker.retry_classification import ErrorRules, Permanent, Released, Retry, Throttled
 from telha_queue.worker.task import BatchTask, BytesBatchTask, BytesTask, Task, task
 from telha_queue.worker.typed import TYPED
 from telha_queue.worker.worker import Worker
@@ -36,6 +36,7 @@ __all__ = [
     "Retry",
     "TYPED",
     "Task",
+    "Throttled",
     "Worker",
     "periodic",
     "task",

@@ -35,6 +35,7 @@ class Announcer:
         worker_id: str,
         concurrency: int,
         is_healthy: Callable[[], bool],
+        on_heartbeat: Callable[[], None],
     ) -> None:
         self._queue = queue
         self._slots = slots
@@ -44,6 +45,7 @@ class Announcer:
         self._worker_id = worker_id
         self._concurrency = concurrency
         self._is_healthy = is_healthy
+        self._on_heartbeat = on_heartbeat
         self._started_at = 0
         self._wakeup = threading.Event()
         self._is_stopping = False
@@ -72,6 +74,7 @@ class Announcer:
         while not self._is_stopping:
             if self._is_healthy():
                 self._announce()
+                self._on_heartbeat()
             self._wakeup.wait(WORKER_HEARTBEAT_SECS)
             self._wakeup.clear()
         with suppress(JobError, MemoryError):

@@ -73,6 +73,10 @@ class _ChildJob(Job):
         if not self._is_closed:
             self._channel.send(pipe.encode_message(pipe.PROGRESS, self.number, pipe.encode_progress(update)))
 
+    def _report_cost(self, cost: int) -> None:
+        if not self._is_closed:
+            self._channel.send(pipe.encode_message(pipe.COST, self.number, b"%d" % cost))
+
     def deliver_reply(self, error: JobError | None) -> None:
         """Deliver the worker's reply to the waiting request. None means success."""
         self._replies.put(error)

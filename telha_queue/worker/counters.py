@@ -10,16 +10,28 @@ from collections.abc import Sequence
 from telha_queue._internal._worker import Histogram, count_jobs
 from telha_queue.errors import JobNotFound, LeaseConflict
 from telha_queue.job import JobRecord, JobState
-from telha_queue.worker.outcome import Done, Failed
+from telha_queue.worker.outcome import Done, Failed, Requeued
 from telha_queue.worker.running_job import RunningJob
 
 BOUNDS_SECS = (0.001, 0.005, 0.025, 0.1, 0.5, 1, 5, 15, 60, 300, 1800)
 """Upper bounds of the histogram buckets. One more bucket holds longer durations."""
-ENDINGS = ("completed", "failed", "dead", "timeout", "crashed", "released", "cancelled", "lost", "unwritten")
+ENDINGS = (
+    "completed",
+    "failed",
+    "dead",
+    "timeout",
+    "crashed",
+    "released",
+    "throttled",
+    "cancelled",
+    "lost",
+    "unwritten",
+)
 """Values of the `ending` label.
 
 failed: the attempt failed and the job will be retried.
 timeout, crashed: counted in addition to `failed` or `dead`.
+throttled: the handler raised `Throttled`; not counted as `released`.
 cancelled: the outcome was rejected because the job was cancelled while it ran.
 lost: the outcome was rejected because the lease was lost for another reason.
 unwritten: the outcome could not be written.
@@ -61,7 +73,7 @@ class Counters:
             if outcome.cause != "error":
                 endings["timeout" if outcome.cause == "timeout" else "crashed"] += 1
         else:
-            endings["released"] += 1
+            endings["throttled" if isinstance(outcome, Requeued) and outcome.is_throttled else "released"] += 1
 
     def total(self, ending: str) -> int:
         """Return the count for one of ENDINGS, summed over all kinds."""

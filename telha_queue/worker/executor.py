@@ -17,6 +17,7 @@ from telha_queue.queue import Queue
 from telha_queue.worker import tracing
 from telha_queue.worker.backoff import with_backoff
 from telha_queue.worker.batch_collector import RunningBatch
+from telha_queue.worker.cooldowns import Cooldowns
 from telha_queue.worker.event_loop import EventLoop
 from telha_queue.worker.hooks import Hooks
 from telha_queue.worker.invoker import Invoker, log_ignored_error
@@ -50,6 +51,7 @@ class Executor:
         monitor: LeaseMonitor,
         writer: OutcomeWriter,
         limited: LimitedOutcomes,
+        cooldowns: Cooldowns,
         scheduler: PeriodicScheduler,
         *,
         concurrency: int,
@@ -66,6 +68,8 @@ class Executor:
         self._monitor = monitor
         self._writer = writer
         self._limited = limited
+        self._cooldowns = cooldowns
+        self._may_be_held = cooldowns.waiting
         self._scheduler = scheduler
         self._rules = rules
         self._jitter = jitter
@@ -117,11 +121,11 @@ class Executor:
 
     def _dispatch(self, jobs: Sequence[RunningJob]) -> bool:
         """Pass jobs to the threads or the event loop. Returns True if an async job has finished without running."""
-        thread_jobs, async_jobs = [], []
+        thread_jobs, async_jobs, may_be_held = [], [], self._may_be_held
         for job in jobs:
             if not job.task.limits.is_async:
                 thread_jobs.append(job)
-            elif job.start_if_plain(self._plain_tasks) or (skipped := self._prepare(job)) is None:
+            elif (not may_be_held and job.start_if_plain(self._plain_tasks)) or (skipped := self._prepare(job)) is None:
                 async_jobs.append(job)
             else:
                 self._finish(job, skipped)
@@ -205,7 +209,7 @@ class Executor:
             self._continue()
         holder.thread_id = threading.get_ident()
         outcomes: list[Outcome] | None
-        if holder.start_if_plain(self._plain_tasks):
+        if not self._may_be_held and holder.start_if_plain(self._plain_tasks):
             outcomes = self._invoker.call(holder.task, (holder,))
         elif (outcomes := self._prepare(holder)) is None:
             outcomes = self._call(holder)
@@ -259,6 +263,8 @@ class Executor:
     def _prepare_job(self, job: RunningJob) -> Outcome | None:
         if job.has_outcome:  # shutdown released it before its thread started
             return CANCELLED
+        if self._may_be_held and self._cooldowns.holds_back(job):
+            return Requeued()
         job.start_clock()
         if job.held.over is not None:  # the lease was lost while the job waited for a slot
             job.mark_lost()
@@ -306,6 +312,8 @@ class Executor:
         if not job.claim_outcome():
             self._limited.submit(job)
             return
+        if type(outcome) is Requeued and outcome.is_throttled:
+            self._cooldowns.add(job, outcome)
         job._flush_progress()
         if outcome is not DONE:
             outcome = self._add_backoff(job, limit_result_size(outcome, self._queue.config.max_payload_bytes))

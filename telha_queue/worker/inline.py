@@ -23,6 +23,7 @@ from telha_queue.worker.invoker import Invoker, job_context, log_ignored_error
 from telha_queue.worker.job import Job
 from telha_queue.worker.lease_recovery import LeaseRecovery
 from telha_queue.worker.outcome import REJECTIONS, Done, Failed, Outcome, Requeued, limit_result_size, rejection_failure
+from telha_queue.worker.outcome_writer import requeue
 from telha_queue.worker.periodic import HANDOVER, PeriodicScheduler
 from telha_queue.worker.policy import exhausted_outcome, resolve_policy
 from telha_queue.worker.retry_classification import ErrorRules
@@ -159,7 +160,7 @@ def _write_outcome(queue: Queue, task: AnyTask, record: JobRecord, outcome: Outc
             return queue.complete(record, result=outcome.result, late=task.limits.late)
         if isinstance(outcome, Failed):
             return queue.fail(record, **outcome._asdict(), default_max_attempts=task.limits.default_max_attempts)
-        return queue.release(record, delay_secs=outcome.delay_secs)
+        return requeue(queue, record, outcome)
     except LeaseConflict:
         return queue.get(record.scope, record.job_id)
     except JobNotFound:  # cancelled and purged, as by a change to a stored schedule

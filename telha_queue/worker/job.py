@@ -6,6 +6,7 @@ It calls the queue directly. Subclasses add a worker's state (`RunningJob`), or 
 from __future__ import annotations
 
 import asyncio
+import logging
 import threading
 from collections.abc import Callable, Generator, Iterator, Mapping
 from contextlib import contextmanager, suppress
@@ -15,10 +16,13 @@ from uuid import UUID
 
 from telha_queue._internal._worker import JobBase
 from telha_queue._internal.arguments import progress
-from telha_queue.errors import InvalidArgument, JobError
+from telha_queue._internal.limit_arguments import reported_cost
+from telha_queue.errors import InvalidArgument, JobError, JobNotFound, LeaseConflict, UnsupportedByEngine
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.transaction import Transaction
+
+log = logging.getLogger("telha_queue.worker")
 
 _waiters_lock = threading.Lock()
 
@@ -158,6 +162,11 @@ class Job(JobBase):
         return self.record.group
 
     @property
+    def cost(self) -> int:
+        """The cost that the job was enqueued with, which each lease takes from its budgets."""
+        return self.record.cost
+
+    @property
     def payload(self) -> bytes:
         return self.record.payload
 
@@ -241,6 +250,22 @@ class Job(JobBase):
         elif text is not None:
             raise InvalidArgument("progress text requires a fraction, as in job.progress(0.5, text)")
         self._report_progress(None if fraction is None else (fraction, text))
+
+    def report_cost(self, cost: int) -> None:
+        """Replace this attempt's `cost` in each `cost_rate` with the actual cost, from 0 to 10^12.
+
+        It is written at once, and must precede `completing` or `releasing`. A later call replaces the earlier one.
+        Raises only InvalidArgument: after a lost lease or a storage error, the estimate stays in the budget.
+        """
+        self._report_cost(reported_cost(cost))
+
+    def _report_cost(self, cost: int) -> None:
+        try:
+            self.queue.report_cost(self.record, cost)
+        except (LeaseConflict, JobNotFound, UnsupportedByEngine):  # an older server has no budgets
+            pass
+        except JobError as error:
+            log.warning("job %s: could not report its cost: %s", self.job_id, error)
 
     def _report_progress(self, update: tuple[float, str | None] | None) -> None:
         if update is not None:  # not throttled, so that tests with `run_due` do not depend on wall-clock time

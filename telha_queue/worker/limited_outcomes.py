@@ -12,13 +12,11 @@ import threading
 from collections.abc import Callable
 from contextlib import suppress
 
-from telha_queue.config import CONTROL_KINDS
 from telha_queue.errors import JobError, StorageError, UnsupportedByEngine
-from telha_queue.job import JobRecord
 from telha_queue.limits import Limit
 from telha_queue.queue import Queue
-from telha_queue.worker.lanes import matches_any
 from telha_queue.worker.lease_monitor import LeaseMonitor
+from telha_queue.worker.limit_matching import key_in
 from telha_queue.worker.outcome import Outcome
 from telha_queue.worker.outcome_writer import OutcomeWriter
 from telha_queue.worker.running_job import RunningJob
@@ -107,7 +105,7 @@ class LimitedOutcomes:
             limits = None
         if limits is None:  # withholding is the safe choice
             return jobs
-        return [job for job in jobs if any(_applies(limit, job.record) for limit in limits)]
+        return [job for job in jobs if any(key_in(limit, job.record) is not None for limit in limits)]
 
     def _read_limits(self) -> list[Limit] | None:
         """Return the limits that have slots, or None if the queue refuses to list them. Raises StorageError."""
@@ -119,12 +117,3 @@ class LimitedOutcomes:
             raise
         except JobError:
             return None
-
-
-def _applies(limit: Limit, job: JobRecord) -> bool:
-    return (
-        job.kind not in CONTROL_KINDS
-        and limit.scope in (None, job.scope)
-        and (limit.kinds is None or matches_any(job.kind, limit.kinds))
-        and (limit.by != "group" or job.group is not None)
-    )

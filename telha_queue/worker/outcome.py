@@ -40,6 +40,9 @@ class Requeued(NamedTuple):
     """The job returns to the queue through `Queue.release`, without using up an attempt."""
 
     delay_secs: float = 0
+    is_throttled: bool = False
+    """Whether it goes through `Queue.throttle` instead."""
+    limit: str | None = None
 
 
 Outcome = Done | Failed | Requeued

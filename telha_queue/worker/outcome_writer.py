@@ -21,7 +21,16 @@ from typing import Any
 
 from telha_queue._internal._worker import set_write_results, split_completions, split_stored
 from telha_queue.config import MAX_BATCH_JOBS
-from telha_queue.errors import CorruptionError, JobError, LeaseConflict, StorageError, StoreClosed, TooBusy
+from telha_queue.errors import (
+    CorruptionError,
+    InvalidArgument,
+    JobError,
+    LeaseConflict,
+    StorageError,
+    StoreClosed,
+    TooBusy,
+    UnsupportedByEngine,
+)
 from telha_queue.job import Failure, JobRecord, JobState
 from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
@@ -207,7 +216,7 @@ class OutcomeWriter:
     def _release(self, jobs: Sequence[RunningJob]) -> None:
         [job] = jobs
         assert isinstance(job.outcome, Requeued)
-        job.write_result = self._queue.release(job.record, delay_secs=job.outcome.delay_secs)
+        job.write_result = requeue(self._queue, job.record, job.outcome)
         self._on_answer()
 
     def _write(self, jobs: Sequence[RunningJob], write: WriteFunction, maybe_applied: bool = False) -> None:
@@ -283,6 +292,24 @@ class OutcomeWriter:
             state=stored.state,
             holder=stored.worker_id,
         )
+
+
+def requeue(queue: Queue, record: JobRecord, outcome: Requeued) -> JobRecord:
+    """Release or throttle a job. It is not at fault if its limit has been removed, or the server is too old."""
+    if outcome.is_throttled:
+        try:
+            return queue.throttle(record, outcome.delay_secs, limit=outcome.limit)
+        except InvalidArgument as error:
+            if outcome.limit is None:
+                raise
+            log.error("job %s (%s): ignoring the limit of Throttled: %s", record.job_id, record.kind, error)
+            return requeue(queue, record, outcome._replace(limit=None))
+        except UnsupportedByEngine:
+            log.warning(
+                "job %s (%s): Throttled delays only this job; to hold back others, upgrade the queue's server or owner",
+                record.job_id, record.kind,
+            )  # fmt: skip
+    return queue.release(record, delay_secs=outcome.delay_secs)
 
 
 def _may_have_applied(error: BaseException) -> bool:

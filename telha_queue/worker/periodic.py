@@ -64,6 +64,8 @@ def periodic(
             task.spec()
         except TypeError as error:
             raise ConfigError(f"{task!r} is periodic, so its parameters must have defaults: {error}") from None
+        if getattr(task.defaults.get("unique"), "on_conflict", None) == "debounce":
+            raise ConfigError(f"{task!r} is periodic, so it cannot debounce, which would move its ticks")
         task.recurrence = recurrence
         return decorated
 

@@ -23,7 +23,7 @@ from telha_queue.worker.task import AnyTask, TaskWrapper, unwrap_task
 # Worker to child. A batch is sent as BATCHED_JOB messages and a final JOB. CLOSE ends the lifespan and the process.
 JOB, BATCHED_JOB, REPLY, LOST, CLOSE = b"j", b"b", b"r", b"l", b"x"
 # Child to worker. HELLO is sent at startup and, with a job number, just before a handler that has a timeout.
-HELLO, CHECKPOINT, STATS, PROGRESS, LOG = b"h", b"c", b"s", b"p", b"o"
+HELLO, CHECKPOINT, STATS, PROGRESS, COST, LOG = b"h", b"c", b"s", b"p", b"t", b"o"
 DONE, FAILED, REQUEUED = b"d", b"f", b"g"
 
 NO_JOB = 0

@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
-from telha_queue.config import CONTROL_KINDS, MAX_KINDS
+from telha_queue.config import MAX_KINDS
 from telha_queue.errors import (
     InvalidArgument,
     JobError,
@@ -28,9 +28,10 @@ from telha_queue.keeper import LeaseKeeper
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.batch_collector import BatchCollector
-from telha_queue.worker.lanes import Share, matches_any
+from telha_queue.worker.lanes import Share
 from telha_queue.worker.lease_monitor import UNBOUNDED_SECS, LeaseMonitor
 from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.limit_matching import is_metered, kinds_under
 from telha_queue.worker.periodic import PeriodicScheduler
 from telha_queue.worker.running_job import RunningJob
 from telha_queue.worker.slots import Slots
@@ -292,13 +293,8 @@ class Poller:
 
     def _rate_limited_kinds(self) -> set[str]:
         """A rate counts leases, so prefetched jobs of these kinds could accumulate and then start in a burst."""
-        return {
-            kind
-            for limit in self._queue.limits()
-            if limit.rate is not None and (self._scope is None or limit.scope in (None, self._scope))
-            for kind in self._tasks
-            if kind not in CONTROL_KINDS and (limit.kinds is None or matches_any(kind, limit.kinds))
-        }
+        metered = filter(is_metered, self._queue.limits())
+        return {kind for limit in metered for kind in kinds_under(limit, self._scope, self._tasks)}
 
     def _sleep(self, unfilled_kinds: tuple[Exact, ...], ticket: int | None, version: int) -> None:
         if not unfilled_kinds:

@@ -330,6 +330,9 @@ class _Child:
         if tag == pipe.PROGRESS:
             job._report_progress(pipe.decode_progress(content))
             return
+        if tag == pipe.COST:
+            job.report_cost(int(content))
+            return
         if tag not in (pipe.CHECKPOINT, pipe.STATS):
             raise ValueError(f"no message begins with {tag!r}")
         error = b""

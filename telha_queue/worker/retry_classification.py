@@ -3,6 +3,7 @@
 Permanent       the job becomes dead immediately
 Retry           the job is retried if it has attempts left
 Released        the job returns to the queue without using up an attempt
+Throttled       likewise, and the jobs that share its limits wait as long
 anything else   `ErrorRules` decides
 """
 
@@ -10,8 +11,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
+from telha_queue._internal.limit_arguments import limit_name
 from telha_queue.config import MAX_SECS
 from telha_queue.errors import BacklogFull, ConfigError, LeaseConflict, StorageError
+from telha_queue.limits import MAX_THROTTLE_SECS
 from telha_queue.worker.outcome import Failed, Outcome, Requeued, error_message, format_error
 
 
@@ -39,10 +42,27 @@ class Released(Exception):
         self.delay_secs = _check_delay(delay_secs)
 
 
-def _check_delay(secs: float) -> float:
+class Throttled(Released):
+    """Raise in a handler when an API rejects a call as too frequent. Does not use up an attempt.
+
+    The job, and on all workers the jobs that share its limits, wait for `delay_secs`, at most a day. `limit` names the
+    one limit to hold back. See `Queue.throttle`.
+    """
+
+    delay_secs: float = 30
+    limit: str | None = None
+
+    def __init__(self, message: str = "", *, delay_secs: float = 30, limit: str | None = None) -> None:
+        if isinstance(message, (int, float)):
+            raise TypeError(f"the first argument is a message; write Throttled(delay_secs={message})")
+        super().__init__(message or "throttled", delay_secs=_check_delay(delay_secs, MAX_THROTTLE_SECS))
+        self.limit = None if limit is None else limit_name(limit)
+
+
+def _check_delay(secs: float, max_secs: float = MAX_SECS) -> float:
     """Raise ValueError for an invalid delay now, before it can fail a whole batch of outcomes."""
-    if isinstance(secs, bool) or not isinstance(secs, (int, float)) or not 0 <= secs <= MAX_SECS:
-        raise ValueError(f"delay_secs must be a number from 0 to {MAX_SECS}, not {secs!r}")
+    if isinstance(secs, bool) or not isinstance(secs, (int, float)) or not 0 <= secs <= max_secs:
+        raise ValueError(f"delay_secs must be a number from 0 to {max_secs}, not {secs!r}")
     return secs
 
 
@@ -151,7 +171,11 @@ def classify_exception(error: BaseException, rules: ErrorRules) -> Outcome:
     causes = [cause for cause, _ in rules._verdicts(error)]
     releases = [cause.delay_secs for cause in causes if isinstance(cause, Released)]
     if len(releases) == len(causes):
-        return Requeued(max(releases))
+        throttles = [cause for cause in causes if isinstance(cause, Throttled)]
+        if not throttles:
+            return Requeued(max(releases))
+        limit = throttles[0].limit if all(each.limit == throttles[0].limit for each in throttles) else None
+        return Requeued(max(each.delay_secs for each in throttles), is_throttled=True, limit=limit)
     # A subclass may override `passes`, which must not overrule the handler's explicit choice.
     if isinstance(error, Permanent) or not (isinstance(error, Retry) or rules.passes(error)):
         return Failed(format_error(error), retryable=False)

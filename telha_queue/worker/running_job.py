@@ -46,6 +46,11 @@ class RunningJob(RunningJobBase, Job):
         """The jobs that share this slot: only this one, unless it is a `RunningBatch`."""
         return (self,)
 
+    @property
+    def is_waiting(self) -> bool:
+        """True until the job is started or has an outcome."""
+        return not (self.started_ns or self.has_outcome)
+
     def mark_lost(self) -> None:
         """Notify the handler of a lost lease. Reads the job to distinguish "cancelled" from "lost"."""
         try:

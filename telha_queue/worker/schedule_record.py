@@ -30,7 +30,7 @@ _STATE_BYTES = 2048
 """Room in the payload for the fields that change after a schedule is set."""
 _LAST_TIME_US = 2**57
 """In the year 6536, so that `datetime` can represent the ticks that follow."""
-_OPTIONS = ("priority", "delay_secs", "max_attempts", "headers", "expires_secs", "unique", "group")
+_OPTIONS = ("priority", "delay_secs", "max_attempts", "headers", "expires_secs", "unique", "group", "cost")
 _SINGLE_JOB_OPTIONS = ("not_before", "idempotency_key", "expires_at", "depends_on")
 
 

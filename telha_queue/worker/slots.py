@@ -12,6 +12,7 @@ import time
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Sequence
 from functools import lru_cache, partial
+from itertools import chain
 from typing import NamedTuple
 
 from telha_queue._internal.long_filter import MAX_CACHED_FILTERS
@@ -56,6 +57,8 @@ class Slots:
         """The jobs whose handlers have returned and whose slots are not yet free."""
         self.outcomes: deque[RunningJob] = deque()
         """The jobs whose outcomes are waiting for the writer."""
+        self.throttled: set[RunningJob] = set()
+        """The jobs whose cooldowns are not yet stored. Nothing may be leased meanwhile."""
         self._shares_without_prefetch: set[str] = set()
         self._backlogs: dict[str, deque[RunningJob]] = {share.name: deque() for share in self._permits.shares}
         self._limits = _limits_by_kind(tasks, processes)
@@ -79,7 +82,7 @@ class Slots:
     def lease_capacity(self, share: Share) -> tuple[int, tuple[Exact, ...]]:
         """Return how many more jobs the share may lease now, and of which kinds."""
         with self._lock:
-            if self._is_stopping or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
+            if self._is_stopping or self.throttled or len(self.outcomes) >= MAX_WAITING_OUTCOMES:
                 self._is_backlogged = True
                 return 0, ()
             count, waiting = self._permits.available(share), len(self._backlogs[share.name])
@@ -101,6 +104,19 @@ class Slots:
         kinds = kinds | self._batch_kinds
         with self._lock:
             self._shares_without_prefetch = {share.name for share in self.shares if kinds.intersection(share.kinds)}
+
+    def begin_throttle(self, job: RunningJob) -> list[RunningJob]:
+        """Add a job to `throttled`. Returns the leased jobs that have not started."""
+        with self._lock:
+            self.throttled.add(job)
+            holders = chain(self._running, *self._backlogs.values())
+            return [each for holder in holders for each in holder.jobs if each.is_waiting]
+
+    def end_throttles(self, written: Iterable[RunningJob]) -> bool:
+        """Remove jobs from `throttled`. Returns True if none is left."""
+        with self._lock:
+            self.throttled.difference_update(written)
+            return not self.throttled
 
     def count_leases(self, jobs: Sequence[RunningJob]) -> None:
         """Record new leases. Each must later reach `finish_outcomes`."""

@@ -62,7 +62,7 @@ class StatusLine:
         counters, load = self._worker.counters, self._worker.load().values()
         used, permits = sum(share.used for share in load), sum(share.permits for share in load)
         text = f"{used}/{permits} running, {counters.total('completed'):,} completed"
-        for ending in ("failed", "dead", "lost"):
+        for ending in ("failed", "dead", "throttled", "lost"):
             if count := counters.total(ending):
                 text += f", {count:,} {ending}"
         if self._worker.store_error is not None:
@@ -112,8 +112,8 @@ def _list_pauses(queue: Queue) -> list[dict[str, Any]]:
     except JobError:
         return []
     return [
-        {"scope": None if scope is None else str(scope), "kind": kind, "at": at, "actor": actor}
-        for scope, kind, at, actor in paused[:MAX_LIST_ITEMS]
+        {**pause._asdict(), "scope": None if pause.scope is None else str(pause.scope)}
+        for pause in paused[:MAX_LIST_ITEMS]
     ]
 
 

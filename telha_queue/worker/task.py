@@ -24,6 +24,7 @@ from telha_queue._internal._worker import Binder
 from telha_queue.config import MAX_BATCH_JOBS, MAX_KIND_BYTES
 from telha_queue.errors import ConfigError, InvalidArgument
 from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.limits import MAX_COST
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker import tracing
@@ -145,6 +146,7 @@ class _Task(Generic[R]):
         depends_on: Iterable[UUID | JobRecord | JobSpec] | _Unset | None = _UNSET,
         dependency_policy: str | _Unset = _UNSET,
         group: str | _Unset | None = _UNSET,
+        cost: int | _Unset = _UNSET,
     ) -> Self:
         """Return a copy of the task with these `Queue.enqueue` arguments overridden."""
         overrides = {
@@ -160,6 +162,7 @@ class _Task(Generic[R]):
             "depends_on": depends_on,
             "dependency_policy": dependency_policy,
             "group": group,
+            "cost": cost,
         }
         copy = object.__new__(type(self))
         copy.__dict__.update(self.__dict__)
@@ -345,6 +348,7 @@ def task(
     concurrency: int | None = ...,
     priority: int = ...,
     max_attempts: int | None = ...,
+    cost: int = ...,
     keeps_result: bool = ...,
 ) -> Callable[[Callable[[Job], R]], BytesTask[R]]: ...
 
@@ -361,6 +365,7 @@ def task(
     concurrency: int | None = ...,
     priority: int = ...,
     max_attempts: int | None = ...,
+    cost: int = ...,
     keeps_result: bool = ...,
 ) -> Callable[[Callable[Concatenate[Job, P], R]], Task[P, R]]: ...
 
@@ -379,6 +384,7 @@ def task(
     concurrency: int | None = ...,
     priority: int = ...,
     max_attempts: int | None = ...,
+    cost: int = ...,
     keeps_result: bool = ...,
 ) -> Callable[[Callable[[list[Job]], R]], BytesBatchTask[R]]: ...
 
@@ -397,6 +403,7 @@ def task(
     concurrency: int | None = ...,
     priority: int = ...,
     max_attempts: int | None = ...,
+    cost: int = ...,
     keeps_result: bool = ...,
 ) -> _BatchDecorator: ...
 
@@ -412,6 +419,7 @@ def task(
     concurrency: int | None = None,
     priority: int = 128,
     max_attempts: int | None = None,
+    cost: int = 1,
     keeps_result: bool = False,
     batch: int | None = None,
     batch_wait_secs: float | None = None,
@@ -425,7 +433,7 @@ def task(
     progress_secs: time limit between calls to `job.progress()`, enforced in the same way.
     retries_timeout: whether the job is retried after either timeout.
     concurrency: maximum number of running jobs, or batches, of this kind per worker.
-    priority, max_attempts: defaults for jobs enqueued through the task.
+    priority, max_attempts, cost: defaults for jobs enqueued through the task.
     keeps_result: store the return value as the job's result. Without a codec it must be bytes or None.
     batch: call the handler with a list of up to this many jobs, at most 1,000. It returns None, or a list with a result
         or an exception for each job. With a codec, each further parameter receives a list with one value per job.
@@ -446,6 +454,8 @@ def task(
             batch_wait_secs=batch_wait_secs,
         )
         defaults = {"priority": priority, "max_attempts": max_attempts}
+        if cost != 1:  # every argument slows down an enqueue
+            defaults["cost"] = cost
         if codec is None:
             return (BytesTask if batch is None else BytesBatchTask)(kind, function, limits, defaults, keeps_result)
         return (Task if batch is None else BatchTask)(kind, function, limits, defaults, keeps_result, codec)
@@ -454,6 +464,7 @@ def task(
         raise ConfigError(f"@task requires a job kind, as in @task('ingest:pdf'), not {kind!r}")
     try:
         check.name("kind", kind, MAX_KIND_BYTES)
+        check.integer("cost", cost, 0, MAX_COST)
     except InvalidArgument as error:
         raise ConfigError(str(error)) from None
     return decorate

@@ -43,6 +43,7 @@ from telha_queue.job import JobRecord, JobState
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.worker.announcer import Announcer
+from telha_queue.worker.cooldowns import Cooldowns
 from telha_queue.worker.counters import Counters
 from telha_queue.worker.environment import check_green_threads
 from telha_queue.worker.executor import Executor
@@ -51,6 +52,7 @@ from telha_queue.worker.hooks import Middleware, ResourceFactory, validate_hooks
 from telha_queue.worker.lanes import Lane
 from telha_queue.worker.lease_monitor import LeaseMonitor
 from telha_queue.worker.lease_recovery import LeaseRecovery
+from telha_queue.worker.limited_backlog import LimitedBacklog
 from telha_queue.worker.limited_outcomes import LimitedOutcomes
 from telha_queue.worker.logs import enable_loggers
 from telha_queue.worker.outcome import Failed, Requeued
@@ -88,7 +90,7 @@ class Worker:
     scope: the scope to lease from; None means all scopes.
     concurrency: maximum number of running jobs; a batch counts as one. `lanes` reserve part of it for particular kinds.
     prefetch: number of extra jobs to lease in advance; useful when writes are slow, as across a network. It is
-        suspended for lanes that serve a kind under a rate limit, or a batch task.
+        suspended for lanes that serve a kind under a `rate` or `cost_rate`, or a batch task.
     processes: maximum number of child processes; defaults to the CPU count.
     rules: which exceptions are retried.
     jitter: each backoff is lengthened by a random fraction of at most this value.
@@ -194,6 +196,8 @@ class Worker:
         )
         ttl_secs = policy.lease_ttl_secs(lease_ttl_secs, queue.config)
         self._limited = LimitedOutcomes(queue, self._monitor, self._writer, ttl_secs or queue.config.lease_ttl_secs)
+        self._cooldowns = Cooldowns(queue, self._slots)
+        self._backlog = LimitedBacklog(queue, scope, self.counters.kinds)
         scheduler = PeriodicScheduler(
             queue, tasks, scope, lambda: self._poller.interrupt(), lambda: self._announcer.refresh()
         )
@@ -206,6 +210,7 @@ class Worker:
             worker_id=self.worker_id,
             concurrency=concurrency,
             is_healthy=lambda: self.is_healthy,
+            on_heartbeat=self._backlog.warn_of_oversized,
         )
         self._executor: Executor = Executor(
             tasks,
@@ -214,6 +219,7 @@ class Worker:
             self._monitor,
             self._writer,
             self._limited,
+            self._cooldowns,
             scheduler,
             concurrency=concurrency,
             rules=policy.rules,
@@ -429,11 +435,12 @@ class Worker:
         """Apply the deadline of `stop` to closing the queue too. For a command that exits next."""
         self.queue._limit_close(self._deadline.remaining_secs())
 
-    def wait_idle(self, timeout_secs: float = 60) -> bool:
+    def wait_idle(self, timeout_secs: float = 60, *, wait_for_limits: bool = False) -> bool:
         """Block until no job is running and a new poll finds no due job for this worker.
 
-        It waits for partial batches, but not for jobs that are in backoff or that a limit holds back. Returns False on
-        timeout or if the worker is not running.
+        It waits for partial batches, but not for jobs that are delayed or in backoff. With `wait_for_limits`, it also
+        waits for throttled jobs, and for those that a limit, a cooldown or a timed pause holds back, unless they are
+        oversized; a token then needs permission to read. Returns False on timeout or if the worker is not running.
         """
         deadline = time.monotonic() + timeout_secs
         while self._poller.is_alive and self._slots.wait_drained(deadline - time.monotonic(), self._should_abort):
@@ -441,11 +448,23 @@ class Worker:
             if remaining_secs <= 0:
                 return False
             found_jobs = self._poller.poll_now(remaining_secs)
+            if wait_for_limits and not found_jobs and self._await_limited_job(deadline):
+                continue
             # An earlier poll may have leased a job since the slots were drained, before or after the count was read.
             is_drained = self._slots.wait_drained(0)
             if not found_jobs and is_drained and self._slots.jobs_leased == jobs_leased:
                 return self._poller.is_alive
         return False
+
+    def _await_limited_job(self, deadline: float) -> bool:
+        """Wait until the first job that limits hold back waits for other reasons. Returns False if there is none."""
+        if (found := self._backlog.find()) is None:
+            return False
+        job, reasons = found
+        while not self._has_stopped.wait(_DONE_CHECK_SECS) and time.monotonic() < deadline:
+            if not reasons or self._is_stopped or self._should_abort() or self._backlog.reasons(job) != reasons:
+                break
+        return True
 
     def hurry(self) -> None:
         """Make `stop` skip the rest of its grace period. Takes no lock, so it is safe in a signal handler."""
@@ -461,11 +480,12 @@ class Worker:
     def __exit__(self, *error: object) -> None:
         self.stop()
 
-    def run(self, *, until_idle: bool = False, max_jobs: int | None = None) -> int:
+    def run(self, *, until_idle: bool = False, max_jobs: int | None = None, wait_for_limits: bool = False) -> int:
         """Process jobs until SIGTERM, SIGINT or SIGHUP, then shut down gracefully.
 
-        With `until_idle`, it also ends once the worker is idle as in `wait_idle`. With `max_jobs`, it leases at most
-        that many jobs and ends when they have finished; each attempt counts, and so does each job of a batch.
+        With `until_idle`, it also ends once the worker is idle as in `wait_idle`, which gets `wait_for_limits`. With
+        `max_jobs`, it leases at most that many jobs and ends when they have finished; each attempt counts, and so does
+        each job of a batch.
 
         A further SIGTERM or SIGINT ends the grace period. SIGHUP is left alone if the program handles or ignores it.
         Outside the main thread, it handles no signals and runs until `stop` is called or the queue is closed. Shows a
@@ -481,6 +501,14 @@ class Worker:
                 raise ConfigError(f"max_jobs must be a positive integer, not {max_jobs!r}")
             self._require_new()
             self._slots.jobs_left = max_jobs
+        if wait_for_limits:
+            if not until_idle:
+                raise ConfigError("wait_for_limits requires until_idle=True")
+            try:
+                with suppress(StorageError, TooBusy):  # the poller retries while the server is unavailable
+                    self._backlog.check_access()
+            except (PermissionDenied, Unauthenticated) as error:
+                raise ConfigError(f"waiting for limits requires reading jobs: {error}") from None
         link = self._link
         # First, so that a signal interrupts a resource that hangs, and a supervisor sees a failure as one of loading.
         self._open_resources()
@@ -491,7 +519,8 @@ class Worker:
             self.start()
             is_idle = threading.Event()
             if until_idle:  # in a thread, because a poll can block for long
-                threading.Thread(target=self._report_idle, args=(is_idle,), name="telha-idle", daemon=True).start()
+                arguments = is_idle, wait_for_limits
+                threading.Thread(target=self._report_idle, args=arguments, name="telha-idle", daemon=True).start()
             interval_secs = _DONE_CHECK_SECS if until_idle or max_jobs else _HEALTH_CHECK_SECS
             descriptors = [source.fileno() for source in (signals, link) if source is not None]
             is_requested = signals.is_received
@@ -509,10 +538,10 @@ class Worker:
             return EXIT_UNHEALTHY if self.refusal is None else EXIT_REJECTED
         return EXIT_DRAINED if is_drained else EXIT_NOT_DRAINED
 
-    def _report_idle(self, is_idle: threading.Event) -> None:
+    def _report_idle(self, is_idle: threading.Event, wait_for_limits: bool) -> None:
         while self._poller.is_alive and not (self._is_stopped or self._should_abort() or is_idle.is_set()):
             with suppress(JobError):  # the poller reports it
-                if self.wait_idle():
+                if self.wait_idle(wait_for_limits=wait_for_limits):
                     is_idle.set()
             is_idle.wait(_DONE_CHECK_SECS)
 
@@ -558,6 +587,8 @@ class Worker:
             if isinstance(job.write_result, JobRecord):
                 if isinstance(job.outcome, Failed):
                     _log_failure(job.write_result, job.outcome)
+                elif isinstance(job.outcome, Requeued) and job.outcome.is_throttled:
+                    log.info("job %s (%s) is throttled for %g s", job.job_id, job.kind, job.outcome.delay_secs)
             elif isinstance(job.write_result, StorageError) and not isinstance(job.write_result, StoreClosed):
                 log.error("job %s: could not write outcome: %s", job.record.job_id, job.write_result)
             elif isinstance(job.write_result, Exception):
@@ -566,6 +597,10 @@ class Worker:
                     self._poller.interrupt()  # its next lease shows whether the worker can continue
             self.counters.add_ending(job)
             job.write_result = None  # the traceback of an error refers to the job
+        if self._cooldowns.waiting:
+            self._cooldowns.prune()
+        if self._slots.throttled and self._slots.end_throttles(batch):
+            self._poller.interrupt()
         self._slots.finish_outcomes(len(batch))
 
     def _check_writer(self) -> None:

@@ -90,11 +90,12 @@ def test_worker_rejects_a_queue_that_cannot_store_steps(app: App, monkeypatch: p
             app.worker()
 
 
-def test_only_a_task_can_coalesce(app: App) -> None:
-    unique, workflow = Unique("key", on_conflict="coalesce"), app.workflow()(approve)
+@pytest.mark.parametrize("unique", [Unique("key", on_conflict="coalesce"), Unique.debounce("key", 60)])
+def test_only_a_task_can_coalesce(app: App, unique: Unique) -> None:
+    workflow = app.workflow()(approve)
     app.task()(add).options(unique=unique)
     workflow.options(unique=Unique("key"))
-    with pytest.raises(InvalidArgument, match="workflow approve cannot use on_conflict='coalesce'"):
+    with pytest.raises(InvalidArgument, match=f"workflow approve cannot use on_conflict='{unique.on_conflict}'"):
         workflow.options(unique=unique)
 
 

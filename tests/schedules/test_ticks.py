@@ -19,9 +19,10 @@ from tests.schedules.helpers import ACME, GLOBEX, REPORT, runs, schedule_jobs, s
 def test_each_tick_runs_the_task_once_with_its_options(queue, clock):
     seen = []
 
-    @task("report", codec=JSON, priority=7, max_attempts=2)
+    @task("report", codec=JSON, priority=7, max_attempts=2, cost=40)
     def report(job: Job, path: str) -> None:
         seen.append((path, job.scope, job.record.priority, job.record.max_attempts, job.group, job.headers["a"]))
+        assert job.cost == 40
 
     spec = report.options(group="g", headers={"a": "b"}).spec("inbox")
     assert set_schedule(queue, ACME, "hourly", spec, cron="@hourly").last is None
@@ -32,6 +33,7 @@ def test_each_tick_runs_the_task_once_with_its_options(queue, clock):
     assert seen == [("inbox", ACME, 7, 2, "g", "b")] * 3
     assert runs(queue) == [3600, 7200, 10800]
     [schedule] = list_schedules(queue)
+    assert schedule.definition.job.cost == 40
     assert (schedule.state, secs(schedule.next_at), schedule.last.outcome) == ("active", 14400, "completed")
     assert secs(schedule.last.at) == 10800
     assert [job.state for job in schedule_jobs(queue)] == [JobState.PENDING, JobState.COMPLETED]

@@ -58,10 +58,11 @@ def test_worker_serves_tenants_by_weight(tmp_path, prefetch):
 
 
 @pytest.mark.usefixtures("quick_retries")
-def test_prefetch_is_suspended_while_a_rate_applies(queue, start_worker, wait_until):
+@pytest.mark.parametrize("rule", ["rate", "cost_rate"])
+def test_prefetch_is_suspended_while_a_rate_applies(queue, start_worker, wait_until, rule):
     finish = threading.Event()
     work = task("mail:send")(lambda job: finish.wait())
-    queue.set_limit("smtp", kinds="mail:", rate=(100, 60))
+    queue.set_limit("smtp", kinds="mail:", **{rule: (100, 60)})
     queue.set_limit("other kind", kinds="sms", rate=(1, 60))
     queue.set_limit("other scope", scope=GLOBEX, rate=(1, 60))
     queue.enqueue_many(ACME, [work.spec()] * 10)

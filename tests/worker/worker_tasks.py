@@ -13,7 +13,7 @@ from multiprocessing import get_context
 from pathlib import Path
 
 from telha_queue.errors import JobError, LeaseConflict
-from telha_queue.worker import JSON, Job, Permanent, Released, Retry, task
+from telha_queue.worker import JSON, Job, Permanent, Released, Retry, Throttled, task
 
 leaked_threads: list[tuple[threading.Event, threading.Thread]] = []
 leaked_thread_errors: list[str] = []
@@ -25,6 +25,16 @@ def report_pid(job: Job, word: str) -> None:
     job.checkpoint(b"half")
     job.progress()
     job.stats(f"{word} {os.getpid()} {job.scope.name} {len(job.headers)}")
+
+
+def call_api(job: Job) -> None:
+    """Report half the estimate, and then be throttled if the payload says so."""
+    job.report_cost(job.cost // 2)
+    if job.payload == b"429":
+        raise Throttled(delay_secs=45, limit="api")
+
+
+call_api_in_process = task("call_api", process=True)(call_api)
 
 
 @task("resume_from_checkpoint", process=True, codec=JSON, keeps_result=True, max_attempts=2)

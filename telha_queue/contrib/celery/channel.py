@@ -10,6 +10,7 @@ from typing import Any
 from kombu.transport import virtual
 
 from telha_queue import JobSpec, JobState, Queue, Scope
+from telha_queue._internal import arguments as check
 from telha_queue.config import MAX_BATCH_JOBS
 from telha_queue.contrib.celery.bindings import TRANSIENT_SECS, Binding, Bindings
 from telha_queue.contrib.celery.consumers import Consumers
@@ -21,9 +22,11 @@ from telha_queue.contrib.celery.revocations import Revocations
 from telha_queue.contrib.celery.subscription import Callback
 from telha_queue.contrib.celery.transient import drop_abandoned
 from telha_queue.errors import BacklogFull, ConfigError, JobError
+from telha_queue.limits import MAX_COST
 
 GROUP_HEADER = "telha_group"
 """The message header that sets a job's group. Celery's own header `group` is the id of a canvas group."""
+COST_HEADER = "telha_cost"
 
 
 class Channel(virtual.Channel):
@@ -112,7 +115,7 @@ class Channel(virtual.Channel):
             job = to_job(name, message, self._options.max_attempts, self._queue.now_us(), is_transient, limit_bytes)
             if job.not_before:
                 self._revocations.note_eta(message, job.not_before)
-            self._enqueue(self._options.scope_of(name), job._replace(group=_group_of(message)))
+            self._enqueue(self._options.scope_of(name), job._replace(group=_group_of(message), cost=_cost_of(message)))
 
     def _enqueue(self, scope: Scope, job: JobSpec) -> None:
         try:
@@ -126,6 +129,7 @@ class Channel(virtual.Channel):
                 headers=job.headers,
                 expires_secs=job.expires_secs,
                 group=job.group,
+                cost=job.cost,
             )
         except BacklogFull:
             if scope != self._options.control_scope and not continues_accepted_work():
@@ -216,3 +220,8 @@ class Channel(virtual.Channel):
 def _group_of(message: RawMessage) -> str | None:
     group = message["headers"].get(GROUP_HEADER)
     return None if group is None else str(group)
+
+
+def _cost_of(message: RawMessage) -> int:
+    cost = message["headers"].get(COST_HEADER)
+    return 1 if cost is None else check.integer(f"the header {COST_HEADER}", cost, 0, MAX_COST)

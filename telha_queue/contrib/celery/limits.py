@@ -15,7 +15,7 @@ class Limits:
 
     def __init__(self, queue: Queue, options: Options) -> None:
         self.counts_leases = False
-        """Whether a prefetched task would take a slot or a start."""
+        """Whether a prefetched task would take a slot, a start or part of a budget."""
         self.bounds_backlog = False
         self._queue = queue
         self._options = options
@@ -30,7 +30,7 @@ class Limits:
             return
         prefixes = [kind_prefix(name) for name in queue_names]
         own = [limit for limit in limits if limit.scope in (None, self._options.scope) and _matches(limit, prefixes)]
-        self.counts_leases = any(limit.running or limit.rate for limit in own)
+        self.counts_leases = any(limit.running or limit.rate or limit.cost_rate for limit in own)
         self.bounds_backlog = any(limit.waiting for limit in own)
         for limit in own:
             if limit.ordered:

@@ -6,7 +6,7 @@ from celery import chord
 from telha_queue import Exact, JobState, Scope
 from telha_queue.contrib.celery.limits import Limits
 from telha_queue.contrib.celery.options import Options
-from telha_queue.errors import BacklogFull
+from telha_queue.errors import BacklogFull, InvalidArgument
 from telha_queue.testing import memory_queue
 from tests.conftest import TIMEOUT_SECS
 from tests.contrib.celery.jobs import FLAGS, ended, jobs_of, on_directory
@@ -32,6 +32,15 @@ def test_limits_count_running_tasks_only(broker, gate, pool):
         assert all(ended(broker, result).state == JobState.COMPLETED for result in results)
 
 
+@pytest.mark.usefixtures("app")
+@on_directory
+def test_header_sets_the_cost(broker):
+    results = [add.apply_async([1, 1], headers=headers) for headers in ({"telha_cost": 1200}, {"telha_cost": 0}, {})]
+    assert [jobs_of(broker, result)[0].cost for result in results] == [1200, 0, 1]
+    with pytest.raises(InvalidArgument, match="the header telha_cost must be"):
+        add.apply_async([1, 1], headers={"telha_cost": 1.5})
+
+
 @pytest.mark.matrix
 def test_accepted_work_outlasts_a_full_backlog(app, broker):
     errback = echo.s().set(task_id="errback")
@@ -55,6 +64,7 @@ def test_accepted_work_outlasts_a_full_backlog(app, broker):
     ("limit", "counts_leases", "warning"),
     [
         ({"scope": SCOPE, "kinds": "mail:send", "rate": (1, 1)}, True, None),
+        ({"scope": SCOPE, "cost_rate": (1, 1)}, True, None),
         ({"kinds": "ma", "running": 1}, True, None),
         ({"kinds": Exact("ma"), "running": 1}, False, None),
         ({"scope": Scope.named("other"), "running": 1}, False, None),

@@ -38,3 +38,11 @@ def test_refill_reaches_a_lane_behind_full_ones(jobs):
         for _ in GROUPS:
             overflow.refill()
         assert jobs.lease_next(SCOPE, ["q:"], worker_id="w").group == filler.group
+
+
+def test_stored_job_keeps_its_cost():
+    with memory_queue() as queue:
+        for cost in (0, 1, 1200):
+            Overflow(queue).add(SCOPE, JobSpec("q:task", cost=cost))
+        Overflow(queue).drain()
+        assert sorted(job.cost for job in queue.list()) == [0, 1, 1200]

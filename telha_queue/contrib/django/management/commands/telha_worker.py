@@ -27,6 +27,7 @@ class Command(BaseCommand):
         add("--queue", action="append", default=[], metavar="NAME", help="Run only this queue. Can be repeated.")
         add("--exclude-queues", default="", metavar="NAMES", help="Do not run these queues, separated by commas.")
         add("--batch", action="store_true", help="Exit when no task is running or due.")
+        add("--wait-for-limits", action="store_true", help="With --batch, also wait for tasks that limits hold back.")
         add("--max-tasks", type=int, metavar="N", help="Exit after running N tasks.")
         add("--worker-id", metavar="ID", help="The name in results and listings. Must be unique. Default: generated.")
         add("--concurrency", type=int, metavar="N", help="Maximum number of running tasks. Default: 16.")
@@ -44,6 +45,8 @@ class Command(BaseCommand):
                 )
             if options["max_tasks"] is not None and options["max_tasks"] < 1:
                 raise CommandError(f"--max-tasks must be at least 1, not {options['max_tasks']}")
+            if options["wait_for_limits"] and not options["batch"]:
+                raise CommandError("--wait-for-limits requires --batch")
             names = _select_queues(backend, options["queue"], options["exclude_queues"])
             worker = backend.create_worker(names, **settings)
             if self._called_from_command_line:
@@ -51,7 +54,9 @@ class Command(BaseCommand):
             if options["verbosity"]:
                 self.stdout.write(f"Worker {worker.worker_id} is running the queues: {', '.join(names)}")
                 self.stdout.flush()
-            code = worker.run(until_idle=options["batch"], max_jobs=options["max_tasks"])
+            code = worker.run(
+                until_idle=options["batch"], max_jobs=options["max_tasks"], wait_for_limits=options["wait_for_limits"]
+            )
             if self._called_from_command_line:  # the caller of call_command may go on using the queue
                 worker._prepare_exit()
         except (ImproperlyConfigured, JobError) as error:
