@@ -26,7 +26,8 @@ class Pauses:
 
     def add(self, target: Target, pause: StoredPause) -> bool:
         """See `Engine.pause`."""
-        self._rows = self.at(pause.at)
+        if len(self._rows) >= MAX_PAUSES or not _lasts(self._rows.get(target, pause), pause.at):
+            self._rows = self.at(pause.at)
         old = self._rows.get(target)
         if old is None:
             if len(self._rows) >= MAX_PAUSES:
