@@ -223,6 +223,11 @@ def token() -> None:
         "list": "telha_queue.cli.limits:list_limits",
         "set": "telha_queue.cli.limits:set_limit",
         "remove": "telha_queue.cli.limits:remove",
+        "overrides": "telha_queue.cli.limit_keys:list_overrides",
+        "set-override": "telha_queue.cli.limit_keys:set_override",
+        "remove-override": "telha_queue.cli.limit_keys:remove_override",
+        "cool-down": "telha_queue.cli.limit_keys:cool_down",
+        "end-cooldown": "telha_queue.cli.limit_keys:end_cooldown",
         "weights": "telha_queue.cli.limits:weights",
         "set-weight": "telha_queue.cli.limits:set_weight",
     },
@@ -230,7 +235,7 @@ def token() -> None:
 @group_options
 @click.pass_context
 def limits(ctx: click.Context) -> None:
-    """Manage concurrency, rate and backlog limits, and fairness weights.
+    """Manage concurrency, rate, cost and backlog limits, their overrides and cooldowns, and fairness weights.
 
     Without a command, list the limits.
     """

@@ -80,13 +80,9 @@ def secs(text: str | float) -> float:
         raise click.BadParameter(f"{text!r} is not a number of seconds or {DURATION_EXAMPLES}") from None
 
 
-def rate(text: str) -> tuple[int, float]:
-    """Parse starts per duration, such as 600/1m or 10/s, into (starts, seconds)."""
-    starts, _, window = text.partition("/")
-    try:
-        return int(starts), parse_duration(f"1{window}" if window.isalpha() else window)
-    except ValueError:
-        raise CommandError(f"--rate must be N/DURATION, such as 600/1m or 10/s, got {text!r}") from None
+def rate(option: str) -> Callable[[str], tuple[int, float]]:
+    """Return a parser for an amount per duration, such as 600/1m."""
+    return _click_type(lambda text: parse.rate_of(option, text))
 
 
 def path(text: str) -> str:

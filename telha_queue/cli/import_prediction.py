@@ -57,16 +57,18 @@ class EnqueuePredictor:
         unique = spec.unique
         owner = self._unique_owner(scope, unique.key) if unique else None
         if unique and owner and unique.on_conflict != "replace":
-            if unique.on_conflict == "coalesce" and (owner.state, owner.kind) == (JobState.PENDING, job.kind):
-                self._state.add_change(owner.job_id, "coalesced")
-            elif unique.on_conflict != "return":
+            if unique.on_conflict == "return":
+                return PredictedJob(owner.job_id, False)
+            if unique.on_conflict == "raise" or (owner.state, owner.kind) != (JobState.PENDING, job.kind):
                 raise UniqueConflict(owner.job_id, state=owner.state)
-            return PredictedJob(owner.job_id, False)
+            if not self._state.has_change(owner.job_id, "expired"):
+                self._state.add_change(owner.job_id, "coalesced")
+                return PredictedJob(owner.job_id, False)
         dead = [other for other in spec.depends_on or () if isinstance(other, UUID) and self._is_dead(scope, other)]
         if dead and spec.dependency_policy == "cancel":
             job = job._replace(state=JobState.DEAD)
             self._state.add_change(job_id, "died")
-        if owner and owner.state not in FINISHED_STATES:  # replaced
+        if owner and owner.state not in FINISHED_STATES:  # replaced or expired
             self._state.add_change(owner.job_id, "died")
         if spec.idempotency_key is not None:
             self._state.set_key_owner(scope, "idempotency", spec.idempotency_key, job)
@@ -116,4 +118,6 @@ class EnqueuePredictor:
             for job in page:
                 if (key := job.unique_key) is not None and owns_unique_key(job, now_us):
                     self._state.set_key_owner(scope, "unique", key, KeyOwner(job.job_id, job.kind, job.state))
+                    if job.expires_at is not None and job.expires_at <= now_us:
+                        self._state.add_change(job.job_id, "expired")
             page = queue.list(scope, limit=_PAGE_JOBS, after=page[-1])

@@ -22,7 +22,7 @@ from telha_queue.job import LAST_ID
 from telha_queue.scope import Scope
 
 _KeyType = Literal["idempotency", "unique"]
-_Change = Literal["coalesced", "died"]
+_Change = Literal["coalesced", "died", "expired"]
 
 _BATCH_CHARS = 1024 * 1024
 _SCHEMA = """

@@ -58,7 +58,7 @@ def parse_line(text: str, defaults: Mapping[str, Any]) -> tuple[Scope, JobSpec, 
         raise InvalidArgument("kind is missing")
     scope = defaults["scope"] if document.get("scope") is None else _scope_of(_typed(fields, "scope", str))
     fields["payload"] = payload_of(document)
-    for name in ("priority", "max_attempts"):
+    for name in ("priority", "cost", "max_attempts"):
         if type(fields.get(name)) is float and fields[name].is_integer():  # pandas writes 3.0 in a column with nulls
             fields[name] = int(fields[name])
     for name in ("not_before", "expires_at"):
@@ -158,6 +158,7 @@ def format_line(job: JobRecord, now_us: int, waits_for: Iterable[UUID] = (), kee
         "scope": _scope_label(job.scope.key, job.scope.name),
         "priority": job.priority,
         "group": job.group,
+        "cost": None if job.cost == 1 else job.cost,
         "headers": dict(job.headers) or None,
         "max_attempts": job.max_attempts,
         "idempotency_key": job.idempotency_key,

@@ -24,11 +24,12 @@ from telha_queue.cli.workflows import WorkflowParts
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import JobNotFound
 from telha_queue.job import CONFLICTS, POLICIES, Unique
+from telha_queue.limits import MAX_COST
 from telha_queue.render import celery_tasks, describe, scopes, waiting, workflows
 from telha_queue.scope import Scope
 
 _IMPORT_PARAMS = ("jsonl", "dry_run", "from_line", "id_map")
-_IMPORT_DEFAULTS = ("kind", "scope", "priority", "group", "max_attempts")
+_IMPORT_DEFAULTS = ("kind", "scope", "priority", "group", "cost", "max_attempts")
 
 _delay_option = click.option(
     "--delay-secs",
@@ -79,6 +80,14 @@ _not_before_option = click.option(
 @_delay_option
 @_not_before_option
 @click.option("--group", metavar="GROUP", help="The job's group, which limits can count by.")
+@click.option(
+    "--cost",
+    metavar="N",
+    type=arguments.integer("--cost", 0, MAX_COST),
+    default=1,
+    show_default=True,
+    help="What a lease of the job takes from the budgets of its limits.",
+)
 @click.option("--idempotency-key", metavar="KEY", help="Return the existing job if one in the scope has this key.")
 @click.option("--unique", "unique_key", metavar="KEY", help="Allow only one job at a time to hold this key.")
 @click.option(
@@ -90,6 +99,12 @@ _not_before_option = click.option(
 )
 @click.option(
     "--on-conflict", type=click.Choice(list(CONFLICTS)), default="return", help="Action if the unique key is taken."
+)
+@click.option(
+    "--max-wait-secs",
+    type=arguments.secs,
+    metavar="SECS",
+    help="With --on-conflict debounce: postpone a job until at most SECS after its first enqueue.",
 )
 @click.option(
     "--max-attempts",
@@ -122,10 +137,12 @@ def enqueue(
     delay_secs: float | None,
     not_before: int | None,
     group: str | None,
+    cost: int,
     idempotency_key: str | None,
     unique_key: str | None,
     unique_until: str | float,
     on_conflict: str,
+    max_wait_secs: float | None,
     max_attempts: int | None,
     expires_secs: float | None,
     depends_on: tuple[UUID, ...],
@@ -135,8 +152,8 @@ def enqueue(
     """Enqueue a job of KIND and print its ID, or import jobs with --jsonl.
 
     Each line of the --jsonl file is an object such as {"kind": "mail", "payload": {"to": "ada"}}, or a line from telha
-    jobs export. KIND, --scope, --priority, --group and --max-attempts apply to lines that omit these fields. A bad line
-    is reported on stderr and sets exit code 1; the remaining lines are still processed.
+    jobs export. KIND, --scope, --priority, --group, --cost and --max-attempts apply to lines that omit these fields. A
+    bad line is reported on stderr and sets exit code 1; the remaining lines are still processed.
     """
     explicit = [name for name in ctx.params if ctx.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE]
     if jsonl is not None:
@@ -158,6 +175,10 @@ def enqueue(
     if payload is not None and payload_file is not None:
         raise exits.CommandError("pass --payload or --payload-file, not both")
     _check_single_due_time(delay_secs, not_before)
+    if (on_conflict == "debounce" or max_wait_secs is not None) and (
+        on_conflict != "debounce" or max_wait_secs is None or unique_key is None
+    ):
+        raise exits.CommandError("to debounce, pass --unique KEY, --on-conflict debounce and --max-wait-secs SECS")
     # Read the payload first, so that a slow pipe does not keep the directory locked.
     body = (payload or "").encode(errors="surrogateescape")
     if payload_file is not None:
@@ -174,10 +195,11 @@ def enqueue(
             idempotency_key=idempotency_key,
             max_attempts=max_attempts,
             expires_secs=expires_secs,
-            unique=None if unique_key is None else Unique(unique_key, unique_until, on_conflict),
+            unique=None if unique_key is None else Unique(unique_key, unique_until, on_conflict, max_wait_secs),
             depends_on=depends_on,
             dependency_policy=dependency_policy,
             group=group,
+            cost=cost,
         )
         fields = {**describe.as_json(job, scopes.ScopeNames.of(queue)[job.scope]), "is_new": job.is_new}
     if not is_scope_explicit:

@@ -16,6 +16,7 @@ from telha_queue.cli.workers import periodic_table
 from telha_queue.config import HARD_PAYLOAD_BYTES, MAX_ATTEMPTS
 from telha_queue.errors import PermissionDenied, UnsupportedByEngine
 from telha_queue.job import JobSpec, Unique
+from telha_queue.limits import MAX_COST
 from telha_queue.render import describe, scopes
 from telha_queue.render import schedules as periodic
 from telha_queue.render.text import duration, printable
@@ -53,6 +54,7 @@ _DEFINITION_OPTIONS = (
         "--priority", metavar="N", type=arguments.integer("--priority", 0, 255), help="0 to 255 (default 128)."
     ),
     click.option("--group", metavar="GROUP", help="The group of each job."),
+    click.option("--cost", metavar="N", type=arguments.integer("--cost", 0, MAX_COST), help="The cost of each job."),
     click.option(
         "--max-attempts",
         metavar="N",

@@ -43,8 +43,8 @@ if TYPE_CHECKING:
 def stats(path: str | None, as_json: bool, scope: Scope | None, by_kind: bool, needs_ready: bool) -> None:
     """Count jobs by scope, kind and state.
 
-    READY counts the pending jobs that could be leased now. WAIT is the longest time that a job has been waiting for a
-    worker or a limit. Active pauses are listed below the counts.
+    READY counts the pending jobs that could be leased now. WAIT is the longest time that one of them has been waiting
+    for a worker. Active pauses are listed below the counts.
     """
     with open_queue(path) as queue:
         now = now_us()

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 import click
 
 from telha_queue._internal.postgres_url import is_postgres_url
-from telha_queue.cli import arguments
+from telha_queue.cli import arguments, tables
 from telha_queue.cli.connection import open_queue
 from telha_queue.cli.exits import NO_QUEUE, CommandError, print_error
 from telha_queue.cli.options import queue_options
@@ -165,7 +165,7 @@ def queue_view(now: QueueSample, before: QueueSample) -> RenderableType:
         _add_row(periodic, status.kind, scope_label(status.scope), *runs)
     paused = _table("paused")
     for pause in now.paused[:_MAX_ROWS]:
-        _add_row(paused, pauses.label(pause))
+        _add_row(paused, pauses.summary(pause, now.now_us))
     sections = total, unserved, kinds, _workers_table(now, report), periodic, paused
     return Group(*(table for table in sections if table.rows or table is kinds))
 
@@ -223,7 +223,7 @@ def workers_view(sample: WorkersSample, previous: WorkersSample, secs: float) ->
     workers = _table("worker", "", "store", "hung threads")
     lanes = _table("lane", "running", "permits", "prefetched")
     kinds = _table("kind", "jobs/s", "completed", "failed", "dead", "lost", "mean run", "mean wait")
-    paused = _table("paused scope", "kind", "by")
+    paused = _table("paused scope", "kind", "by", "ends")
     scopes, running = _table("scope", "running"), _table("elapsed", "kind", "attempt", "scope", "lane", "job")
     for worker in now:
         state = "ready" if worker["ready"] else "not ready"
@@ -243,7 +243,8 @@ def workers_view(sample: WorkersSample, previous: WorkersSample, secs: float) ->
         _add_row(running, f"{job['secs']:.1f} s", *(job[name] for name in ("kind", "attempt", "scope", "lane", "job")))
     # Workers on the same queue report the same pauses, so remove duplicates.
     for pause in {tuple(pause.items()): pause for worker in now for pause in worker.get("paused", ())}.values():
-        _add_row(paused, pause["scope"] or "all", pause["kind"] or "all", pause["actor"])
+        ends = pauses.end_label(pause.get("until"), tables.now_us())  # an older worker reports no end
+        _add_row(paused, pause["scope"] or "all", pause["kind"] or "all", pause["actor"], ends)
     return Group(workers, lanes, kinds, scopes, running, *([paused] if paused.rows else []))
 
 

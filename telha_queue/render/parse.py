@@ -1,4 +1,4 @@
-"""Parse scopes, job IDs, state names, times, JSON and job filters from user input."""
+"""Parse scopes, job IDs, state names, times, rates, JSON and job filters from user input."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from datetime import datetime
 from typing import Any
 from uuid import UUID
 
-from telha_queue._internal.text import parse_duration
+from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration
 from telha_queue.errors import InvalidArgument, InvalidScope, short_repr
 from telha_queue.job import JobState
 from telha_queue.render.text import microseconds
@@ -113,6 +113,23 @@ def time_of(text: str, now_us: int) -> int:
             f"invalid time {short_repr(text)}; use a duration before now, such as 90s, 5m, 1h or 7d, "
             "or ISO 8601, such as 2026-12-01T08:30:00Z"
         ) from None
+
+
+def secs_of(label: str, text: str) -> float:
+    """Parse a number of seconds or a duration with units. Raises InvalidArgument, which starts with `label`."""
+    try:
+        return parse_duration(text)
+    except ValueError:
+        raise InvalidArgument(f"{label} {short_repr(text)} is not {DURATION_EXAMPLES}") from None
+
+
+def rate_of(label: str, text: str) -> tuple[int, float]:
+    """Parse an amount per duration, such as 600/1m or 10/s, into (amount, seconds). Raises InvalidArgument."""
+    amount, _, window = (part.strip() for part in text.partition("/"))
+    try:
+        return int(amount), parse_duration(f"1{window}" if window.isalpha() else window)
+    except ValueError:
+        raise InvalidArgument(f"{label} must be N/DURATION, such as 600/1m or 10/s, got {short_repr(text)}") from None
 
 
 def job_filter(now_us: int, state: str | None, **fields: Any) -> JobFilter:

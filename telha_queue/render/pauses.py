@@ -8,6 +8,7 @@ from typing import Any, Protocol
 from telha_queue.errors import PermissionDenied
 from telha_queue.job import JobState
 from telha_queue.render import scopes
+from telha_queue.render.text import duration
 from telha_queue.reports import Pause
 from telha_queue.scope import Scope
 
@@ -27,9 +28,19 @@ def label(pause: Pause) -> str:
     return scope if pause.kind is None else f"kind {pause.kind} in {scope}"
 
 
+def end_label(until_us: int | None, now_us: int) -> str:
+    """Say when a pause ends, such as "in 10 min"."""
+    return "when resumed" if until_us is None else f"in {duration(max(until_us - now_us, 0))}"
+
+
+def summary(pause: Pause, now_us: int) -> str:
+    """Describe what is paused and, for a timed pause, when that ends."""
+    return label(pause) + ("" if pause.until is None else f", ends {end_label(pause.until, now_us)}")
+
+
 def as_json_of(pause: Pause) -> dict[str, Any]:
     """Return a pause as a JSON object. A null scope or kind matches all scopes or kinds."""
-    return {**scopes.as_json(pause.scope), "kind": pause.kind, "at": pause.at, "actor": pause.actor}
+    return pause._asdict() | scopes.as_json(pause.scope)
 
 
 def unmatched_warning(queue: KindCountSource, scope: Scope | None, kind: str | None) -> str | None:

@@ -13,6 +13,7 @@ from telha_queue.render.text import duration, plural
 
 UNBLOCKED = "for a worker, or for the jobs ahead of it"
 """Completes "waiting ..." for a pending job without any wait reason."""
+_NOTE_PREFIXES = {"oversized": "oversized for", "cooldown": "in cooldown of"}
 
 
 class WaitReasonSource(Protocol):
@@ -30,19 +31,32 @@ def reasons_of(queue: WaitReasonSource, job: JobRecord) -> list[WaitReason] | No
 
 
 def explain(reason: WaitReason, now_us: int) -> str:
-    """Describe a reason as a phrase that completes "waiting ..."."""
+    """Describe a reason as a phrase that completes "waiting ...". A newer server may report unknown reasons."""
     left = duration(max((reason.until or 0) - now_us, 0))
     holder = f"job {reason.jobs[0]}" if reason.jobs else "an earlier job"
+    others = f" and for {holder}, which is ahead of it" if reason.jobs else ""
     phrases = {
         "expired": "for the reaper, because it has expired",
         "delay": f"until it is due, in {left}",
-        "pause": "until its scope or kind is resumed",
+        "pause": "until its scope or kind is resumed" + ("" if reason.until is None else f", in {left} at the latest"),
         "dependencies": f"for {plural(len(reason.jobs), 'job')} that it depends on",
         "running": f"for a free slot of limit {reason.limit}",
         "rate": f"until limit {reason.limit} allows another start, in {left}",
         "ordered": f"under ordered limit {reason.limit} for {holder}",
+        "cost": (
+            f"for {holder} to start, because the budget of limit {reason.limit} cannot hold both; "
+            "run a worker for that job, or raise the budget"
+            if reason.until is None
+            else f"until the budget of limit {reason.limit} has room for it{others}, in {left}; "
+            "a larger budget would start it sooner"
+        ),
+        "oversized": f"for a larger budget, because it costs more than limit {reason.limit} allows in a whole window; "
+        "raise the budget, or cancel the job and enqueue smaller ones",
+        "cooldown": f"until the cooldown of limit {reason.limit} ends, in {left}; "
+        "end the cooldown if the service has recovered",
     }
-    return phrases.get(reason.reason, f"because of {reason.reason}")  # a newer server may report other reasons
+    unknown = f"because of {reason.reason}" + ("" if reason.limit is None else f" under limit {reason.limit}")
+    return phrases.get(reason.reason, unknown)
 
 
 def notes(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, str]:
@@ -53,7 +67,7 @@ def notes(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, str]
         if job.state != JobState.PENDING:
             continue
         # Similar jobs share one lookup, except that a job that was leased before may hold an ordered key.
-        key = job.job_id if job.lease_generation else (job.scope, job.kind, job.group)
+        key = job.job_id if job.lease_generation else (job.scope, job.kind, job.group, job.cost)
         if key not in cache:
             cache[key] = _note(reasons_of(queue, job) or [])
         by_job[job.job_id] = cache[key]
@@ -62,7 +76,9 @@ def notes(queue: WaitReasonSource, jobs: Iterable[JobRecord]) -> dict[UUID, str]
 
 def _note(reasons: list[WaitReason]) -> str:
     paused = ["paused" for reason in reasons if reason.reason == "pause"]
-    limits = dict.fromkeys(f"at limit {reason.limit}" for reason in reasons if reason.limit is not None)
+    limits = dict.fromkeys(
+        f"{_NOTE_PREFIXES.get(reason.reason, 'at')} limit {reason.limit}" for reason in reasons if reason.limit
+    )
     return ", ".join([*paused, *limits])
 
 

@@ -112,8 +112,8 @@ def unserved_kinds(queue: WorkerStatusSource, scope: Scope | None = None) -> lis
     """Return the kinds in a scope, or in all scopes, that have waiting jobs and no worker, longest wait first.
 
     `queue` is a `Queue` or a server `Session`. A kind is unserved if no listed worker leases it in its scope, and a
-    ready job has waited for `UNSERVED_AFTER_SECS` (ten seconds). Paused, delayed and blocked jobs are not ready. An
-    unexpired lease or a completion in that period shows that the kind has a worker, even if none is listed.
+    ready job has waited for `UNSERVED_AFTER_SECS` (ten seconds). Paused, delayed, blocked and limited jobs are not
+    ready. An unexpired lease or a completion in that period shows that the kind has a worker, even if none is listed.
 
     The call uses `counts_by_kind` and `oldest_ready`, which are cheap to poll at any queue size. Raises
     UnsupportedByEngine if the server or the queue's owner is an older release.

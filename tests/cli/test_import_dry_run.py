@@ -13,6 +13,7 @@ from telha_queue.cli.line_reader import LineReader
 from telha_queue.server.access import Permission
 from telha_queue.server.tokens import Tokens
 from tests.cli.test_import_export import any_queue, config, load, queue
+from tests.polling import wait_until
 
 __all__ = ["any_queue", "config", "load", "queue"]
 
@@ -117,6 +118,28 @@ def test_dry_run_follows_what_earlier_lines_do_to_jobs(load, any_queue):
         (True, exported(1) | dependent("c", dead)),
         (True, exported(2, 1) | unique("d", "raise", dependency_policy="cancel")),
         (True, unique("d", "raise")),
+    ]
+    expected = [number for number, (is_valid, _) in enumerate(cases, 1) if not is_valid]
+    for options in (("--dry-run",), ()):
+        assert rejected_lines(load([line for _, line in cases], "--scope", "acme", *options)) == expected
+
+
+def test_dry_run_predicts_debouncing(load, any_queue):
+    def debounced(key, kind="x", **fields):
+        return {"kind": kind, "unique": {"key": key, "on_conflict": "debounce", "max_wait_secs": 60}, **fields}
+
+    expired = any_queue.enqueue(ACME, "x", b"a", idempotency_key="old", unique=Unique("expired"), expires_secs=0.05)
+    wait_until(lambda: any_queue.now_us() > expired.expires_at)
+    cases = [
+        (True, debounced("k", idempotency_key="first", delay_secs=5)),
+        (False, keyed("first", payload="c")),
+        (True, debounced("k", payload="b", delay_secs=5)),
+        (True, keyed("first", payload="c")),
+        (False, debounced("k", "y")),
+        (False, unique("k", "debounce")),
+        (True, debounced("expired", idempotency_key="new")),
+        (False, keyed("new", "y")),
+        (False, keyed("old", payload="c")),
     ]
     expected = [number for number, (is_valid, _) in enumerate(cases, 1) if not is_valid]
     for options in (("--dry-run",), ()):

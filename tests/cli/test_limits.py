@@ -60,7 +60,8 @@ def test_list_matches_the_reference(telha: Telha, queue: Queue) -> None:
     queue.lease_many(ACME, 9, worker_id="w")
     assert f"$ telha limits\n{indent(telha('limits').stdout, '    ')}\nLists" in page("docs/reference/cli.md")
     [limit] = json.loads(telha("limits", "list", "smtp", "--json").stdout)["limits"]
-    assert limit["usage"] == [{"scope": None, "scope_name": None, "key": None, "running": 1, "starts": 1}]
+    unused = {"cost": 0, "waiting": 0, "oversized": 0, "cooldown_until": None, "override": None}
+    assert limit["usage"] == [{"scope": None, "scope_name": None, "key": None, "running": 1, "starts": 1, **unused}]
 
 
 @pytest.mark.parametrize(("text", "rate"), [("10/s", (10, 1)), ("600/60", (600, 60)), ("1/250ms", (1, 0.25))])
@@ -72,13 +73,17 @@ def test_rate_forms(telha: Telha, queue: Queue, text: str, rate: tuple[int, floa
 @pytest.mark.parametrize(
     ("args", "message"),
     [
-        ("set crm", "pass --running, --rate or --waiting"),
+        ("set crm", "pass --running, --rate, --cost-rate or --waiting"),
         ("set crm --running 0", "--running must be from 1"),
         ("set crm --running 2 --ordered", "--ordered requires --running 1"),
         ("set crm --rate 600", "such as 600/1m"),
         ("set crm --rate 1/inf", "such as 600/1m"),
         ("set crm --rate 1/0", "window"),
         ("set crm --rate 0/s", "starts"),
+        ("set crm --cost-rate 90000", "--cost-rate must be N/DURATION"),
+        ("set-override crm --scope acme --running 1", "specify no scope"),
+        ("cool-down crm --for -1", "secs"),
+        ("overrides crm --after zz", "not a cursor"),
         ("set-weight acme 1001", "from 1 to 1000"),
     ],
 )

@@ -18,6 +18,7 @@ from telha_queue.scope import Scope
 from telha_queue.server.serve import Server
 from telha_queue.server.settings import ServerSettings
 from telha_queue.testing import ManualClock
+from tests.metered_workload import metered_workload
 from tests.pages.browsers import chromium
 from tests.pages.workload import enqueue_ticks
 from tests.sample_workflow import Ingest, hostile_workflow, long_workflow
@@ -330,6 +331,48 @@ def test_workflow_pages_are_accessible_and_fit_the_screen(
     page = open_page("/login", color_scheme=scheme, viewport=viewport)
     for path in (f"{dead.job_id}?gather=2", hostile_workflow(queue).job_id, long_workflow(queue, 26).job_id):
         check_layout(page, f"/jobs/{path}")
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("viewport", VIEWPORTS.values(), ids=VIEWPORTS)
+@pytest.mark.matrix
+def test_limit_pages_are_accessible_and_fit_the_screen(
+    scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue
+) -> None:
+    metered_workload(queue)
+    queue.set_limit("w" * 128, kinds="k" * 200, by="group", running=1)
+    queue.set_limit_override("w" * 128, scope=ACME, group="g" * 200, running=2)
+    page = open_page("/login", color_scheme=scheme, viewport=viewport)
+    for path in ("", "/edit?name=llm", f"/overrides?name={'w' * 128}", "/key?name=llm&key_scope=acme"):
+        check_layout(page, f"/limits{path}")
+    check_layout(page, "/pauses")
+
+
+@pytest.mark.matrix
+def test_operator_adds_a_limit_and_overrides_a_key(open_page: Callable[..., Page], queue: Queue) -> None:
+    page = open_page("/limits")
+    page.get_by_role("link", name="Add a limit").click()
+    page.get_by_label("Name").fill("llm")
+    page.get_by_label("Kind 1", exact=True).fill("embed")
+    page.get_by_label("Kind 1 is exact").check()
+    page.get_by_label("Per scope").check()
+    page.get_by_label("Cost budget").fill("90000")
+    page.get_by_role("button", name="Add the limit").click()
+    expect(page.get_by_role("main").get_by_role("alert")).to_contain_text("must be N/DURATION")
+    page.get_by_label("Cost budget").fill("90000/1m")
+    page.get_by_role("button", name="Add the limit").click()
+    expect(page.get_by_role("region", name="llm")).to_contain_text("cost 90,000 in 1 min per scope, for embed ")
+    page.get_by_role("link", name="Override or cool down a key").click()
+    page.get_by_label("Scope", exact=True).fill("acme")
+    page.get_by_role("button", name="Open").click()
+    page.get_by_label("Cost budget").fill("500000/1m")
+    page.get_by_role("button", name="Save the override").click()
+    expect(page.get_by_role("button", name="Remove the override")).to_be_visible()
+    page.get_by_label("Duration").fill("30s")
+    page.get_by_role("button", name="Start a cooldown").click()
+    expect(page.get_by_role("button", name="End the cooldown")).to_be_visible()
+    page.get_by_role("link", name="See limits").click()
+    expect(page.get_by_role("row", name="scope acme")).to_contain_text("cooldown ends in 30 s Override: cost 500,000")
 
 
 @pytest.mark.matrix

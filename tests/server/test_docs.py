@@ -31,6 +31,8 @@ BODIES = {
     "reschedule": {"priority": 5},
     "signals": {"name": "approved"},
     "limits": {"name": "x", "running": 1},
+    "overrides": {"name": "x", "scope": "acme", "running": 1},
+    "cooldown": {"name": "x", "secs": 1},
     "remove": {"name": "x"},
     "schedules": {"name": "x", "kind": "x", "every_secs": 60},
     "weights": {"scope": "acme", "weight": 2},
@@ -72,7 +74,10 @@ def test_route_table_and_permissions(http_client: HttpClientFactory, make_token:
         if path in ("/v1/bulk/retry", "/v1/bulk/cancel", "/v1/bulk/archive"):
             body = {"all": True}
         response = caller.request(
-            method, path, json=body, params={"name": "x"} if path.endswith(("usage", "show")) else None
+            method,
+            path,
+            json=body,
+            params={"name": "x"} if path.endswith(("usage", "show", "overrides")) and not body else None,
         )
         assert (response.status_code, response.json()["error"]) == (403, "PermissionDenied"), request
 

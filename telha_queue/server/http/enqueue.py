@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse
 from telha_queue._internal.payload_fields import payload_of
 from telha_queue.config import MAX_BATCH_BYTES, MAX_BATCH_JOBS
 from telha_queue.errors import InvalidArgument, JobError
-from telha_queue.job import JobRecord, JobSpec, Unique
+from telha_queue.job import JobRecord, JobSpec
 from telha_queue.render import describe, parse
 from telha_queue.scope import Scope
 from telha_queue.server.denial_log import DENIAL_LOG
@@ -106,10 +106,11 @@ def _spec_of(body: models.NewWorkItem) -> JobSpec:
         expires_at=parse.timestamp_field("expires_at", body.expires_at),
         expires_secs=body.expires_secs,
         headers=body.headers,
-        unique=None if body.unique is None else Unique(body.unique.key, body.unique.until, body.unique.on_conflict),
+        unique=None if body.unique is None else body.unique.constraint(),
         depends_on=[parse.job_id_of(job_id) for job_id in body.depends_on],
         dependency_policy=body.dependency_policy,
         group=body.group,
+        cost=body.cost,
     )
 
 

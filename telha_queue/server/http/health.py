@@ -14,6 +14,7 @@ from telha_queue.job import JobState
 from telha_queue.render.internal import without_internal
 from telha_queue.render.workers import unserved_kinds
 from telha_queue.server.http.auth import Authenticator, CurrentSession
+from telha_queue.server.http.limit_metrics import limit_gauges
 from telha_queue.server.session import Session
 
 router = APIRouter(include_in_schema=False)
@@ -50,8 +51,8 @@ class QueueCollector:
     """Prometheus collector that reads the queue on each scrape. Metric names and labels are stable.
 
     `telha_queue_jobs{kind, state}`, `telha_queue_ready_jobs{kind}`, `telha_queue_oldest_ready_seconds`,
-    `telha_queue_paused`, `telha_queue_workers`, `telha_queue_unserved{kind}`, `telha_queue_ended_total{ending}`, and
-    on PostgreSQL `telha_queue_postgres_xmin_age`.
+    `telha_queue_paused`, `telha_queue_timed_pauses`, `telha_queue_limit_*{limit}`, `telha_queue_workers`,
+    `telha_queue_unserved{kind}`, `telha_queue_ended_total{ending}`, and on PostgreSQL `telha_queue_postgres_xmin_age`.
     """
 
     def __init__(self, session: Session) -> None:
@@ -75,10 +76,14 @@ class QueueCollector:
         wait_secs = 0 if ready_at_us is None else max(session.now_us() - ready_at_us, 0) / 1_000_000
         yield core.GaugeMetricFamily(
             "telha_queue_oldest_ready_seconds",
-            "Wait time of the oldest job that is ready or waits only for a limit; 0 if there is none.",
+            "Wait time of the oldest job that could be leased now, within the limits; 0 if there is none.",
             value=wait_secs,
         )
-        yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(session.paused()))
+        paused = session.paused()
+        yield core.GaugeMetricFamily("telha_queue_paused", "Active pauses.", value=len(paused))
+        timed = sum(pause.until is not None for pause in paused)
+        yield core.GaugeMetricFamily("telha_queue_timed_pauses", "Active pauses that end by themselves.", value=timed)
+        yield from limit_gauges(core, session)
         yield core.GaugeMetricFamily("telha_queue_workers", "Workers, busy or idle.", value=len(session.workers()))
         unserved = core.GaugeMetricFamily(
             "telha_queue_unserved", "1 if the kind has waiting jobs and no worker in some scope.", labels=["kind"]

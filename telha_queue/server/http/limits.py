@@ -1,15 +1,15 @@
-"""/v1 routes for limits and fairness weights. A limit's name may contain any character, so it is never in the path."""
+"""/v1 routes for limits, overrides, cooldowns and weights. A limit's name may have any character, so no path has it."""
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 from fastapi import APIRouter, Query
-from starlette.responses import JSONResponse
+from starlette.responses import JSONResponse, Response
 
 from telha_queue.job import Exact
 from telha_queue.queue import MAX_LIST
-from telha_queue.render import limits, parse
+from telha_queue.render import limits, overrides, parse
 from telha_queue.server.http import models
 from telha_queue.server.http.auth import CurrentSession
 from telha_queue.server.http.errors import openapi_errors
@@ -32,17 +32,15 @@ def set_limit(session: CurrentSession, body: models.NewLimit) -> JSONResponse:
         scope=None if body.scope is None else parse.scope_of(body.scope),
         kinds=None if body.kinds is None else [Exact(each.kind) if each.exact else each.kind for each in body.kinds],
         by=body.by,
-        running=body.running,
-        rate=None if body.rate is None else (body.rate.starts, body.rate.secs),
         ordered=body.ordered,
-        waiting=body.waiting,
+        **body.rules(),
     )
     return list_limits(session)
 
 
 @router.post("/limits/remove", response_model=models.Removed)
 def remove_limit(session: CurrentSession, body: models.LimitName) -> JSONResponse:
-    """Remove a limit."""
+    """Remove a limit, with its overrides and cooldowns."""
     return JSONResponse({"removed": session.remove_limit(body.name)})
 
 
@@ -50,8 +48,43 @@ def remove_limit(session: CurrentSession, body: models.LimitName) -> JSONRespons
 def limit_usage(
     session: CurrentSession, name: str, max_keys: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100
 ) -> JSONResponse:
-    """List a limit's keys that have leased jobs or recent starts, busiest first."""
+    """List a limit's keys in use: those with a cooldown, oversized jobs or a full backlog, then the busiest."""
     return JSONResponse({"keys": [limits.usage_json(key) for key in session.limit_usage(name, max_keys=max_keys)]})
+
+
+@router.get("/limits/overrides", response_model=models.Overrides)
+def list_overrides(
+    session: CurrentSession,
+    name: str,
+    limit: Annotated[int, Query(ge=1, le=MAX_LIST)] = 100,
+    after: Annotated[str | None, Query(description="The `next` cursor of the previous page.")] = None,
+) -> JSONResponse:
+    """List a limit's overrides. There are none for an unknown limit."""
+    return JSONResponse(overrides.read_page(session, name, limit, after).as_json())
+
+
+@router.post("/limits/overrides", status_code=204)
+def set_override(session: CurrentSession, body: models.NewOverride) -> Response:
+    """Give one key of a limit its own numbers, replacing its previous override."""
+    session.set_limit_override(body.name, **_key_of(body), **body.rules())
+    return Response(status_code=204)
+
+
+@router.post("/limits/overrides/remove", response_model=models.Removed)
+def remove_override(session: CurrentSession, body: models.LimitKey) -> JSONResponse:
+    """Return one key to its limit's numbers."""
+    return JSONResponse({"removed": session.remove_limit_override(body.name, **_key_of(body))})
+
+
+@router.post("/limits/cooldown", status_code=204)
+def cool_down(session: CurrentSession, body: models.NewCooldown) -> Response:
+    """Lease no job of one key of a limit for a time. This replaces the key's cooldown."""
+    session.cool_down(body.name, body.secs, **_key_of(body))
+    return Response(status_code=204)
+
+
+def _key_of(body: models.LimitKey) -> dict[str, Any]:
+    return {"scope": None if body.scope is None else parse.scope_of(body.scope), "group": body.group, "kind": body.kind}
 
 
 @router.get("/weights", response_model=models.Weights)

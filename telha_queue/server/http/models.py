@@ -19,8 +19,8 @@ from telha_queue.config import (
     MAX_SECS,
     MAX_UNIQUE_KEY_BYTES,
 )
-from telha_queue.job import MAX_DEPENDENCIES
-from telha_queue.limits import MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
+from telha_queue.job import MAX_DEPENDENCIES, Unique
+from telha_queue.limits import MAX_BUDGET, MAX_COST, MAX_LIMIT_JOBS, MAX_LIMIT_NAME_BYTES, MAX_RATE_COUNT, MAX_WEIGHT
 from telha_queue.server.http.errors import Refusal
 
 State = Literal["pending", "leased", "completed", "dead"]
@@ -28,6 +28,7 @@ Status = Literal["runnable", "running", "done", "failed"]
 AnyStatus = Literal["runnable", "running", "done", "failed", "pending", "leased", "completed", "dead"]
 _MAX_LOCATION_CHARS = 100
 _TIME = "Microseconds since the Unix epoch."
+_COST = "What each lease of the job takes from the budgets of its limits."
 _TIME_OR_ISO = "ISO 8601 (UTC by default), or microseconds since the Unix epoch."
 
 
@@ -59,6 +60,7 @@ class WorkItem(BaseModel):
     state: State
     status: Status = Field(description="`state` under its work-item name.")
     priority: int = Field(description="0 to 255; lower is leased sooner.")
+    cost: int = Field(description=_COST)
     created_at: int
     ended_at: int | None = Field(description="When the job completed or died; null while it is unfinished.")
     attempts: int = Field(description="Failed attempts since the job was enqueued or manually retried.")
@@ -157,9 +159,16 @@ class UniqueKey(RequestBody):
 
     key: str = Field(min_length=1, max_length=MAX_UNIQUE_KEY_BYTES)
     until: Literal["done", "leased"] | float = Field("done", description="`done`, `leased` or a number of seconds.")
-    on_conflict: Literal["return", "raise", "replace", "coalesce"] = Field(
+    on_conflict: Literal["return", "raise", "replace", "coalesce", "debounce"] = Field(
         "return", description="Action to take if another job holds the key."
     )
+    max_wait_secs: float | None = Field(
+        None, gt=0, le=MAX_SECS, description="Required by `debounce`: the longest delay from the first enqueue."
+    )
+
+    def constraint(self) -> Unique:
+        """Convert to the argument of `Queue.enqueue`."""
+        return Unique(self.key, self.until, self.on_conflict, self.max_wait_secs)
 
 
 class Payload(RequestBody):
@@ -194,6 +203,7 @@ class NewWorkItem(Payload):
     depends_on: list[str] = Field([], max_length=MAX_DEPENDENCIES, description="Ids of jobs that must complete first.")
     dependency_policy: Literal["hold", "cancel", "proceed"] = Field("hold", description="Action if a dependency dies.")
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES, description="Used by limits by group.")
+    cost: int = Field(1, ge=0, le=MAX_COST, description=_COST)
     source: Any = Field(None, description="Ignored. `telha jobs export` describes the original job here.")
 
 
@@ -239,16 +249,18 @@ class What(RequestBody):
 
     scope: str | None = None
     kind: str | None = Field(None, min_length=1, max_length=MAX_KIND_BYTES)
+    duration_secs: float | None = Field(None, gt=0, le=MAX_SECS, description="Only to pause. Null means until resumed.")
 
 
 class Paused(BaseModel):
-    """An active pause, with its start time and actor."""
+    """An active pause, with its start, actor and end."""
 
     scope: str | None = Field(description="Null means all scopes.")
     scope_name: str | None
     kind: str | None = Field(description="Null means all kinds.")
     at: int = Field(description=_TIME)
     actor: str
+    until: int | None = Field(description=f"When it ends; null if it lasts until resumed. {_TIME}")
 
 
 class Pauses(BaseModel):
@@ -306,10 +318,13 @@ class Ready(BaseModel):
 class WaitReason(BaseModel):
     """One reason why a pending job cannot be leased now."""
 
-    reason: str = Field(description="`expired`, `delay`, `pause`, `dependencies`, `running`, `rate` or `ordered`.")
-    limit: str | None = Field(description="The name of the limit, for the last three reasons.")
+    reason: str = Field(
+        description="`expired`, `delay`, `pause` or `dependencies`, or a limit's `running`, `rate`, `ordered`, `cost`, "
+        "`oversized` or `cooldown`. Later releases may add others."
+    )
+    limit: str | None = Field(description="The name of the limit, if the reason is a limit's.")
     until: int | None = Field(description=_TIME)
-    jobs: list[str] = Field(description="Ids of the jobs that must end first.")
+    jobs: list[str] = Field(description="Ids of the jobs that must end first or, for `cost`, that room is kept for.")
 
 
 class WaitReasons(BaseModel):
@@ -332,22 +347,41 @@ class Rate(RequestBody):
     secs: float = Field(gt=0, le=MAX_SECS)
 
 
+class CostRate(RequestBody):
+    """A budget: leases whose costs total at most `cost` in any `secs` seconds."""
+
+    cost: int = Field(ge=1, le=MAX_BUDGET)
+    secs: float = Field(gt=0, le=MAX_SECS)
+
+
+class Rules(RequestBody):
+    """What each key of a limit, or the key of an override, is allowed."""
+
+    running: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Leased jobs per key.")
+    rate: Rate | None = None
+    cost_rate: CostRate | None = None
+    waiting: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Pending jobs per key.")
+
+    def rules(self) -> dict[str, Any]:
+        """Convert to keyword arguments of `Queue.set_limit`."""
+        rate = None if self.rate is None else (self.rate.starts, self.rate.secs)
+        cost_rate = None if self.cost_rate is None else (self.cost_rate.cost, self.cost_rate.secs)
+        return {"running": self.running, "rate": rate, "cost_rate": cost_rate, "waiting": self.waiting}
+
+
 class LimitName(RequestBody):
     """Identifies a limit."""
 
     name: str = Field(min_length=1, max_length=MAX_LIMIT_NAME_BYTES)
 
 
-class NewLimit(LimitName):
-    """A limit to store. At least one of `running`, `rate` and `waiting` is required."""
+class NewLimit(Rules, LimitName):
+    """A limit to store. At least one of `running`, `rate`, `cost_rate` and `waiting` is required."""
 
     scope: str | None = Field(None, description="Null means all scopes.")
     kinds: list[KindFilter] | None = Field(None, description="Null means all kinds.")
     by: Literal["group", "scope", "kind", "all"] = Field("all", description="The key that jobs are counted by.")
-    running: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Leased jobs per key.")
-    rate: Rate | None = None
     ordered: bool = Field(False, description="A job in backoff holds back its key. Requires `running` to be 1.")
-    waiting: int | None = Field(None, ge=1, le=MAX_LIMIT_JOBS, description="Pending jobs per key.")
 
 
 class Limit(NewLimit):
@@ -365,9 +399,44 @@ class Limits(BaseModel):
 
 
 class Removed(BaseModel):
-    """The result of removing a limit."""
+    """The result of removing a limit, an override or a schedule."""
 
-    removed: bool = Field(description="True if the limit existed.")
+    removed: bool = Field(description="True if it existed.")
+
+
+class LimitKey(LimitName):
+    """One key of a limit, named as its `by` requires: a scope, a scope and a group, a kind, or none of them."""
+
+    scope: str | None = Field(None, description="Defaults to the limit's own scope.")
+    group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES)
+    kind: str | None = Field(None, min_length=1, max_length=MAX_KIND_BYTES)
+
+
+class NewOverride(Rules, LimitKey):
+    """Numbers for one key. At least one is required, and the key inherits the others from the limit."""
+
+
+class NewCooldown(LimitKey):
+    """A time during which no job of one key is leased."""
+
+    secs: float = Field(ge=0, le=MAX_SECS, description="From now. 0 ends the cooldown.")
+
+
+class Override(Rules):
+    """The numbers that replace a limit's own for one key. Those that are null are inherited."""
+
+    model_config = ConfigDict(extra="ignore")
+
+    scope: str | None
+    scope_name: str | None
+    key: str | None = Field(description="The group or the kind, if the limit is by one of them.")
+
+
+class Overrides(BaseModel):
+    """One page of the overrides visible to the caller, in key order."""
+
+    overrides: list[Override]
+    next: str | None = Field(description="Cursor to pass as `after` for the next page; null on the last page.")
 
 
 class KeyUsage(BaseModel):
@@ -378,6 +447,11 @@ class KeyUsage(BaseModel):
     key: str | None = Field(description="The group or the kind, if the limit is by one of them.")
     running: int
     starts: int = Field(description="Leases in the current rate window.")
+    cost: int = Field(description="Cost of the leases in the current window of `cost_rate`.")
+    waiting: int = Field(description="Pending jobs, or 0 if the limit has no `waiting`.")
+    oversized: int = Field(description="Due jobs that cost more than the key's whole budget.")
+    cooldown_until: int | None = Field(description=_TIME)
+    override: Override | None
 
 
 class LimitUsage(BaseModel):

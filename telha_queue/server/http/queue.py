@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import APIRouter, Query
 from starlette.responses import JSONResponse
 
+from telha_queue.errors import InvalidArgument
 from telha_queue.render import counts, pauses
 from telha_queue.render.internal import without_internal
 from telha_queue.server.http import models
@@ -62,9 +63,10 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
     """Pause leasing for a scope, a kind, or a kind in one scope.
 
     Jobs that are already leased keep running. A pause that matches no job is stored too, and the response warns of it.
+    Pausing again keeps the later end.
     """
     scope = scope_of(session, body.scope)
-    session.pause(scope, body.kind, actor=session.principal.name)
+    session.pause(scope, body.kind, actor=session.principal.name, duration_secs=body.duration_secs)
     visible = session.paused() if session.principal.may("paused") else []
     warning = pauses.unmatched_warning(session, scope, body.kind)
     document = {"paused": [pauses.as_json_of(pause) for pause in visible]}
@@ -74,4 +76,6 @@ def pause(session: CurrentSession, body: models.What) -> JSONResponse:
 @router.post("/resume", response_model=models.Resumed, responses=openapi_errors())
 def resume(session: CurrentSession, body: models.What) -> JSONResponse:
     """Remove the pause with exactly this scope and kind."""
+    if body.duration_secs is not None:
+        raise InvalidArgument("duration_secs applies only to a pause; omit it to resume now")
     return JSONResponse({"resumed": session.resume(scope_of(session, body.scope), body.kind)})

@@ -11,7 +11,8 @@ from starlette.responses import JSONResponse
 from telha_queue import schedules
 from telha_queue._internal.payload_fields import PAYLOAD_FIELDS, payload_of
 from telha_queue.config import MAX_ATTEMPTS, MAX_GROUP_BYTES, MAX_KIND_BYTES, MAX_SECS
-from telha_queue.job import JobSpec, Unique
+from telha_queue.job import JobSpec
+from telha_queue.limits import MAX_COST
 from telha_queue.render import describe
 from telha_queue.render import schedules as periodic
 from telha_queue.schedules import report
@@ -68,6 +69,7 @@ class ScheduledJob(BaseModel):
     kind: str
     priority: int
     group: str | None
+    cost: int
     max_attempts: int | None
     delay_secs: float | None
     expires_secs: float | None
@@ -130,6 +132,7 @@ class ScheduleChanges(ScheduleName, models.Payload):
     skips_overlap: bool = Field(False, description="Skip a tick while an earlier run is unfinished.")
     priority: int = Field(128, ge=0, le=255)
     group: str | None = Field(None, min_length=1, max_length=MAX_GROUP_BYTES)
+    cost: int = Field(1, ge=0, le=MAX_COST)
     max_attempts: int | None = Field(None, ge=1, le=MAX_ATTEMPTS)
     delay_secs: float | None = Field(None, ge=0, le=MAX_SECS)
     expires_secs: float | None = Field(None, gt=0, le=MAX_SECS)
@@ -214,7 +217,7 @@ def _given(body: ScheduleChanges) -> tuple[dict[str, Any], dict[str, Any]]:
     if given.keys() & PAYLOAD_FIELDS:
         job["payload"] = payload_of(given)
     if body.unique is not None:
-        job["unique"] = Unique(body.unique.key, body.unique.until, body.unique.on_conflict)
+        job["unique"] = body.unique.constraint()
     return job, {name: given[name] for name in schedules.Definition._fields if name in given}
 
 

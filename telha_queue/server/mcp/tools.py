@@ -53,6 +53,7 @@ _SUMMARY_FIELDS = (
 )
 _DETAIL_FIELDS = (
     *_SUMMARY_FIELDS,
+    "cost",
     "max_attempts",
     "worker_id",
     "not_before",

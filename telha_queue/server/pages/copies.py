@@ -35,7 +35,7 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
         name: value if name == "payload" or value == original[name] else value.strip() for name, value in fields.items()
     }
     try:
-        priority = ctx.integer("priority")
+        priority, cost = ctx.integer("priority"), ctx.integer("cost")
         copy = ctx.session.enqueue(
             job.scope,
             values["kind"],
@@ -46,6 +46,7 @@ def enqueue_copy(ctx: PageContext) -> Page | Redirect:
             headers=_headers(values, _header_rows(job)),
             unique=_unique(job) if values["unique"] else None,
             group=values["group"] or None,
+            cost=job.cost if cost is None else cost,
         )
     except JobError as error:
         if not fits_in_form(fields["payload"]):
@@ -82,6 +83,7 @@ def _fields_of(job: JobRecord) -> dict[str, str]:
         "kind": job.kind,
         "group": job.group or "",
         "priority": str(job.priority),
+        "cost": str(job.cost),
         "max_attempts": str(job.max_attempts or ""),
         "payload": "" if payload is None else payload.text,
         "unique": "",

@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
+from telha_queue.errors import InvalidArgument
 from telha_queue.render import parse
 from telha_queue.render.pauses import unmatched_warning
 from telha_queue.scope import Scope
+from telha_queue.server.http.errors import status_of
 from telha_queue.server.pages.context import ACTOR, Page, PageContext, Redirect
 from telha_queue.server.pages.paging import page_of
 
 PAGE_PAUSES = 50
 
 
-def pauses(ctx: PageContext) -> Page:
+def pauses(ctx: PageContext, error: str = "") -> Page:
     """Show active pauses, newest first, with a warning for each that matches no job."""
     paused = page_of(ctx, "page", sorted(ctx.session.paused(), key=lambda pause: -pause.at), PAGE_PAUSES)
     warnings = {pause: unmatched_warning(ctx.session, pause.scope, pause.kind) for pause in paused.rows}
-    return Page("pauses.html", {"paused": paused, "warnings": warnings})
+    return Page("pauses.html", {"paused": paused, "warnings": warnings, "error": error})
 
 
-def pause(ctx: PageContext) -> Redirect:
-    """Pause a scope, a kind, or a kind in one scope."""
-    ctx.session.pause(*_pause_target(ctx.typed("paused_scope"), ctx.typed("kind")), actor=ACTOR)
+def pause(ctx: PageContext) -> Page | Redirect:
+    """Pause a scope, a kind, or a kind in one scope. If the input is invalid, show it again."""
+    try:
+        secs = parse.secs_of("the duration", ctx.typed("duration")) if ctx.typed("duration") else None
+        ctx.session.pause(*_pause_target(ctx.typed("paused_scope"), ctx.typed("kind")), actor=ACTOR, duration_secs=secs)
+    except InvalidArgument as error:
+        return pauses(ctx, str(error))._replace(status=status_of(error))
     return Redirect(ctx.link("/pauses"))
 
 

@@ -5,8 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from telha_queue import schedules
-from telha_queue._internal.text import DURATION_EXAMPLES, parse_duration
-from telha_queue.errors import InvalidArgument, JobError, ScheduleNotFound, short_repr
+from telha_queue.errors import InvalidArgument, JobError, ScheduleNotFound
 from telha_queue.job import JobSpec
 from telha_queue.render import parse, scopes
 from telha_queue.render import schedules as periodic
@@ -136,6 +135,7 @@ def _fields_of(definition: Definition) -> dict[str, str]:
         "kind": job.kind,
         "group": job.group or "",
         "priority": str(job.priority),
+        "cost": str(job.cost),
         "max_attempts": str(job.max_attempts or ""),
         "payload": "" if payload is None else payload.text,
     }
@@ -145,13 +145,9 @@ def _timing(ctx: PageContext) -> dict[str, Any]:
     cron, every = ctx.typed("cron"), ctx.typed("every")
     if bool(cron) == bool(every):
         raise InvalidArgument("enter either a cron expression or an interval")
-    try:
-        every_secs = parse_duration(every) if every else None
-    except ValueError:
-        raise InvalidArgument(f"the interval {short_repr(every)} is not {DURATION_EXAMPLES}") from None
     return {
         "cron": cron or None,
-        "every_secs": every_secs,
+        "every_secs": parse.secs_of("the interval", every) if every else None,
         "zone": ctx.typed("zone") or "UTC",
         "misfire": ctx.param("misfire", "one"),
         "skips_overlap": bool(ctx.param("skips_overlap")),
@@ -163,11 +159,12 @@ def _job(ctx: PageContext, old: JobSpec) -> JobSpec:
         """Outer spaces are kept only in a value that was not edited."""
         return ctx.param(name) if ctx.param(name) == stored else ctx.typed(name)
 
-    priority = ctx.integer("priority")
+    priority, cost = ctx.integer("priority"), ctx.integer("cost")
     return old._replace(
         kind=text("kind", old.kind),
         payload=edited_payload(old.payload, ctx.param("payload")),
         priority=old.priority if priority is None else priority,
+        cost=old.cost if cost is None else cost,
         max_attempts=ctx.integer("max_attempts"),
         group=text("group", old.group) or None,
     )

@@ -33,6 +33,7 @@ from telha_queue.server.pages import (
     dead,
     filter_form,
     jobs,
+    limit_keys,
     limits,
     listing,
     overview,
@@ -71,6 +72,11 @@ GET_VIEWS: dict[str, tuple[Callable[[PageContext], ViewResult], tuple[str, ...]]
     "/schedules/edit": (schedules.edit_form, schedules.NAME_PARAMETERS),
     "/pauses": (pauses.pauses, ("page",)),
     "/limits": (limits.limits, ()),
+    "/limits/add": (limits.add_form, ()),
+    "/limits/edit": (limits.edit_form, ("name",)),
+    "/limits/overrides": (limit_keys.override_list, ("name", "after")),
+    "/limits/find": (limit_keys.open_key, limit_keys.KEY_PARAMETERS),
+    "/limits/key": (limit_keys.key_form, limit_keys.KEY_PARAMETERS),
 }
 """Read-only views, with the query parameters each accepts in addition to `scope` and `NOTICES`."""
 POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
@@ -83,6 +89,12 @@ POST_VIEWS: dict[str, Callable[[PageContext], ViewResult]] = {
     "/jobs/{job_id}/copy": copies.enqueue_copy,
     "/dead/retry": bulk.confirm_dead,  # kept for compatibility
     "/bulk/{action}": bulk.confirm,
+    "/limits/add": limits.add,
+    "/limits/edit": limits.edit,
+    "/limits/remove": limits.remove,
+    "/limits/key/override": limit_keys.set_override,
+    "/limits/key/remove": limit_keys.remove_override,
+    "/limits/key/cooldown": limit_keys.cool_down,
     "/pauses": pauses.pause,
     "/pauses/resume": pauses.resume,
     "/schedules/add": schedules.add,
