@@ -36,7 +36,7 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
         record = pending.pop()
         signature = record._replace(events=(), lease_generation=0, lease_deadline=record.lease_deadline and 1)
         signature = signature._replace(
-            payload=None, payload_bytes=0, headers=None, has_dependents=None
+            payload=None, payload_bytes=0, headers=None, cost=None, has_dependents=None
         )  # unused by rules
         if not record.waits_for:
             signature = signature._replace(dependency_policy=None)
@@ -57,7 +57,7 @@ def explore(policy: Policy) -> Iterator[tuple[RecordFields, Command, RecordField
                         retryable=choice, accept_late=choice, delay_us=int(choice), cause=cause,
                         not_before=0 if choice else START_US + 1, priority=7 if choice else None, durable=choice,
                         progress=1, result=b"four" if choice else None, result_bytes=4 if choice else None,
-                        payload=b"newer", payload_bytes=5, headers=("a", "b"),
+                        payload=b"newer", payload_bytes=5, headers=("a", "b"), cost=5,
                         waits_for=bytes(16) if choice and record.waits_for else None, is_dead=cause == Cause.CRASH,
                     )  # fmt: skip
                     for now_us in (START_US, max(due_times) + 1, max(*due_times, record.expires_at or 0) + 1):

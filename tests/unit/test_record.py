@@ -72,11 +72,11 @@ WITH_TAIL = fresh(
     expires_at=NOW, progress=7, progress_text="a", durable_continuation=b"b", result=b"c", result_bytes=1,
     unique_key="d", unique_until=2, depends_on=b"e" * 32, dependency_policy=1, waits_for=b"f" * 16, held_not_before=3,
     has_dependents=1,
-    group="customer-7",
+    group="customer-7", cost=1200,
 )  # fmt: skip
 
 
-@pytest.mark.parametrize("field_count", range(15, 35))
+@pytest.mark.parametrize("field_count", range(15, 37))
 def test_missing_trailing_fields_decode_as_defaults(codec, field_count):
     _, decode = codec
     complete = WITH_TAIL._replace(
@@ -104,7 +104,7 @@ def test_trailing_null_fields_are_omitted(codec):
      ("result", "c"), ("result_bytes", 2**63), ("expires_at", "soon"), ("progress", -1),
      ("unique_key", b"d"), ("unique_until", 2**63), ("depends_on", b"e" * 15), ("dependency_policy", "hold"),
      ("waits_for", "f" * 16), ("held_not_before", -1), ("has_dependents", True), ("group", ""), ("group", b"g"),
-     ("group", "é" * 128)],
+     ("group", "é" * 128), ("cost", -1), ("cost", 10**12 + 1), ("cost", "1")],
 )  # fmt: skip
 def test_decode_rejects_invalid_trailing_field(codec, name, invalid):
     _, decode = codec

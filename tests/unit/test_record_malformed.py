@@ -39,6 +39,7 @@ RICH = reference.encode(
         held_not_before=2**40,
         has_dependents=1,
         group="g",
+        cost=10**12,
         events=(JobEvent(1, "enqueued"), JobEvent(2, "leased", "w1"), JobEvent(3, "extended", None, 9, 12)),
         extra=(None, True, -(2**40), "tail", (1, (2, ("x", b"y")))),
     )
@@ -47,16 +48,16 @@ RICH = reference.encode(
 
 def with_tail(raw: bytes, count: int = 1) -> bytes:
     """Return a record with `raw` appended after the known fields and declared as `count` more fields."""
-    packed = reference.encode(fresh(group="g"))[1:]
-    assert packed[:3] == b"\xdc\x00\x24"
-    return b"\x01\xdc" + (36 + count).to_bytes(2) + packed[3:] + raw
+    packed = reference.encode(fresh(cost=2))[1:]
+    assert packed[:3] == b"\xdc\x00\x25"
+    return b"\x01\xdc" + (37 + count).to_bytes(2) + packed[3:] + raw
 
 
 def with_field(name: str, raw: bytes) -> bytes:
     """Return a record with the encoding of one field replaced by `raw`."""
-    packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(group="g"))[1:])]
+    packed = [msgpack.packb(value) for value in msgpack.unpackb(reference.encode(leased(cost=2))[1:])]
     packed[RecordFields._fields.index(name)] = raw
-    return b"\x01\xdc\x00\x24" + b"".join(packed)
+    return b"\x01\xdc\x00\x25" + b"".join(packed)
 
 
 def try_decode(decode, value: bytes):

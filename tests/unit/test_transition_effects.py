@@ -1,4 +1,4 @@
-"""Cancellation, expiry, rescheduling, progress and durable checkpoints, in both state machine implementations."""
+"""Cancellation, expiry, rescheduling, debouncing, progress and durable checkpoints, in both state machines."""
 
 from __future__ import annotations
 
@@ -6,8 +6,9 @@ import pytest
 from samples import NOW
 from state_machines import BASE_EVENTS, holder_command, job, step_both
 
+from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.job import JobEvent, JobState
-from telha_queue.model.transitions import Command, Operation, Policy, Rejection
+from telha_queue.model.transitions import Command, Operation, Policy, Rejection, set_waits_for
 
 MERGED_EVENTS = (*BASE_EVENTS, JobEvent(3, "extended", None, 4, 5))
 
@@ -67,6 +68,42 @@ def test_reschedule_updates_only_pending_job():
     assert (now.priority, now.not_before) == (128, None)
     for state in (JobState.LEASED, JobState.COMPLETED, JobState.DEAD):
         assert step_both(job(state), Command(Operation.RESCHEDULE, priority=0)) is Rejection.INVALID_TRANSITION
+
+
+@pytest.mark.parametrize("is_blocked", [False, True])
+@pytest.mark.parametrize(
+    ("due", "requested", "max_wait_us", "expires_at", "expected"),
+    [
+        (None, 30, 50, None, 30),
+        (20, 30, 50, None, 30),
+        (40, 30, 50, None, 40),
+        (20, 99, 50, None, 51),  # the job was created at 1
+        (70, 99, 50, None, 70),
+        (20, 99, MAX_TIME_US, None, 99),
+        (20, 30, 50, 31, 30),
+        (20, 30, 50, 30, 20),
+        (20, 99, 50, 52, 51),
+        (20, None, 50, None, 20),
+        (None, None, 50, None, None),
+        (None, 0, 50, None, None),
+        (20, 30, None, None, 20),
+    ],
+)
+def test_debounce_postpones_within_maximum_wait_and_expiry(
+    is_blocked, due, requested, max_wait_us, expires_at, expected
+):
+    holder = set_waits_for(job(JobState.PENDING, expires_at=expires_at), bytes(16 * is_blocked), due)
+    after = step_both(holder, Command(Operation.COALESCE, not_before=requested, delay_us=max_wait_us), 10)
+    assert (after.not_before, after.held_not_before) == ((MAX_TIME_US, expected) if is_blocked else (expected, None))
+
+
+@pytest.mark.parametrize(("max_wait_us", "checkpoint"), [(None, b"page 7"), (50, None)])
+def test_coalesce_replaces_cost_and_forbids_late_completion(max_wait_us, checkpoint):
+    holder = job(JobState.PENDING, reaped_worker_id="w1", durable_continuation=b"page 7", cost=9)
+    for cost in (None, 0, 10**12):
+        after = step_both(holder, Command(Operation.COALESCE, cost=cost, delay_us=max_wait_us))
+        assert (after.cost, after.durable_continuation) == (cost, checkpoint)
+        assert step_both(after, holder_command(Operation.COMPLETE, accept_late=True)) is Rejection.LEASE_CONFLICT
 
 
 def test_progress_extends_lease_and_resets_on_next_lease():

@@ -14,6 +14,7 @@ from telha_queue._internal import _codec
 from telha_queue._internal.clock import MAX_TIME_US
 from telha_queue.errors import CorruptRecord, InvalidArgument, InvalidType
 from telha_queue.job import Cause, JobEvent, JobState
+from telha_queue.limits import MAX_COST
 from telha_queue.model import transitions
 from telha_queue.model.record import PROGRESS_SCALE
 from telha_queue.model.transitions import MAX_ATTEMPTS, MAX_GENERATION, Command, Operation, Policy, Rejection
@@ -92,6 +93,7 @@ def test_transition_guards_match_reference(state, operation):
             "result": st.none() | st.binary(max_size=300),
             "result_bytes": st.none() | st.integers(0, MAX_TIME_US),
             "waits_for": st.none() | ids,
+            "cost": st.none() | st.integers(0, MAX_COST),
             "is_dead": st.booleans(),
             "default_max_attempts": st.none() | uint32,
         }
