@@ -192,6 +192,18 @@ def test_expired_holder_gives_way_to_new_job(queue, clock, unique):
     assert lease(queue).payload == b"3"
 
 
+@pytest.mark.parametrize("old_cost", [50, 500], ids=["over the room", "oversized"])
+def test_budget_sees_replaced_cost(queue, assert_wakes, old_cost):
+    queue.set_limit("api", kinds="embed", cost_rate=(100, 60))
+    queue.enqueue(ACME, "embed", cost=60)
+    debounce(queue, delay_secs=0, cost=40)
+    assert lease(queue).cost == 60
+    debounce(queue, delay_secs=0, cost=old_cost)
+    [job] = assert_wakes(ACME, "embed", lambda: debounce(queue, delay_secs=0, cost=30))
+    assert job.cost == 30
+    assert [usage.cost for usage in queue.limit_usage("api")] == [90]
+
+
 def test_full_backlog_does_not_refuse_debounce(queue):
     queue.set_limit("backlog", kinds="embed", waiting=1)
     debounce(queue)
