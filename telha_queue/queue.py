@@ -940,8 +940,9 @@ class Queue(QueueBase):
         self, name: str, *, scope: Scope | None = None, group: str | None = None, kind: str | None = None
     ) -> bool:
         """Return a key to its limit's numbers, and return whether it had an override."""
-        now_us = self._now_us()
-        key = check_limit.limit_key(self._stored_limit(name), scope, group, kind)
+        now_us, limit = self._now_us(), self._stored_limit(name)
+        # An override outlives a change of the limit's scope, so it may be in another.
+        key = check_limit.limit_key(limit if scope is None else limit._replace(scope=None), scope, group, kind)
         return self._engine.set_override(OverrideSpec(name, *key), now_us)
 
     def limit_overrides(

@@ -340,7 +340,7 @@ def test_limit_pages_are_accessible_and_fit_the_screen(
     scheme: str, viewport: dict[str, int], open_page: Callable[..., Page], queue: Queue
 ) -> None:
     metered_workload(queue)
-    queue.set_limit("w" * 128, kinds="k" * 200, by="group", running=1)
+    queue.set_limit("w" * 128, kinds="k" * 128, by="group", running=1)
     queue.set_limit_override("w" * 128, scope=ACME, group="g" * 200, running=2)
     page = open_page("/login", color_scheme=scheme, viewport=viewport)
     for path in ("", "/edit?name=llm", f"/overrides?name={'w' * 128}", "/key?name=llm&key_scope=acme"):

@@ -115,6 +115,7 @@ def test_override_and_cooldown_of_a_key(client, queue, clock, monkeypatch):
 
     queue.set_limit("crm", by="group", running=1)
     assert "no rate to override" in submit(client, url, "/limits/key/override", running="2").text
+    queue.set_limit("crm", scope=Scope.SYSTEM, by="group", running=1)
     submit(client, url, "/limits/key/remove")
     assert [row.key for row in queue.limit_overrides("crm")] == [MARKUP]
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from telha_queue.config import MAX_KINDS
-from telha_queue.errors import InvalidArgument, JobError, short_repr
+from telha_queue.errors import InvalidArgument, JobError, UnsupportedByEngine, short_repr
 from telha_queue.job import Exact
 from telha_queue.limits import LIMIT_KEYS, Limit
 from telha_queue.render import parse, scopes
@@ -136,4 +136,7 @@ def _form(ctx: PageContext, old: Limit | None, fields: dict[str, str], error: st
 
 
 def _has_overrides(ctx: PageContext, limit: Limit) -> bool:
-    return bool(ctx.session.limit_overrides(limit.name, limit=1))
+    try:
+        return bool(ctx.session.limit_overrides(limit.name, limit=1))
+    except UnsupportedByEngine:  # the queue's owner is an older release
+        return False
