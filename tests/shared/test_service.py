@@ -13,7 +13,7 @@ from uuid import UUID
 import pytest
 
 from telha_queue import JobState, Queue
-from telha_queue.engines.interface import JobGroup, JobUpdate, NewJob
+from telha_queue.engines.interface import JobGroup, JobUpdate, LimitSpec, NewJob, OverrideSpec
 from telha_queue.errors import (
     ConfigError,
     InvalidArgument,
@@ -24,6 +24,7 @@ from telha_queue.errors import (
     TooBusy,
     UnsupportedByEngine,
 )
+from telha_queue.job import DEBOUNCE
 from telha_queue.model.transitions import Command, Operation
 from telha_queue.shared import service as service_module
 from telha_queue.shared.protocol import SOCKET_NAME, decode, encode
@@ -121,6 +122,17 @@ def test_invalid_arguments_store_nothing(connect, store):
         ("transact", [JobUpdate(SCOPE.key, bytes(16), Command(Operation.SETTLE))], [], [], 0),
         ("set_scope_name", SCOPE.key, "another name"),
         ("pause", None, None, "", 0),
+        ("pause.1", SCOPE.key, None, "", 0, -1),
+        ("enqueue", SCOPE.key, job(cost=10**12 + 1), 0),
+        ("enqueue", SCOPE.key, job(cost=10**12 + 1, headers=("a", "b")), 0),
+        ("enqueue_many", SCOPE.key, [job(), job(cost=10**12 + 1)], False, 0),
+        ("enqueue", SCOPE.key, job(unique=("key", 1, DEBOUNCE)), 0),
+        ("set_limit", LimitSpec("llm", None, None, "all", None, None, None, False, None, 5, None), 0),
+        ("set_override", OverrideSpec("llm", SCOPE.key, None, cost_count=0, cost_us=1), 0),
+        ("set_override", OverrideSpec("llm", None, "k" * 129, 1), 0),
+        ("overrides", "llm", 1, (b"short", None)),
+        ("cool_down", "llm", None, "k" * 129, 1, False, 0),
+        ("cool_down", "llm", SCOPE.key, None, None, False, 0),
     ]:
         with pytest.raises(InvalidArgument):
             channel.call(method, tuple(args))
