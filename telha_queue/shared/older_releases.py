@@ -62,6 +62,7 @@ class _OlderOwner:
     def call(self, method: str, args: tuple[Any, ...], call_id: Any = None) -> Any:
         call, greeting = self._channel.call, self._channel.greeting
         if method in _REFUSED and (what := _REFUSED[method](*args)):
+            self._require_alive()
             raise UnsupportedByEngine(
                 f"the queue's owner (process {greeting.pid}, telha-queue {greeting.version}) does not support {what}; "
                 "upgrade it and restart the processes that use the queue"
@@ -76,8 +77,13 @@ class _OlderOwner:
             case "limit_usage.1":
                 return [(*row, *_NO_METERING) for row in call("limit_usage", args)]
             case "overrides":
+                self._require_alive()
                 return []
         return call(method, args, call_id)
+
+    def _require_alive(self) -> None:
+        """Raise ConnectionError if the owner has exited, so that the pool asks its successor."""
+        self._channel.call("now_us", ())
 
 
 def older_functions(

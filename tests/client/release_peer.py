@@ -11,6 +11,7 @@ if __name__ == "__main__":
 
 from telha_queue import Queue, QueueConfig, Scope, connect
 from telha_queue.engines.memory import MemoryEngine
+from telha_queue.engines.rocks.paths import LOCK_NAME
 from telha_queue.render import limits, waiting
 from telha_queue.server import Server, ServerSettings
 from telha_queue.shared.engine import SharedEngine
@@ -46,6 +47,8 @@ class Dialer:
 @contextmanager
 def serving(directory, port=0):
     """Yield a new queue and its server's TCP address."""
+    for name in (LOCK_NAME, "CURRENT"):  # without them, the server stops
+        Path(directory, name).touch()
     engine = HostedEngine(CONFIG)
     engine.directory = lambda: str(directory)
     settings = ServerSettings(grpc=("unix:telha.sock", f"127.0.0.1:{port}"), http=None, grace_secs=1)
