@@ -6,7 +6,7 @@ jobs remain ready, it doubles the number woken in each round, so a waiter that d
 leave the others asleep.
 
 Under limits, a due job may not be leasable. A waiter whose poll missed nothing then shows that no job is, and the
-others sleep until a slot is freed or a rate window opens.
+others sleep until a slot is freed, a window opens or a cooldown ends.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from contextlib import contextmanager
 
 from telha_queue._internal._facade import kind_filter
 from telha_queue._internal.waiting import ticket_time_us
-from telha_queue.job import KindArgument
+from telha_queue.job import JobState, KindArgument
 from telha_queue.queue import Queue
 from telha_queue.scope import Scope
 from telha_queue.wire.tickets import COUNTER_MASK, pack_ticket, unpack_time_us
@@ -194,6 +194,8 @@ class WakeupQueue:
             queue_ticket = self._queue.ready_ticket(scope)
             new_jobs, group.queue_ticket = (queue_ticket - group.queue_ticket) & COUNTER_MASK, queue_ticket
             since_us = self._queue.oldest_ready(scope, kinds)
+            if since_us is None and self._may_lease_blocked_job(scope, kinds):
+                since_us = 0
             if since_us is not None:
                 since_us = self._adjust_for_limits(group, leader, scope, kinds, since_us)
             oldest_changed, group.since_us = since_us != group.since_us, since_us
@@ -208,25 +210,36 @@ class WakeupQueue:
                 return True
         return False
 
+    def _may_lease_blocked_job(self, scope: Scope | None, kinds: KindArgument) -> bool:
+        """A fair lease keeps less of a budget for other jobs than `oldest_ready` assumes."""
+        queue = self._queue
+        is_fair = scope is None and queue.config.fairness == "fair"
+        has_budget = is_fair and any(limit.cost_count for limit in queue._engine.limits())
+        return has_budget and queue.counts(None, kinds)[JobState.PENDING] > 0
+
     def _adjust_for_limits(
         self, group: _WaitGroup, leader: Waiter, scope: Scope | None, kinds: KindArgument, since_us: int
     ) -> int | None:
-        """Correct `oldest_ready`, which ignores limits, using the unsuccessful poll of the newest waiter."""
+        """Correct `oldest_ready` using the unsuccessful poll of the newest waiter.
+
+        It does not tell when a limit or a timed pause let the job go, and a lease may still refuse the job.
+        """
         with self._lock:
             ticket = (group.followers[-1] if group.followers else leader).ticket
         now_us = ticket_time_us(group.queue_ticket)
         poll_us = unpack_time_us(ticket, self._queue.now_us())
         is_current = not (ticket ^ group.queue_ticket) & COUNTER_MASK
         has_woken_too_many = group.woken_count and poll_us > group.first_woken_us
-        if not (is_current or has_woken_too_many) or not self._queue._engine.limits():
-            return since_us
-        if has_woken_too_many:
+        is_limited = (is_current or has_woken_too_many) and self._queue._engine.limits()
+        if is_limited and has_woken_too_many:
             group.woken_count = 0
-        if not is_current:
+        if not is_current or (not is_limited and since_us > poll_us):
             return since_us
         key = None if scope is None else scope.key
         due_us = self._queue._engine.next_due_us(key, kind_filter(kinds), poll_us)
-        return max(due_us, poll_us + 1) if due_us is not None and due_us <= now_us else None
+        if due_us is not None and due_us <= now_us:
+            return max(due_us, poll_us + 1)
+        return None if is_limited else since_us
 
     def _wake(self, group: _WaitGroup, leader: Waiter, count: int) -> None:
         """Wake up to `count` waiters in FIFO order, skipping any whose last poll already saw the ready jobs."""

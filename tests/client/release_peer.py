@@ -18,7 +18,7 @@ from telha_queue.shared.engine import SharedEngine
 from telha_queue.shared.protocol import SOCKET_NAME, greet
 
 ACME = Scope.named("acme")
-CONFIG = QueueConfig(durability="os")
+CONFIG = QueueConfig()
 
 
 class HostedEngine(MemoryEngine):
