@@ -17,6 +17,13 @@ from tests.server.conftest import ACME
 BUDGET = 100, 60
 
 
+@pytest.fixture
+def jobs(directory, clock: ManualClock):
+    """Unlike a queue that has the clock itself, this one is not woken when the clock moves."""
+    with Queue.open(directory, FAST_CONFIG, lambda: clock()) as queue:
+        yield queue
+
+
 def exhaust(queue: Queue):
     queue.set_limit("llm", by="scope", cost_rate=BUDGET)
     queue.enqueue(ACME, "first", cost=100, priority=0)

@@ -17,6 +17,8 @@ from telha_queue.server.grpc import dispatcher, service
 from telha_queue.wire import messages
 from telha_queue.wire.features import FEATURES, METERING_FEATURE
 from telha_queue.wire.messages import CALLS, METERED
+from telha_queue.worker import Job, Throttled, Worker, task
+from tests.polling import wait_until
 from tests.server.conftest import ACME, GLOBEX
 from tests.server.test_permissions import session_of
 
@@ -53,6 +55,26 @@ def test_lease_permission_suffices_to_report_a_cost_and_throttle(jobs, tenant):
     with pytest.raises(LeaseConflict):
         worker.throttle(lease, 600)
     assert jobs.limit_usage("llm")[0].cooldown_until == until
+
+
+def test_worker_with_only_the_lease_permission(jobs, tenant, caplog):
+    @task("embed")
+    def embed(job: Job) -> None:
+        job.report_cost(10)
+        if job.payload:
+            raise Throttled(delay_secs=30)
+
+    jobs.set_limit("llm", by="scope", cost_rate=BUDGET)
+    jobs.enqueue_many(ACME, [JobSpec("embed", payload, cost=60) for payload in (b"", b"429", b"")])
+    worker = Worker(tenant(LEASE), tasks=[embed], scope=ACME, concurrency=1)
+    worker.start()
+    try:
+        wait_until(lambda: cooling(jobs))
+    finally:
+        worker.stop()
+    assert [(key.cost, key.running) for key in jobs.limit_usage("llm")] == [(20, 0)]
+    assert [jobs.counts(ACME)[state] for state in (JobState.COMPLETED, JobState.PENDING)] == [1, 2]
+    assert [record.message for record in caplog.records if record.levelname == "ERROR"] == []
 
 
 @pytest.mark.parametrize("named", [None, "llm"])
