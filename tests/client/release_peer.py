@@ -85,8 +85,8 @@ if __name__ == "__main__":
     role, *arguments = sys.argv[1:]
     if role == "serve":
         with serving(*arguments) as (_, tcp_address):
-            print(tcp_address, flush=True)
+            print(tcp_address, flush=True)  # noqa: T201
             sys.stdin.read()
     else:
         with open_client(role, *arguments) as client:
-            print(json.dumps(report(client)))
+            print(json.dumps(report(client)))  # noqa: T201
