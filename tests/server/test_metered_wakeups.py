@@ -72,7 +72,8 @@ def test_fair_waiter_is_woken_for_a_job_that_only_a_fair_lease_admits(directory,
 
 
 @pytest.mark.parametrize("address", ["127.0.0.1:0", "unix:telha.sock"])
-def test_stream_stays_within_the_budget(jobs: Queue, serve, make_token, address: str) -> None:
+def test_stream_stays_within_the_budget(jobs: Queue, serve, make_token, monkeypatch, address: str) -> None:
+    monkeypatch.setattr("telha_queue.server.grpc.lease_stream.DISCONNECT_POLL_SECS", 0.05)  # closing waits for it
     jobs.set_limit("llm", cost_rate=BUDGET)
     jobs.enqueue_many(ACME, [JobSpec("embed", cost=cost) for cost in (60, 30, 50)])
     server, token = serve(grpc=address, http=None), make_token("bob", ACME, permissions=[Permission.LEASE])
