@@ -11,8 +11,8 @@ from libc.stdint cimport INT64_MAX, int64_t, uint8_t, uint16_t, uint64_t
 from libcpp.string cimport string
 
 from cache.cache cimport (
-    POSITION_BYTES, KindCount, KindFilter, List, MetaRow, NewestQuery, Outcome, StateCounts, Waiter, assign_bytes,
-    decode_position,
+    NO_END, POSITION_BYTES, KindCount, KindFilter, List, MetaRow, NewestQuery, Outcome, StateCounts, Waiter,
+    assign_bytes, decode_position,
 )
 from fsck.audit cimport Audit, FindingCode
 from fsck.fsck cimport fsck
@@ -23,7 +23,8 @@ from ops.dependencies cimport list_dependents
 from ops.enqueue cimport enqueue
 from ops.finish cimport NextLease, complete_and_lease, finish_jobs
 from ops.lease cimport lease, next_due_time
-from ops.limits cimport LimitBlock, UsedKey, list_blocks, list_usage, write_limit, write_weight
+from ops.limit_reports cimport LimitBlock, UsedKey, list_blocks, list_usage
+from ops.limits cimport write_cooldown, write_limit, write_override, write_weight
 from ops.list cimport ANY_STATE, PageRequest, estimate_archived, list_id_range, list_jobs, list_key_owner
 from ops.new_job cimport NewJobView, any_has_constraints
 from ops.newest cimport list_newest
@@ -37,7 +38,7 @@ from ops.stats cimport count_jobs, count_kinds, oldest_ready
 from ops.transact cimport (
     DataWrite, JobGroup, Transaction, enqueue_constrained, get_data, retry_jobs, transact, update_if_unchanged,
 )
-from ops.update cimport JobUpdate, update_jobs
+from ops.update cimport JobUpdate, report_cost, update_jobs
 from python.convert cimport (
     borrow_bytes, borrow_utf8, bytes_or_null, read_config, read_data_write, read_endings, read_failure, read_job_group,
     read_job_ref, read_job_settings, read_kinds, read_lease_request, read_new_job, read_result, read_token, read_update,
@@ -397,6 +398,23 @@ cdef class Store:
         command.detail = borrow_utf8(detail)
         return self._update_leased(token, &command, now_us)
 
+    def report_cost(self, LeaseToken token not None, int64_t cost, int64_t now_us):
+        cdef str detail = f"cost {cost}"
+        cdef JobUpdate update
+        cdef List[Outcome] out
+        cdef Status status
+        update.command = make_command(STATS)
+        update.command.detail = borrow_utf8(detail)
+        read_token(token, &update)
+        with nogil:
+            self._c.acquire_turn()
+            status = report_cost(self._c, &update, cost, now_us, &out)
+        self._c.release_turn()
+        raise_for(&status)
+        if not out.at(0).status.ok():
+            raise rejection_of_update(out.at(0), &update)
+        return record_of(out.at(0).row, self)
+
     def complete(self, LeaseToken token not None, bint accept_late, bytes result, int64_t now_us):
         cdef Command command = make_command(COMPLETE)
         command.accept_late = accept_late
@@ -521,14 +539,15 @@ cdef class Store:
         raise_for(&status)
         return records_of(&out, self)
 
-    def pause(self, bytes scope, str kind, str actor not None, int64_t now_us):
+    def pause(self, bytes scope, str kind, str actor not None, int64_t now_us, until_us=None):
         cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
         cdef Bytes c_kind = borrow_utf8(kind or "")
         cdef Bytes c_actor = borrow_utf8(actor)
+        cdef uint64_t c_until_us = NO_END if until_us is None else <uint64_t><int64_t>until_us
         cdef bint has_capacity = True
         cdef Status status
         with nogil:
-            status = pause(self._c, c_scope, c_kind, c_actor, now_us, &has_capacity)
+            status = pause(self._c, c_scope, c_kind, c_actor, now_us, c_until_us, &has_capacity)
         raise_for(&status)
         return has_capacity
 
@@ -580,14 +599,39 @@ cdef class Store:
 
     # Limits and fairness.
 
-    def write_limit(self, str name not None, bytes value, int64_t now_us):
+    def write_limit(self, str name not None, bytes value, bytes budget, int64_t now_us):
         """Store an encoded limit, or remove it if `value` is None. Returns False without room or such a limit."""
         cdef Bytes c_name = borrow_utf8(name)
+        cdef Bytes c_value = nil() if value is None else borrow_bytes(value)
+        cdef Bytes c_budget = nil() if budget is None else borrow_bytes(budget)
+        cdef bint is_done = False
+        cdef Status status
+        with nogil:
+            status = write_limit(self._c, c_name, c_value, c_budget, now_us, &is_done)
+        raise_for(&status)
+        return is_done
+
+    def write_override(self, str name not None, bytes scope, str key, bytes value, int64_t now_us):
+        """Store an encoded override, or remove it if `value` is None. See `Engine.set_override` for the result."""
+        cdef Bytes c_name = borrow_utf8(name)
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Bytes c_key = borrow_utf8(key or "")
         cdef Bytes c_value = nil() if value is None else borrow_bytes(value)
         cdef bint is_done = False
         cdef Status status
         with nogil:
-            status = write_limit(self._c, c_name, c_value, now_us, &is_done)
+            status = write_override(self._c, c_name, c_scope, c_key, c_value, now_us, &is_done)
+        raise_for(&status)
+        return is_done
+
+    def cool_down(self, str name not None, bytes scope, str key, int64_t until_us, bint only_extends, int64_t now_us):
+        cdef Bytes c_name = borrow_utf8(name)
+        cdef const char* c_scope = bytes_or_null(scope, SCOPE_BYTES)
+        cdef Bytes c_key = borrow_utf8(key or "")
+        cdef bint is_done = False
+        cdef Status status
+        with nogil:
+            status = write_cooldown(self._c, c_name, c_scope, c_key, until_us, only_extends, now_us, &is_done)
         raise_for(&status)
         return is_done
 
@@ -605,7 +649,7 @@ cdef class Store:
         with nogil:
             status = list_usage(self._c, c_name, max_keys, now_us, &keys)
         raise_for(&status)
-        return [usage_of(keys.at(i)) for i in range(keys.size())]
+        return [usage_of(name, keys.at(i)) for i in range(keys.size())]
 
     def blocking_limits(self, bytes scope not None, bytes job_id not None, int64_t now_us):
         cdef JobRecord job = self._find(scope, job_id)
@@ -1030,7 +1074,7 @@ cdef class Store:
         return FsckReport(audit.jobs, nonzero_counts(counts), nonzero_counts(repaired), tuple(listed), audit.is_partial)
 
     def list_meta_rows(self, bytes prefix not None, bytes after not None, size_t limit):
-        """Return (key, value) pairs of the metadata rows (scope names or pauses) under `prefix` that follow `after`."""
+        """Return (key, value) pairs of the metadata rows under `prefix` that follow `after`."""
         cdef List[MetaRow] rows
         cdef Bytes c_prefix = borrow_bytes(prefix)
         cdef Bytes c_after = borrow_bytes(after)

@@ -135,12 +135,22 @@ cdef extern from "cache/pauses.hpp" namespace "telha" nogil:
         PauseKey(const char* scope, const Bytes& kind) noexcept
         const char* bytes
         size_t size
+        string timed_row() noexcept
+
+    const uint64_t NO_END "telha::PauseTimes::kNoEnd"
+
+    cdef cppclass PauseTimes:
+        PauseTimes() noexcept
+        int64_t at_us
+        uint64_t until_us
 
     cdef cppclass Pauses:
+        bint is_current(int64_t now_us) noexcept
         bint has_capacity() noexcept
-        bint has(const PauseKey& key) noexcept
-        void add(const char* key, size_t size) noexcept
+        const PauseTimes* find(const PauseKey& key) noexcept
+        void set(const PauseKey& key, const PauseTimes& times) noexcept
         void erase(const PauseKey& key) noexcept
+        int64_t next_end_us(const char* scope, const KindFilter& kinds) noexcept
         bint is_paused(const char* scope) noexcept
         bint is_paused(const char* scope, const Bytes& kind) noexcept
 
@@ -320,11 +330,19 @@ cdef extern from "cache/finished_windows.hpp" namespace "telha" nogil:
         void set_max_jobs(size_t jobs) noexcept
         uint64_t scans() noexcept
 
-cdef extern from "cache/limits.hpp" namespace "telha" nogil:
+cdef extern from "cache/limit_rule.hpp" namespace "telha" nogil:
+    cdef cppclass Bounds:
+        int64_t running
+        int64_t rate_count
+        int64_t rate_us
+        int64_t cost_count
+        int64_t cost_us
+        int64_t waiting
+
     bint is_control_kind(Bytes kind) noexcept
 
 cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
-    cdef cppclass ScheduledJob "telha::Scheduler::Job":
+    cdef cppclass ScheduledJob "telha::LaneJob":
         pass
 
     cdef cppclass Scheduler:
@@ -336,7 +354,7 @@ cdef extern from "cache/scheduler.hpp" namespace "telha" nogil:
         bint may_have_reserved_slots() noexcept
         void begin_lease(MutexLock& lock) noexcept
         void end_lease() noexcept
-        void apply_pauses() noexcept
+        void end_call() noexcept
         void advance(int64_t now_us) noexcept
         void drop(const ScheduledJob& job) noexcept
         int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept

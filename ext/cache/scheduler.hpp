@@ -1,9 +1,9 @@
 // Chooses the next job under limits and fairness. It replaces the ready windows while either is in use.
 //
-// Every pending and leased job is indexed in a tree of three levels: a Kind has a Flow per scope, which has a Lane per
-// group. The jobs of a lane are subject to the same limits. Each limit is checked at the highest level whose nodes lie
-// within one of its keys, and each node lists only the children that have an eligible job. Filling or freeing a key
-// therefore updates one node per kind, however many jobs, groups or scopes it affects.
+// Every pending and leased job is indexed in a tree (cache/job_tree.hpp). Each limit is checked at the highest level
+// whose nodes lie within one of its keys, and each node lists only the children that have an eligible job. Filling or
+// freeing a key therefore updates one node per kind, however many jobs, groups or scopes it affects. Budgets depend on
+// the job as well, so they are checked last (cache/budgets.hpp), and close the nodes that they refuse.
 //
 // update() is idempotent, so the scan that loads the index may overlap writes. As in a ready window, a cached row is
 // current unless the job is locked. Requires the store mutex.
@@ -14,9 +14,12 @@
 #include <map>
 #include <tuple>
 
+#include "cache/budgets.hpp"
 #include "cache/fair_turns.hpp"
+#include "cache/job_tree.hpp"
 #include "cache/limits.hpp"
 #include "cache/pauses.hpp"
+#include "cache/refusals.hpp"
 #include "cache/reserved_slots.hpp"
 #include "cache/sorted_list.hpp"
 #include "cache/waiters.hpp"
@@ -28,53 +31,10 @@ class Scheduler {
  public:
   static constexpr uint8_t kPending = 0;
 
-  struct Lane;
-  struct Flow;
-
-  struct Job {
-    Lane* lane = nullptr;  // null: no job
-    JobOrder order;
-  };
-
-  struct DueJob {
-    JobOrder order;
-    Row row;  // null if not cached
-
-    const JobOrder& key() const noexcept { return order; }
-  };
-
-  struct Kind {
-    std::string_view name;
-    int64_t pending = 0;
-    size_t flows = 0;
-    std::map<JobOrder, Flow*> by_order;  // flows with an eligible job, in priority mode
-    std::map<ScopeKey, Flow*> by_scope;  // the same in fair mode
-  };
-
-  struct Lane {
-    Flow* flow = nullptr;
-    const std::string* group = nullptr;
-    uint32_t pending = 0;
-    uint32_t running = 0;
-    SortedList<DueJob> due;
-    std::map<JobOrder, Lane*>::iterator place;  // in flow->eligible, or its end
-
-    JobTraits traits() const noexcept { return {flow->scope, flow->kind->name, *group}; }
-  };
-
-  struct Flow {
-    Kind* kind = nullptr;
-    std::string_view scope;
-    int64_t pending = 0;
-    Job next;
-    std::map<JobOrder, Lane*> eligible;
-    TextMap<Lane> lanes;
-  };
-
-  using Flows = std::map<std::string, Flow, std::less<>>;  // of one scope, by kind
-
   Limits limits;
   FairTurns turns;
+  JobTree tree;
+  Budgets budgets{&limits, &tree};
 
   // Loading, which store/scheduling.hpp performs.
   bool has_settings = false;  // limits, starts, reserved slots and weights
@@ -87,7 +47,8 @@ class Scheduler {
   bool is_changing = false;
   std::condition_variable changed;
 
-  Scheduler(const Pauses* pauses, Waiters* waiters) noexcept : pauses_(pauses), waiters_(waiters) {}
+  Scheduler(const Pauses* pauses, Waiters* waiters) noexcept
+      : pauses_(pauses), waiters_(waiters), refusals_(&tree, waiters) {}
 
   // False if there are certainly no limits and no fairness. Does not require the mutex.
   bool may_be_active() const noexcept { return may_be_active_.load(); }
@@ -110,6 +71,7 @@ class Scheduler {
     may_be_active_.store(is_active_);
     if (std::exchange(has_lanes_, has_lanes) != has_lanes || changes_order || !is_active_) {
       index_ = Index();
+      tree = JobTree();
       has_jobs = false;
       scan_position.clear();
       for (const auto& [lease, slot] : reserved_.by_lease()) ++lane_of(slot.traits()).running;
@@ -117,15 +79,41 @@ class Scheduler {
     recount();
   }
 
-  void apply_pauses() noexcept {
-    for_each_flow(nullptr, KindFilter(), [&](Flow& flow) { refresh(flow); });
+  // Call after a pause of a scope (null: all) has begun or ended.
+  void apply_pauses(const char* scope) noexcept {
+    tree.for_each_flow(scope, KindFilter(), [&](Flow& flow) { refresh(flow); });
+    refusals_.reopen_all(scope, Refresh{this});
+  }
+
+  // Call after changing the cooldown of a key, or one of its costs.
+  void apply_usage(Limit& limit, std::string_view key) noexcept {
+    limit.usage_of(key).awaited_room = kNever;
+    refresh_key(limit, limit.traits_of(key));
+  }
+
+  // Call after changing the override of a key.
+  void apply_override(Limit& limit, std::string_view key) noexcept {
+    if (limit.has_budget()) {
+      tree.for_each_lane(limit, limit.traits_of(key), [&](Lane& lane) {
+        if (!sort_oversized(lane)) return;
+        refresh(lane);
+        reopen(lane);
+      });
+    }
+    apply_usage(limit, key);
+  }
+
+  // The time of a job's current lease, or -1 if it began before the job was indexed.
+  int64_t leased_at_us(const char* key) const noexcept {
+    const auto running = index_.running.find(id_of(key));
+    return running == index_.running.end() ? -1 : running->second.leased_at_us;
   }
 
   bool is_running(const char* key) const noexcept { return index_.running.contains(id_of(key)); }
 
   // Call when the row of the next job is not cached. Returns how many rows of its scope to offer to cache_row().
   size_t rows_to_read() noexcept {
-    if (index_.row_bytes < max_row_bytes()) return index_.scopes.size() > kManyScopes ? kFlowRows : kReadAheadRows;
+    if (index_.row_bytes < max_row_bytes()) return tree.scopes.size() > kManyScopes ? kFlowRows : kReadAheadRows;
     if (++index_.misses == kMissesPerSweep) drop_rows();  // they belong to jobs that are not being leased
     return 0;
   }
@@ -133,7 +121,7 @@ class Scheduler {
   // Caches a stored row. Returns false if the job is not due or has a row, or if there is no room.
   bool cache_row(Lane* likely, const char* key, const Bytes& value) noexcept {
     const JobOrder order(key + JobKey::kOrderAt);
-    DueJob* due = likely->due.find(order);
+    DueEntry* due = likely->due.find(order);
     record::UninitializedView job;
     const char* reason = nullptr;
     if (due == nullptr && record::decode(value.data, value.size, &job.view, &reason) == record::kOk) {
@@ -152,7 +140,8 @@ class Scheduler {
   bool update(const char* old_key, const char* key, const record::RecordView& job, const Row& row) noexcept {
     const JobOrder order(key + JobKey::kOrderAt), old_order(old_key + JobKey::kOrderAt);
     const auto running = index_.running.find(id_of(key));
-    bool is_known = running != index_.running.end();
+    const bool was_running = running != index_.running.end();
+    bool is_known = was_running;
     if (is_known && job.state == record::kLeased) return true;
     Lane& lane = is_known ? *running->second.lane : lane_of(JobTraits::of(key, job));
     if (is_known) {
@@ -164,23 +153,35 @@ class Scheduler {
     }
     if (old_order != order) is_known |= remove_pending(lane, old_order);
     if (job.state == kPending) add_pending(lane, order, job, row);
-    if (job.state == record::kLeased) add_running(lane, key, false);
+    if (job.state == record::kLeased) add_running(lane, key, -1);
+    const bool is_behind =
+        !is_known && job.lease_generation == 0 && !lane.due.is_empty() && lane.due.front().order < order;
+    if (!is_behind && (!was_running || job.state == kPending)) reopen(lane);
     settle(lane);
     return is_known;
   }
 
-  // Takes the slots of a job that next() returned, and calls `save(row key, value)` for each start to be stored.
-  void start(const Job& job, int64_t now_us, uint64_t nonce, auto save) noexcept {
-    remove_pending(*job.lane, job.order);
-    add_running(*job.lane, key_of(job).bytes, true);
+  // Takes the slots of a job that next() returned, and calls `save(row key, value)` for each start and cost to be
+  // stored. `lease` is needed only if there are budgets.
+  void start(const LaneJob& job, int64_t now_us, uint64_t nonce, const SlidingWindow::Id& lease, auto save) noexcept {
+    const int64_t cost = job.lane->due.find(job.order)->cost;
     const JobTraits traits = job.lane->traits();
+    refusals_.count_lease(job.order);
+    remove_pending(*job.lane, job.order);
+    add_running(*job.lane, key_of(job).bytes, now_us);
     for (Limit& limit : limits.all) {
-      if (!limit.has_rate() || !limit.governs(traits)) continue;
-      limit.add_start(limit.key_of(traits), now_us, nonce);
-      save(limit.start_row(now_us, nonce), limit.key_of(traits));
-      if (limit.is_at_rate(limit.usage_of(traits))) refresh_key(limit, traits);
+      if (!(limit.has_rate() || limit.has_budget()) || !limit.governs(traits)) continue;
+      Limit::Key& key = limit.use(limit.key_of(traits));
+      const auto record = [&](Meter meter, const SlidingWindow::Entry& entry) {
+        limit.record(key, meter, entry);
+        save(limit.row_key(meter, entry), Limit::row_value(meter, entry, key.first));
+      };
+      if (limit.has_rate()) record(kStarts, {now_us, 1, start_id(nonce)});
+      if (limit.has_budget()) record(kCosts, {now_us, cost, lease});
+      if (key.second.is_at_rate()) refresh_key(limit, traits);
     }
     refresh(*job.lane);
+    reopen(*job.lane);
   }
 
   // Reports that a lease is written, which frees the job's place in backlogs. Returns false if it is not indexed.
@@ -214,59 +215,64 @@ class Scheduler {
   }
 
   // Removes a job whose row is missing or corrupt.
-  void drop(const Job& job) noexcept {
+  void drop(const LaneJob& job) noexcept {
     remove_pending(*job.lane, job.order);
+    reopen(*job.lane);
     settle(*job.lane);
   }
 
-  // Applies the delays, expiries, reservations and rate windows that have ended. `now_us` must never decrease.
+  // Applies the delays, expiries, reservations, starts, costs and cooldowns that have ended. `now_us` must never
+  // decrease.
   void advance(int64_t now_us) noexcept {
     now_us_ = now_us;
     while (const std::string* const lease = reserved_.expired(now_us))
       free_slot(limits.obsolete_rows.emplace_back(*lease));
     while (!index_.timers.is_empty() && index_.timers.front().at_us <= now_us) {
-      const Job job = index_.timers.front().job;
-      const int64_t expires_at = index_.timed.find(job.order)->expires_at;
+      const LaneJob job = index_.timers.front().job;
+      const TimedJob timed = *index_.timed.find(job.order);
       unschedule(*job.lane, job.order);
-      schedule(job, -1, expires_at, Row());
+      schedule(job, timed.at_us, timed.expires_at, timed.cost, Row());
       refresh(*job.lane);
+      reopen(*job.lane);
     }
     for (Limit& limit : limits.all) {
-      while (!limit.starts.empty() && limit.starts.front().at_us <= now_us - limit.rate_us) end_first_start(limit);
+      limit.advance(now_us, &limits.obsolete_rows, [&](std::string_view key) { apply_usage(limit, key); });
     }
   }
 
-  // Returns the job to lease next from a scope (null: all).
-  Job next(const char* scope, const KindFilter& kinds) noexcept {
-    if (scope == nullptr && is_fair_) return next_in_turn(kinds);
-    Job best;
-    const auto consider = [&](const Job& job) {
-      if (job.lane == nullptr || (scope != nullptr && scope_of(job) != ScopeKey(scope))) return;
-      if (best.lane == nullptr || job.order < best.order) best = job;
-    };
-    if (scope != nullptr) {
-      for_each_flow(scope, kinds, [&](Flow& flow) { consider(admit(flow.next, Level::kKind)); });
-      return best;
+  // Returns the job to lease next from a scope (null: all). Call end_call() before releasing the mutex.
+  LaneJob next(const char* scope, const KindFilter& kinds) noexcept {
+    const Call call = scope != nullptr ? Call::kScoped : is_fair_ ? Call::kFair : Call::kPriority;
+    for (;;) {
+      const LaneJob job = call == Call::kFair ? next_in_turn(kinds) : next_in_order(scope, kinds);
+      const Limit* const limit = job.lane != nullptr && budgets.any() ? budgets.find_refusal(job, call) : nullptr;
+      if (limit == nullptr) return job;
+      refusals_.close(*limit, job, call == Call::kFair, Refresh{this});
     }
-    for (auto& [name, kind] : index_.kinds) {
-      if (kind.by_order.empty() || !kinds.matches(name)) continue;
-      consider(admit(kind.by_order.begin()->second->next, Level::kKind));
-    }
-    return best;
   }
 
-  // A time before which no matching job becomes eligible without a wake-up, or INT64_MAX.
+  void end_call() noexcept { refusals_.end_call(Refresh{this}); }
+
+  // A time before which no matching job becomes eligible without a wake-up, or INT64_MAX. Ignores the ends of pauses.
   int64_t next_due_us(const char* scope, const KindFilter& kinds) noexcept {
-    if (next(scope, kinds).lane != nullptr) return 0;
+    const bool has_job = next(scope, kinds).lane != nullptr;
+    end_call();
+    if (has_job) return 0;
+    const auto is_in_scope = [&](const JobTraits& job) {
+      return scope == nullptr || job.scope.empty() || ScopeKey(scope) == ScopeKey(job.scope.data());
+    };
     const auto is_wanted = [&](const JobTraits& job) {
-      return (scope == nullptr || job.scope.empty() || ScopeKey(scope) == ScopeKey(job.scope.data())) &&
-             (job.kind.empty() || kinds.matches(job.kind));
+      return is_in_scope(job) && (job.kind.empty() || kinds.matches(job.kind));
+    };
+    // Any job that becomes due or expires can change what a budget refuses.
+    const auto affects_refusals = [&](const JobTraits& job) {
+      return (refusals_.spans_scopes() || (refusals_.any() && is_in_scope(job))) && budgets.governs(job);
     };
     int64_t due_us = kNever;
     SortedList<Timer>::Position position;
     for (size_t seen = 0; const Timer* timer = index_.timers.next(&position); ++seen) {
       Lane& lane = *timer->job.lane;
-      if (seen == kMaxLookahead ||
+      if (seen == kMaxLookahead || affects_refusals(lane.traits()) ||
           (is_wanted(lane.traits()) && !is_paused(*lane.flow) && !lane.due.find(timer->job.order))) {
         due_us = timer->at_us;
         break;
@@ -274,47 +280,26 @@ class Scheduler {
     }
     due_us = std::min(due_us, reserved_.first_end_us());
     for (Limit& limit : limits.all) {
-      for (size_t i = 0; i < limit.starts.size() && limit.end_of(limit.starts[i]) < due_us; ++i) {
-        const auto& [key, usage] = *limit.starts[i].key;
-        const JobTraits traits = limit.traits_of(key);
-        if (i == kMaxLookahead || (limit.is_at_rate(usage) && is_wanted(traits) && pending_count(limit, traits) > 0)) {
-          due_us = limit.end_of(limit.starts[i]);
-        }
-      }
+      due_us = limit.next_opening_us(due_us, kMaxLookahead, [&](const JobTraits& job) {
+        return is_wanted(job) && tree.pending_count(limit, job) > 0;
+      });
     }
     return due_us;
   }
 
-  // The number of pending jobs that share a key of `limit` with `job`.
-  int64_t pending_count(const Limit& limit, const JobTraits& job) noexcept {
-    int64_t count = 0;
-    if (limit.is_within_scope()) {
-      for_each_node(limit, job, [&](const auto& node) { count += node.pending; });
-    } else {
-      for (const auto& [name, kind] : index_.kinds) count += shares_key(limit, job, name) ? kind.pending : 0;
-    }
-    return count;
-  }
-
-  // The first job of a lane that every limit allows.
-  Job first_eligible(Lane& lane) noexcept {
+  // The first job of a lane that every rule allows, except for budgets.
+  LaneJob first_eligible(Lane& lane) noexcept {
     if (lane.due.is_empty() || is_paused(*lane.flow)) return {};
-    Job job{&lane, lane.due.front().order};
+    LaneJob job{&lane, lane.due.front().order};
     for (const Level level : {Level::kLane, Level::kFlow, Level::kKind}) job = admit(job, level);
-    return job.lane == &lane ? job : Job();
+    return job.lane == &lane ? job : LaneJob();
   }
 
-  void for_each_flow(const char* scope, const KindFilter& kinds, auto visit) noexcept {
-    auto& scopes = index_.scopes;
-    auto found = scope ? scopes.find(std::string_view(scope, kScopeBytes)) : scopes.begin();
-    for (; found != scopes.end(); found = scope ? scopes.end() : std::next(found)) {
-      for (auto& [kind, flow] : found->second) {
-        if (kinds.matches(kind)) visit(flow);
-      }
-    }
+  bool is_paused(const Flow& flow) const noexcept {
+    return pauses_->is_paused(flow.scope.data(), {flow.kind->name.data(), flow.kind->name.size()});
   }
 
-  static JobKey key_of(const Job& job) noexcept {
+  static JobKey key_of(const LaneJob& job) noexcept {
     JobKey key;
     std::memcpy(key.bytes, job.lane->flow->scope.data(), kScopeBytes);
     key.bytes[Row::kStateAt] = kPending;
@@ -334,11 +319,10 @@ class Scheduler {
   static constexpr size_t kMissesPerSweep = 64 * 1024;
   static constexpr size_t kMaxLookahead = 1024;
 
-  enum class Level { kLane, kFlow, kKind };
-
   // A pending job that is not due, or that expires.
   struct TimedJob {
     JobOrder order;
+    int64_t cost : kCostBits = 0;
     int64_t at_us = 0;  // of its Timer; kNever if it has none
     int64_t expires_at = 0;
 
@@ -347,23 +331,28 @@ class Scheduler {
 
   struct Timer {
     int64_t at_us = 0;
-    Job job;
+    LaneJob job;
 
     std::pair<int64_t, JobOrder> key() const noexcept { return {at_us, job.order}; }
   };
 
   struct RunningJob {
     Lane* lane;
-    bool is_staged;  // its lease is not written yet, so it also counts as pending
+    int64_t leased_at_us;  // -1 if unknown
+    bool is_staged;        // its lease is not written yet, so it also counts as pending
   };
 
   struct IdHash {
     size_t operator()(const JobId& id) const noexcept { return big_endian(id.words[0]); }
   };
 
+  struct Refresh {
+    Scheduler* scheduler;
+
+    void operator()(auto& node) const noexcept { scheduler->refresh(node); }
+  };
+
   struct Index {
-    TextMap<Kind> kinds;
-    TextMap<Flows> scopes;
     std::unordered_map<JobId, RunningJob, IdHash> running;
     std::map<JobOrder, Lane*> retried;  // pending jobs that were leased before
     SortedList<TimedJob> timed;
@@ -373,21 +362,12 @@ class Scheduler {
   };
 
   static JobId id_of(const char* key) noexcept { return JobId(key + Row::kJobIdAt); }
-  static ScopeKey scope_of(const Job& job) noexcept { return ScopeKey(job.lane->flow->scope.data()); }
-  static Level level_of(const Limit& limit) noexcept {
-    return limit.by == Limit::By::kGroup ? Level::kLane : limit.is_within_scope() ? Level::kFlow : Level::kKind;
-  }
-  static bool shares_key(const Limit& limit, const JobTraits& job, std::string_view kind) noexcept {
-    return limit.by == Limit::By::kKind ? kind == job.kind : limit.matches_kind(kind);
-  }
-  bool is_paused(const Flow& flow) const noexcept {
-    return pauses_->is_paused(flow.scope.data(), {flow.kind->name.data(), flow.kind->name.size()});
-  }
+  static ScopeKey scope_of(const LaneJob& job) noexcept { return ScopeKey(job.lane->flow->scope.data()); }
 
   // Caching rows.
 
   size_t max_row_bytes() const noexcept {
-    return std::min(2 * kNewRowBytes + index_.scopes.size() * kScopeRowBytes, kMaxRowBytes);
+    return std::min(2 * kNewRowBytes + tree.scopes.size() * kScopeRowBytes, kMaxRowBytes);
   }
 
   bool should_cache_new_row(const Lane& lane) const noexcept {
@@ -399,9 +379,9 @@ class Scheduler {
   }
 
   void drop_rows() noexcept {
-    for_each_flow(nullptr, KindFilter(), [](Flow& flow) {
+    tree.for_each_flow(nullptr, KindFilter(), [](Flow& flow) {
       for (auto& [group, lane] : flow.lanes) {
-        for (SortedList<DueJob>::Position position; DueJob* const due = lane.due.next(&position);) due->row = Row();
+        for (SortedList<DueEntry>::Position position; DueEntry* const due = lane.due.next(&position);) due->row = Row();
       }
     });
     index_.row_bytes = index_.misses = 0;
@@ -409,19 +389,43 @@ class Scheduler {
 
   // Choosing jobs.
 
-  Job next_in_turn(const KindFilter& kinds) noexcept {
+  LaneJob next_in_order(const char* scope, const KindFilter& kinds) noexcept {
+    LaneJob best;
+    const auto consider = [&](const Flow& flow) {
+      const LaneJob job = candidate_of(flow);
+      if (job.lane == nullptr || (scope != nullptr && scope_of(job) != ScopeKey(scope))) return;
+      if (best.lane == nullptr || job.order < best.order) best = job;
+    };
+    if (scope != nullptr) {
+      tree.for_each_flow(scope, kinds, consider);
+      return best;
+    }
+    for (auto& [name, kind] : tree.kinds) {
+      if (!kind.by_order.empty() && kinds.matches(name)) consider(*kind.by_order.begin()->second);
+    }
+    return best;
+  }
+
+  // Applies the limits that span scopes to the next job of a flow.
+  LaneJob candidate_of(const Flow& flow) noexcept {
+    if (refusals_.is_closed(*flow.kind)) return {};
+    const LaneJob job = admit(flow.next, Level::kKind);
+    return job.lane == nullptr || job.lane->refused || job.lane->flow->refused ? LaneJob() : job;
+  }
+
+  LaneJob next_in_turn(const KindFilter& kinds) noexcept {
     const FairTurns::Turn turn = turns.of(kinds);
     const bool is_over = turns.is_over(turn);
-    const auto rank = [&](const Job& job) {
+    const auto rank = [&](const LaneJob& job) {
       const ScopeKey scope = scope_of(job);
       return std::tuple(is_over ? scope <= turn.scope : scope < turn.scope, scope, job.order);
     };
-    Job best;
-    for (auto& [name, kind] : index_.kinds) {
+    LaneJob best;
+    for (auto& [name, kind] : tree.kinds) {
       if (kind.by_scope.empty() || !kinds.matches(name)) continue;
       auto flow = is_over ? kind.by_scope.upper_bound(turn.scope) : kind.by_scope.lower_bound(turn.scope);
       if (flow == kind.by_scope.end()) flow = kind.by_scope.begin();
-      const Job job = admit(flow->second->next, Level::kKind);
+      const LaneJob job = candidate_of(*flow->second);
       if (job.lane != nullptr && (best.lane == nullptr || rank(job) < rank(best))) best = job;
     }
     return best;
@@ -429,51 +433,52 @@ class Scheduler {
 
   // Applies the limits of one level to a node whose best job so far is `first`. Returns that job, none, or another
   // job of the node that an ordered limit puts first.
-  Job admit(const Job& first, Level level) noexcept {
+  LaneJob admit(const LaneJob& first, Level level) noexcept {
     if (first.lane == nullptr) return {};
     for (Limit& limit : limits.all) {
-      if (level_of(limit) != level || !limit.governs(first.lane->traits())) continue;
+      if (limit.level() != level || !limit.governs(first.lane->traits())) continue;
       const KeyUsage& usage = limit.usage_of(first.lane->traits());
-      if (limit.room(usage) <= 0) return {};
+      if (usage.room() <= 0) return {};
       if (usage.retried.empty()) continue;
-      const Job holder{index_.retried.find(*usage.retried.begin())->second, *usage.retried.begin()};
+      const LaneJob holder{index_.retried.find(*usage.retried.begin())->second, *usage.retried.begin()};
       const bool is_in_node = level == Level::kLane   ? holder.lane == first.lane
                               : level == Level::kFlow ? holder.lane->flow == first.lane->flow
                                                       : holder.lane->flow->kind == first.lane->flow->kind;
-      return is_in_node && is_eligible(holder, level) ? holder : Job();
+      return is_in_node && is_eligible(holder, level) ? holder : LaneJob();
     }
     return first;
   }
 
   // Whether a job is due and passes the checks up to `level`.
-  bool is_eligible(const Job& job, Level level) noexcept {
+  bool is_eligible(const LaneJob& job, Level level) noexcept {
     if (!job.lane->due.find(job.order) || (level != Level::kLane && is_paused(*job.lane->flow))) return false;
     return std::ranges::all_of(limits.all, [&](Limit& limit) {
-      if (level_of(limit) > level || !limit.governs(job.lane->traits())) return true;
+      if (limit.level() > level || !limit.governs(job.lane->traits())) return true;
       const KeyUsage& usage = limit.usage_of(job.lane->traits());
-      return limit.room(usage) > 0 && (usage.retried.empty() || *usage.retried.begin() == job.order);
+      return usage.room() > 0 && (usage.retried.empty() || *usage.retried.begin() == job.order);
     });
   }
 
   // Maintaining the tree.
 
   void refresh(Lane& lane) noexcept {
-    const Job job = lane.due.is_empty() ? Job() : admit({&lane, lane.due.front().order}, Level::kLane);
-    auto& eligible = lane.flow->eligible;
-    const bool is_listed = lane.place != eligible.end();
-    if (!is_listed || job.lane == nullptr || lane.place->first != job.order) {
-      if (is_listed) eligible.erase(lane.place);
-      lane.place = job.lane ? eligible.emplace_hint(eligible.end(), job.order, &lane) : eligible.end();
-    }
+    const JobOrder* const first = lane.due.is_empty() ? nullptr : &lane.due.front().order;
+    const LaneJob job = first == nullptr || lane.refused ? LaneJob() : admit({&lane, *first}, Level::kLane);
+    relist(&lane.flow->eligible, &lane.place, &lane, job.lane ? &job.order : nullptr);
+    relist(&lane.flow->heads, &lane.head, &lane, budgets.any() ? first : nullptr);
     refresh(*lane.flow);
   }
 
   void refresh(Flow& flow) noexcept {
-    Job job;
-    if (!flow.eligible.empty() && !is_paused(flow)) {
+    const bool is_active = !(flow.eligible.empty() && flow.heads.empty()) && !is_paused(flow);
+    relist(&flow.kind->heads, &flow.head, &flow,
+           is_active && !flow.heads.empty() ? &flow.heads.begin()->first : nullptr);
+    LaneJob job;
+    if (is_active && !flow.eligible.empty() && !flow.refused) {
       job = admit({flow.eligible.begin()->second, flow.eligible.begin()->first}, Level::kFlow);
+      if (job.lane != nullptr && job.lane->refused) job = {};  // the holder of an ordered key
     }
-    const Job old = std::exchange(flow.next, job);
+    const LaneJob old = std::exchange(flow.next, job);
     Kind& kind = *flow.kind;
     if (is_fair_) {
       if (old.lane && !job.lane) kind.by_scope.erase(ScopeKey(flow.scope.data()));
@@ -484,47 +489,28 @@ class Scheduler {
     }
   }
 
-  // Visits the lanes or flows that make up the key of `job`. Requires limit.is_within_scope().
-  void for_each_node(const Limit& limit, const JobTraits& job, auto visit) noexcept {
-    for_each_flow(job.scope.data(), KindFilter(), [&](Flow& flow) {
-      if (!shares_key(limit, job, flow.kind->name)) return;
-      if (limit.by != Limit::By::kGroup) return visit(flow);
-      if (const auto lane = flow.lanes.find(job.group); lane != flow.lanes.end()) visit(lane->second);
-    });
-  }
-
   // Kinds need no refresh, because next() checks their limits.
   void refresh_key(const Limit& limit, const JobTraits& job) noexcept {
-    if (limit.is_within_scope()) for_each_node(limit, job, [&](auto& node) { refresh(node); });
+    if (!limit.is_within_scope()) return refusals_.wake_across_scopes();
+    tree.for_each_node(limit, job, Refresh{this});
+    refusals_.reopen(job, Refresh{this});
+  }
+
+  // Call when the first due job of a lane may have changed.
+  void reopen(Lane& lane) noexcept {
+    if (refusals_.any() && budgets.governs(lane.traits())) refusals_.reopen(lane.traits(), Refresh{this});
   }
 
   Lane& lane_of(const JobTraits& job) noexcept {
-    auto& [scope, flows] = entry_of(index_.scopes, job.scope);
-    Flow& flow = entry_of(flows, job.kind).second;
-    if (flow.kind == nullptr) {
-      auto& [name, kind] = entry_of(index_.kinds, job.kind);
-      kind.name = name;
-      ++kind.flows;
-      flow.kind = &kind;
-      flow.scope = scope;
-    }
-    auto& [group, lane] = entry_of(flow.lanes, has_lanes_ ? job.group : std::string_view());
-    if (lane.flow == nullptr) lane = {&flow, &group, 0, 0, {}, flow.eligible.end()};
-    return lane;
+    return tree.lane_of({job.scope, job.kind, has_lanes_ ? job.group : std::string_view()});
   }
 
   // Refreshes a changed lane and deletes the nodes that have become empty.
   void settle(Lane& lane) noexcept {
     refresh(lane);
     if (lane.pending != 0 || lane.running != 0) return;
-    Flow& flow = *lane.flow;
-    flow.lanes.erase(flow.lanes.find(*lane.group));
-    if (!flow.lanes.empty()) return;
-    Kind& kind = *flow.kind;
-    const auto scope = index_.scopes.find(flow.scope);
-    scope->second.erase(scope->second.find(kind.name));
-    if (scope->second.empty()) index_.scopes.erase(scope);
-    if (--kind.flows == 0) index_.kinds.erase(index_.kinds.find(kind.name));
+    refusals_.forget(lane);
+    tree.erase(lane);
   }
 
   // Adding and removing jobs. The caller must refresh the lane afterwards.
@@ -532,9 +518,9 @@ class Scheduler {
   void add_pending(Lane& lane, const JobOrder& order, const record::RecordView& job, const Row& row) noexcept {
     count_pending(lane, 1);
     if (is_nil(job.waits_for)) {
-      schedule({&lane, order}, job.not_before, job.expires_at, row);
+      schedule({&lane, order}, job.not_before, job.expires_at, record::cost_of(job), row);
     } else {
-      index_.timed.insert({order, kNever, job.expires_at});
+      index_.timed.insert({order, 0, kNever, job.expires_at});
     }
     if (job.lease_generation == 0) return;
     index_.retried.emplace(order, &lane);
@@ -551,30 +537,36 @@ class Scheduler {
     return true;
   }
 
-  void add_running(Lane& lane, const char* key, bool is_staged) noexcept {
-    index_.running.emplace(id_of(key), RunningJob{&lane, is_staged});
+  // `leased_at_us` is -1 for a lease that is already written.
+  void add_running(Lane& lane, const char* key, int64_t leased_at_us) noexcept {
+    const bool is_staged = leased_at_us >= 0;
+    index_.running.emplace(id_of(key), RunningJob{&lane, leased_at_us, is_staged});
     if (is_staged) count_pending(lane, 1);
     count_running(lane, 1);
   }
 
-  void schedule(const Job& job, int64_t not_before, int64_t expires_at, const Row& row) noexcept {
-    if (0 <= expires_at && expires_at <= now_us_) return index_.timed.insert({job.order, kNever, expires_at});
+  void schedule(const LaneJob& job, int64_t not_before, int64_t expires_at, int64_t cost, const Row& row) noexcept {
+    if (0 <= expires_at && expires_at <= now_us_) return index_.timed.insert({job.order, 0, kNever, expires_at});
     if (not_before <= now_us_) {
-      const bool is_cached = !row.is_null() && should_cache_new_row(*job.lane);
+      const bool is_oversized = cost > 1 && cost > budgets.max_cost(job.lane->traits());
+      const bool is_cached = !is_oversized && !row.is_null() && should_cache_new_row(*job.lane);
       index_.row_bytes += is_cached ? row.bytes() : 0;
-      job.lane->due.insert({job.order, is_cached ? row : Row()});
+      job.lane->add({job.order, cost & kCostMask, not_before, is_cached ? row : Row()}, is_oversized);
     }
     const int64_t at_us = not_before > now_us_ ? not_before : expires_at;
     if (at_us < 0) return;
-    index_.timed.insert({job.order, at_us, expires_at});
+    index_.timed.insert({job.order, cost & kCostMask, at_us, expires_at});
     if (at_us != kNever) index_.timers.insert({at_us, job});
   }
 
   bool unschedule(Lane& lane, const JobOrder& order) noexcept {
     bool is_found = false;
-    if (const DueJob* const due = lane.due.find(order)) {
+    if (const DueEntry* const due = lane.due.find(order)) {
       index_.row_bytes -= due->row.is_null() ? 0 : due->row.bytes();
       lane.due.erase(order);
+      is_found = true;
+    } else if (lane.oversized.find(order)) {
+      lane.oversized.erase(order);
       is_found = true;
     }
     if (const TimedJob* const timed = index_.timed.find(order)) {
@@ -583,6 +575,12 @@ class Scheduler {
       is_found = true;
     }
     return is_found;
+  }
+
+  // Moves jobs into and out of the lane's oversized list, after a budget has changed. Returns whether any moved.
+  bool sort_oversized(Lane& lane) noexcept {
+    return lane.sort_oversized(budgets.max_cost(lane.traits()),
+                               [&](const Row& row) { index_.row_bytes -= row.bytes(); });
   }
 
   // Counting.
@@ -595,16 +593,22 @@ class Scheduler {
 
   void count_running(Lane& lane, int64_t change) noexcept {
     lane.running += static_cast<uint32_t>(change);
-    change_usage(lane, change < 0, [&](const Limit& limit, KeyUsage& usage) {
-      const bool was_full = limit.is_at_running(usage);
+    change_usage(lane, change < 0, [&](const Limit&, KeyUsage& usage) {
+      const bool was_full = usage.is_at_running();
       usage.running += change;
-      return was_full != limit.is_at_running(usage);
+      return was_full != usage.is_at_running();
     });
   }
 
   void count_retried(Lane& lane, const JobOrder& order, bool is_added) noexcept {
     change_usage(lane, true, [&](const Limit& limit, KeyUsage& usage) {
-      return limit.is_ordered && (is_added ? usage.retried.insert(order).second : usage.retried.erase(order) > 0);
+      if (!limit.is_ordered) return false;
+      const bool is_changed = is_added ? usage.retried.insert(order).second : usage.retried.erase(order) > 0;
+      // No room is kept for a job that waits for a holder, in whichever lane of the key it is.
+      if (limit.by != Limit::By::kGroup) {
+        refusals_.reopen_all(limit.is_within_scope() ? lane.flow->scope.data() : nullptr, Refresh{this});
+      }
+      return is_changed;
     });
   }
 
@@ -613,35 +617,26 @@ class Scheduler {
     const JobTraits traits = lane.traits();
     for (Limit& limit : limits.all) {
       if (!limit.governs(traits)) continue;
-      auto& [key, usage] = entry_of(limit.keys, limit.key_of(traits));
+      auto& [key, usage] = limit.use(limit.key_of(traits));
       const bool affects_jobs = change(limit, usage);
       if (usage.is_unused()) limit.keys.erase(limit.keys.find(key));
       if (!affects_jobs) continue;
       refresh_key(limit, traits);
-      if (may_unblock && pending_count(limit, traits) > 0) {
+      if (may_unblock && tree.pending_count(limit, traits) > 0) {
         waiters_->wake_scope(limit.is_within_scope() ? traits.scope.data() : nullptr);
       }
     }
   }
 
-  void end_first_start(Limit& limit) noexcept {
-    const Limit::Start start = limit.starts.front();
-    limit.starts.pop_front();
-    limits.obsolete_rows.push_back(limit.start_row(start.at_us, start.nonce));
-    auto& [key, usage] = *start.key;
-    if (usage.starts-- == limit.rate_count) refresh_key(limit, limit.traits_of(key));
-    if (usage.is_unused()) limit.keys.erase(limit.keys.find(key));
-  }
-
-  // Derives the usage of every limit, except for starts, from the index.
+  // Derives the usage of every limit, except for its windows, from the index.
   void recount() noexcept {
-    for (Limit& limit : limits.all) {
-      for (auto& [key, usage] : limit.keys) usage = {0, usage.starts, {}};
-      std::erase_if(limit.keys, [](const auto& entry) { return entry.second.is_unused(); });
-    }
+    for (Limit& limit : limits.all) limit.forget_jobs();
+    budgets.configure();
+    refusals_.clear();
     for (const auto& [order, lane] : index_.retried) count_retried(*lane, order, true);
-    for_each_flow(nullptr, KindFilter(), [&](Flow& flow) {
+    tree.for_each_flow(nullptr, KindFilter(), [&](Flow& flow) {
       for (auto& [group, lane] : flow.lanes) {
+        sort_oversized(lane);
         if (lane.running != 0) count_running(lane, std::exchange(lane.running, 0));
         refresh(lane);
       }
@@ -650,6 +645,7 @@ class Scheduler {
 
   const Pauses* pauses_;
   Waiters* waiters_;
+  Refusals refusals_;
   Index index_;
   ReservedSlots reserved_;  // each counts in the `running` of its lane
   int64_t now_us_ = 0;

@@ -43,6 +43,13 @@ class SortedList {
     return item->key() == key ? &*item : nullptr;
   }
 
+  // The position of the first item that is not before `key`.
+  Position seek(const auto& key) noexcept {
+    if (is_empty() || last_key() < key) return {chunks_.size(), 0};
+    const auto [chunk, item] = locate(key);
+    return {static_cast<size_t>(chunk - chunks_.begin()), static_cast<size_t>(item - chunk->begin())};
+  }
+
   // Calls `visit` with the items below `key`, highest first, until it returns false.
   void visit_descending(const auto& key, auto visit) const noexcept {
     const auto is_below = [&](const Item& item) { return item.key() < key; };

@@ -45,8 +45,9 @@ class Admission {
       if (limit.waiting < 0 || !limit.matches(job)) continue;
       const std::string key = key_of(limit, job);
       const int64_t uncommitted = store->backlog.count(key) + call_->deltas[key];
-      if (store->scheduler.pending_count(limit, job) + uncommitted >= limit.waiting) {
-        return Status::backlog_full(limit.name, static_cast<uint64_t>(limit.waiting));
+      const int64_t waiting = limit.bounds_of(limit.key_of(job)).waiting;
+      if (store->scheduler.tree.pending_count(limit, job) + uncommitted >= waiting) {
+        return Status::backlog_full(limit.name, static_cast<uint64_t>(waiting));
       }
     }
     add(job, 1);

@@ -21,7 +21,9 @@ from store.lease_order cimport LeaseRequest, fill_window, is_delayed, yield_stor
 from store.lookup cimport find_locked, get_job
 from store.notify cimport notify_updated
 from store.receipts cimport LEASE_RECEIPT, ReceiptKind, is_replay, put_receipt, replay
-from store.scheduling cimport load_limits, load_scheduler, load_scheduler_at, next_scheduled, start_scheduled
+from store.scheduling cimport (
+    advance_pauses, load_limits, load_scheduler, load_scheduler_at, next_scheduled, start_scheduled,
+)
 from store.store cimport CallGuard, Store, decode_row, reset_thread_batch
 
 cdef extern from "ops/lease.hpp" namespace "telha" nogil:
@@ -135,7 +137,9 @@ cdef inline Status stage_leases(
         return status
     store.scheduler.begin_lease(lock)
     leases.is_in_flight = True
-    if store.scheduler.may_be_active():
+    if not store.windows.pauses.is_current(request.now_us):
+        status = advance_pauses(store, request.now_us)
+    if store.scheduler.may_be_active() and status.ok():
         status = load_limits(store)
         if store.scheduler.is_active():
             return _stage_scheduled(store, &lock, scope, request, n, may_wait, command, batch, leases, out)
@@ -188,11 +192,13 @@ cdef inline Status _stage_scheduled(
         if not next_scheduled(store, scope, request.kinds[0], &job, &ready):
             break
         if store.failure.is_set():
+            store.scheduler.end_call()
             return store.failure.status()
         if store.locks.state(JobId(ready.key + JOB_ID_AT)) != LOCK_NONE:
             if not may_wait:
                 leases.would_block = True
                 break
+            store.scheduler.end_call()
             store.locks.wait_for(lock[0], JobId(ready.key + JOB_ID_AT))
             continue
         staged = out.size()
@@ -206,7 +212,8 @@ cdef inline Status _stage_scheduled(
             continue
         store.locks.acquire(JobId(ready.key + JOB_ID_AT), LOCK_LEASE)
         leases.picked.add()[0] = ready
-        start_scheduled(store, scope, request.kinds[0], job, request.now_us, batch)
+        start_scheduled(store, scope, request.kinds[0], job, out.at(staged).row, request.now_us, batch)
+    store.scheduler.end_call()
     return Status() if out.size() > leases.first else status
 
 
@@ -346,6 +353,7 @@ cdef inline Status next_due_time(Store* store, const char* scope, LeaseRequest r
         return status
     lock = MutexLock(store.mutex)
     status = load_scheduler_at(store, request.now_us)
+    due_us[0] = min(due_us[0], store.windows.pauses.next_end_us(scope, request.kinds[0]))
     if store.scheduler.is_active():
         due_us[0] = min(due_us[0], max(request.now_us, store.scheduler.next_due_us(scope, request.kinds[0])))
         return status

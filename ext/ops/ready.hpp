@@ -2,90 +2,11 @@
 #pragma once
 
 #include <map>
-#include <queue>
-#include <span>
 
+#include "cache/trial_lease.hpp"
 #include "store/scheduling.hpp"
 
 namespace telha {
-
-// Simulates that lease without changing the scheduler. Requires the store mutex.
-class TrialLease {
- public:
-  using Lane = Scheduler::Lane;
-
-  explicit TrialLease(Scheduler* scheduler) noexcept : scheduler_(scheduler) {}
-
-  // Calls `take_lane(lane)` if no limit applies to a lane's due jobs, and `take_job(job)` for every other ready job.
-  void run(const char* scope, const KindFilter& kinds, auto take_lane, auto take_job) noexcept {
-    std::priority_queue<Head> heads;
-    scheduler_->for_each_flow(scope, kinds, [&](Scheduler::Flow& flow) {
-      if (flow.next.lane == nullptr) return;
-      for (const auto& [order, lane] : flow.eligible) {
-        Head head{scheduler_->first_eligible(*lane), {}, rooms_.size()};
-        if (head.job.lane == nullptr) continue;
-        add_rooms(&head);
-        lane->due.next(&head.position);  // `job` is a later one only under an ordered limit, which it then fills
-        if (head.room_count > 0) {
-          heads.push(head);
-        } else if (head.own_room == INT64_MAX) {
-          take_lane(*lane);
-        } else {
-          do take_job(head.job);
-          while (advance(&head));
-        }
-      }
-    });
-    while (!heads.empty()) {
-      Head head = heads.top();
-      heads.pop();
-      if (!has_room(head)) continue;
-      for (int64_t* room : rooms_of(head)) --*room;
-      take_job(head.job);
-      if (has_room(head) && advance(&head)) heads.push(head);
-    }
-  }
-
- private:
-  struct Head {
-    Scheduler::Job job;
-    SortedList<Scheduler::DueJob>::Position position;
-    size_t first_room;
-    size_t room_count = 0;
-    int64_t own_room = INT64_MAX;  // under the keys that no other lane competes for
-
-    bool operator<(const Head& other) const noexcept { return other.job.order < job.order; }
-  };
-
-  static bool advance(Head* head) noexcept {
-    const Scheduler::DueJob* const next = --head->own_room > 0 ? head->job.lane->due.next(&head->position) : nullptr;
-    if (next != nullptr) head->job.order = next->order;
-    return next != nullptr;
-  }
-
-  void add_rooms(Head* head) noexcept {
-    const JobTraits traits = head->job.lane->traits();
-    for (Limit& limit : scheduler_->limits.all) {
-      if (!limit.restricts_leases() || !limit.governs(traits)) continue;
-      const int64_t room = limit.room(limit.usage_of(traits));
-      if (limit.is_within_scope() && scheduler_->pending_count(limit, traits) == head->job.lane->pending) {
-        head->own_room = std::min(head->own_room, room);
-      } else {
-        rooms_.push_back(&(entry_of(room_by_key_[&limit], limit.key_of(traits)).second = room));
-        ++head->room_count;
-      }
-    }
-  }
-
-  std::span<int64_t*> rooms_of(const Head& head) noexcept { return {&rooms_[head.first_room], head.room_count}; }
-  bool has_room(const Head& head) noexcept {
-    return std::ranges::all_of(rooms_of(head), [](const int64_t* room) { return *room > 0; });
-  }
-
-  Scheduler* scheduler_;
-  std::map<const Limit*, TextMap<int64_t>> room_by_key_;  // the leases that each key still allows
-  std::vector<int64_t*> rooms_;                           // those of each lane, consecutively
-};
 
 // Tells which jobs were ready at one moment, without the store mutex.
 struct ReadySet {
@@ -113,8 +34,8 @@ inline Status find_ready(Store* store, const char* scope, const KindFilter* kind
   for (const Limit& limit : store->scheduler.limits.all) {
     if (limit.restricts_leases()) out->rules.push_back(limit);
   }
-  const auto admit = [&](const Scheduler::Job& job) { out->admitted.push_back(job.order); };
-  TrialLease(&store->scheduler).run(scope, *kinds, [](Scheduler::Lane&) {}, admit);
+  const auto admit = [&](const LaneJob& job) { out->admitted.push_back(job.order); };
+  TrialLease(&store->scheduler).run(scope, *kinds, [](Lane&) {}, admit);
   lock.unlock();
   std::ranges::sort(out->admitted);
   return status;
@@ -155,11 +76,11 @@ inline Status count_ready(Store* store, const char* scope, const KindFilter* kin
   status = load_scheduler_at(store, now_us);
   if (!status.ok()) return status;
   if (store->scheduler.is_active()) {
-    const auto add = [&](const Scheduler::Lane& lane, size_t jobs) {
+    const auto add = [&](const Lane& lane, size_t jobs) {
       entry_of(counts, lane.flow->kind->name).second += static_cast<int64_t>(jobs);
     };
-    const auto add_lane = [&](const Scheduler::Lane& lane) { add(lane, lane.due.size()); };
-    const auto add_job = [&](const Scheduler::Job& job) { add(*job.lane, 1); };
+    const auto add_lane = [&](const Lane& lane) { add(lane, lane.due.size()); };
+    const auto add_job = [&](const LaneJob& job) { add(*job.lane, 1); };
     TrialLease(&store->scheduler).run(scope, *kinds, add_lane, add_job);
   } else {
     const ReadySet ready{now_us, store->windows.pauses, {}, {}};
@@ -167,6 +88,43 @@ inline Status count_ready(Store* store, const char* scope, const KindFilter* kin
     status = count_ready_by_scan(store, scope, *kinds, ready, &counts);
   }
   for (const auto& [kind, jobs] : counts) *out->add() = {kind, {jobs}};
+  return status;
+}
+
+// Lowers `since_us` to the earliest ready time among the jobs of a lane that no limit blocks. A job that does not fit
+// its budget ends the search, because those behind it cannot overtake it.
+inline void lower_to_oldest(Scheduler* scheduler, Lane& lane, int64_t* since_us) noexcept {
+  const LaneJob first = scheduler->first_eligible(lane);
+  if (first.lane == nullptr) return;
+  const bool is_holder = scheduler->limits.is_holder(lane.traits(), first.order);
+  auto position = lane.due.seek(first.order);
+  while (const DueEntry* const job = lane.due.next(&position)) {
+    if (!scheduler->budgets.fits({&lane, job->order})) return;
+    *since_us = std::min(*since_us, std::max(job->created_at_us(), job->not_before));
+    if (is_holder) return;
+    if (job->created_at_us() < *since_us) continue;
+    // The later jobs of this priority are younger.
+    JobOrder next_priority;
+    next_priority.bytes[0] = static_cast<char>(job->order.bytes[0] + 1);
+    if (next_priority < job->order) return;
+    position = lane.due.seek(next_priority);
+  }
+}
+
+// Answers `oldest_ready` from the scheduler, if any limit restricts leases. Requires the store mutex.
+inline Status find_oldest_unblocked(Store* store, const char* scope, const KindFilter* kinds, int64_t now_us,
+                                    int* is_answered, int64_t* since_us) noexcept {
+  Scheduler& scheduler = store->scheduler;
+  Status status = load_limits(store);
+  if (!status.ok() || std::ranges::none_of(scheduler.limits.all, &Limit::restricts_leases)) return status;
+  status = load_scheduler_at(store, now_us);
+  *is_answered = scheduler.is_active();  // loading releases the mutex
+  if (!status.ok()) return status;
+  scheduler.tree.for_each_flow(scope, *kinds, [&](Flow& flow) {
+    for (const auto& [order, lane] : scheduler.budgets.any() ? flow.heads : flow.eligible) {
+      lower_to_oldest(&scheduler, *lane, since_us);
+    }
+  });
   return status;
 }
 

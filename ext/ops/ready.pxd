@@ -16,3 +16,6 @@ cdef extern from "ops/ready.hpp" namespace "telha" nogil:
     Status count_ready(
         Store* store, const char* scope, const KindFilter* kinds, int64_t now_us, List[KindCount]* out
     ) noexcept
+    Status find_oldest_unblocked(
+        Store* store, const char* scope, const KindFilter* kinds, int64_t now_us, bint* is_answered, int64_t* since_us
+    ) noexcept

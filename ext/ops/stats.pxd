@@ -13,6 +13,7 @@ from cache.cache cimport (
     assign_bytes, kJobStates,
 )
 from ops.list cimport next_in_state, open_state
+from ops.ready cimport find_oldest_unblocked
 from record.keys cimport (
     KEY_BYTES, PENDING, PRIORITY_AT, SCOPE_BYTES, STATE_PREFIX_BYTES, key_created_at_us, key_priority, key_state,
     state_prefix,
@@ -24,7 +25,7 @@ from store.lease_order cimport (
     LeaseRequest, cached_scopes, decode_at, has_job_key, is_delayed, is_leasable, matches_kind,
 )
 from store.lookup cimport get_job
-from store.scheduling cimport load_pauses
+from store.scheduling cimport advance_pauses
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 
@@ -149,8 +150,10 @@ cdef inline Status oldest_ready(
     until_us = max(until_us, request.now_us)
     query_lock = MutexLock(store.windows.oldest_ready.query_mutex)
     lock = MutexLock(store.mutex)
-    status = load_pauses(store)
-    if status.ok() and request.kinds.count == 1 and request.kinds.patterns[0].is_exact:
+    status = advance_pauses(store, request.now_us)
+    if status.ok():
+        status = find_oldest_unblocked(store, scope, request.kinds, request.now_us, &is_answered, since_us)
+    if status.ok() and not is_answered and request.kinds.count == 1 and request.kinds.patterns[0].is_exact:
         index = store.windows.oldest_ready.by_kind(scope)
         if index.should_build():
             status = _index_kinds(store, scope, request.now_us, &lock, index)

@@ -8,6 +8,7 @@ from libc.string cimport memcmp
 
 from cache.cache cimport JobId, List, MutexLock, Outcome, PendingChanges
 from ops.dependencies cimport retry_job
+from ops.limits cimport apply_cost, stage_cost
 from record.command cimport CANCEL, COMPLETE, FAIL, RELEASE, RESCHEDULE, RETRY, Command, Operation
 from record.keys cimport DEAD, JOB_ID_BYTES, LEASED, PENDING, SCOPE_BYTES, State
 from record.record cimport Row, is_nil
@@ -17,7 +18,7 @@ from store.apply cimport apply_command, put_result
 from store.lookup cimport find_locked, is_unchanged
 from store.notify cimport notify_updated
 from store.receipts cimport UPDATE_RECEIPT, is_replay, put_receipt, replay
-from store.scheduling cimport free_slot
+from store.scheduling cimport free_slot, load_limits
 from store.store cimport CallGuard, Store, reset_thread_batch
 
 
@@ -57,6 +58,42 @@ cdef inline Status update_jobs(
         status = store.commit(batch)
     lock = MutexLock(store.mutex)
     unlock_updates(store, &ids, status.ok() and not is_aborted, out)
+    lock.unlock()
+    return status
+
+
+cdef inline Status report_cost(
+    Store* store, const JobUpdate* update, int64_t cost, int64_t now_us, List[Outcome]* out
+) noexcept nogil:
+    """Apply an update that keeps the job leased, and replace the lease's cost in all budgets in the same write."""
+    cdef CallGuard guard
+    cdef WriteBatch* batch = reset_thread_batch()
+    cdef List[JobId] ids
+    cdef MutexLock lock
+    cdef bint is_accepted
+    cdef Status status = guard.enter(store)
+    if not status.ok():
+        return status
+    if is_replay(store):
+        return replay(UPDATE_RECEIPT, 1, out)
+    store.advance_time(now_us)
+    lock = MutexLock(store.mutex)
+    store.scheduler.begin_lease(lock)  # before the job's lock, for which a lease in flight may wait
+    status = load_limits(store)
+    lock.unlock()
+    lock_updates(store, update, 1, &ids, out)
+    is_accepted = status.ok() and stage_updates(store, update, 1, False, False, now_us, batch, NULL, out)
+    if is_accepted:
+        lock.lock()
+        stage_cost(store, out.at(0).row, cost, batch)
+        lock.unlock()
+        put_receipt(store, batch, UPDATE_RECEIPT, out, NULL)
+        status = store.commit(batch)
+    lock.lock()
+    if is_accepted and status.ok():
+        apply_cost(store, out.at(0).row, cost)
+    unlock_updates(store, &ids, status.ok(), out)
+    store.scheduler.end_lease()
     lock.unlock()
     return status
 

@@ -4,10 +4,10 @@ from cpython.bytes cimport PyBytes_FromStringAndSize
 from cpython.unicode cimport PyUnicode_DecodeUTF8
 from libc.stdint cimport uint8_t
 
-from cache.cache cimport KindCount, List, MetaRow, Outcome, StateCounts
+from cache.cache cimport Bounds, KindCount, List, MetaRow, Outcome, StateCounts
 from fsck.audit cimport Finding
 from ops.archive cimport RetentionCounts
-from ops.limits cimport LimitBlock, UsedKey
+from ops.limit_reports cimport LimitBlock, UsedKey
 from ops.reaper cimport ReapCounts
 from ops.update cimport JobUpdate
 from python.errors cimport error_of, raise_for
@@ -170,10 +170,19 @@ cdef inline object finding_of(const Finding* finding, list kinds):
     return PythonFinding(kinds[<int>finding.kind], scope, job_id, row, finding.detail.decode())
 
 
-cdef inline tuple usage_of(UsedKey* key):
+cdef inline tuple usage_of(str limit, UsedKey* key):
     """Return an item of `Engine.limit_usage`."""
+    from telha_queue.engines.interface import OverrideSpec
+
     cdef bytes scope = key.scope.data()[:key.scope.size()]
-    return scope or None, key.name.decode("utf-8", "replace") or None, key.running, key.starts
+    cdef Bounds* own = &key.override
+    parts = scope or None, key.name.decode("utf-8", "replace") or None
+    override = None
+    if key.has_override:
+        numbers = own.running, own.rate_count, own.rate_us, own.cost_count, own.cost_us, own.waiting
+        override = OverrideSpec(limit, *parts, *[None if number < 0 else number for number in numbers])
+    cooldown_until = None if key.cooldown_until_us < 0 else <object>key.cooldown_until_us
+    return *parts, key.running, key.starts, key.cost, key.waiting, key.oversized, cooldown_until, override
 
 
 cdef inline tuple block_of(LimitBlock* block):

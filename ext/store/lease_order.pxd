@@ -18,7 +18,6 @@ from record.transitions cimport is_expired
 from storage.rocksdb cimport Slice
 from storage.storage cimport JOBS, ColumnFamily, Status
 from store.pauses cimport is_paused
-from store.scheduling cimport load_pauses
 from store.store cimport CallGuard, Cursor, Store, bytes_of, decode_row
 
 cdef extern from "<unistd.h>" nogil:
@@ -83,7 +82,7 @@ cdef inline Status next_by_scan(
                 and is_nil(job.waits_for)  # a blocked job has not_before = INT64_MAX, which now_us can equal
                 and not is_expired(&job, now_us)
                 and matches_kind(kinds, job.kind)
-                and not is_paused(store, scope, job.kind)
+                and not is_paused(store, scope, job.kind, now_us)
             ):
                 found[0] = row_of(cursor.key().data(), bytes_of(cursor.value()))
                 break
@@ -104,14 +103,12 @@ cdef inline bint is_leasable(
 
 
 cdef inline Status fill_window(Store* store, ReadyWindow* window, int64_t now_us) noexcept nogil:
-    """Run one bounded step of a scan from the window's cursor. Requires the store mutex.
+    """Run one bounded step of a scan from the window's cursor. Requires the store mutex and loaded pauses.
 
     Repeat until the window has a ready job or is complete, and call `yield_store_mutex` between steps.
     """
     cdef size_t rows = 0
-    cdef Status status = load_pauses(store)
-    if not status.ok():
-        return status
+    cdef Status status
     store.cache_version.fetch_add(1)
     if not window.is_scanning():
         window.begin_scan()

@@ -6,7 +6,9 @@ Each pause is one row (see docs/internals/format.md). The cache is updated after
 from libc.stdint cimport INT64_MAX, int64_t, uint64_t
 from libcpp.string cimport string
 
-from cache.cache cimport JobId, List, MutexLock, PauseKey, append_bytes, assign_bytes, is_pause_key, lock_id_of
+from cache.cache cimport (
+    NO_END, JobId, List, MutexLock, PauseKey, PauseTimes, append_bytes, assign_bytes, is_pause_key, lock_id_of,
+)
 from record.keys cimport get_be64, put_be64
 from record.record cimport Bytes, is_utf8
 from storage.rocksdb cimport PinnableSlice, Slice, WriteBatch
@@ -14,7 +16,7 @@ from storage.storage cimport CODE_NOT_FOUND, META, Status
 from store.apply cimport TIME_BYTES
 from store.lookup cimport get_value
 from store.receipts cimport SETTING_RECEIPT, is_replay, put_receipt, replay
-from store.scheduling cimport load_pauses
+from store.scheduling cimport advance_pauses, apply_pauses, delete_ended_pauses
 from store.store cimport CallGuard, Store, bytes_of, slice_of
 
 cdef enum:
@@ -22,23 +24,21 @@ cdef enum:
     MAX_PAUSE_BYTES = TIME_BYTES + 128  # timestamp, actor
 
 
-cdef inline bint is_paused(Store* store, const char* scope, Bytes kind) noexcept nogil:
+cdef inline bint is_paused(Store* store, const char* scope, Bytes kind, int64_t now_us) noexcept nogil:
     """Whether any pause covers this scope and kind. Acquires the store mutex."""
     cdef MutexLock _lock = MutexLock(store.mutex)
-    return load_pauses(store).ok() and store.windows.pauses.is_paused(scope, kind)
+    return advance_pauses(store, now_us).ok() and store.windows.pauses.is_paused(scope, kind)
 
 
 cdef inline Status pause(
-    Store* store, const char* scope, Bytes kind, Bytes actor, int64_t now_us, bint* has_capacity
+    Store* store, const char* scope, Bytes kind, Bytes actor, int64_t now_us, uint64_t until_us, bint* has_capacity
 ) noexcept nogil:
-    """Pause leasing for a scope (NULL: all) and kind (empty: all).
+    """Pause leasing for a scope (NULL: all) and kind (empty: all), until a time or NO_END.
 
-    An existing pause is left unchanged. At the limit on pauses, sets `has_capacity` to False and changes nothing.
+    An existing pause can only be extended. At the limit on pauses, sets `has_capacity` to False and changes nothing.
     """
-    cdef string value
     cdef bint was_paused = False
-    _encode_value(now_us, actor, &value)
-    return _write_pause(store, scope, kind, now_us, &value, &was_paused, has_capacity)
+    return _write_pause(store, scope, kind, now_us, &actor, until_us, &was_paused, has_capacity)
 
 
 cdef inline Status resume(
@@ -46,17 +46,18 @@ cdef inline Status resume(
 ) noexcept nogil:
     """Remove a pause, if it exists, and wake all waiters."""
     cdef bint has_capacity = True
-    return _write_pause(store, scope, kind, now_us, NULL, was_paused, &has_capacity)
+    return _write_pause(store, scope, kind, now_us, NULL, NO_END, was_paused, &has_capacity)
 
 
 cdef inline Status _write_pause(
-    Store* store, const char* scope, Bytes kind, int64_t now_us, const string* value, bint* was_paused,
-    bint* has_capacity
+    Store* store, const char* scope, Bytes kind, int64_t now_us, const Bytes* actor, uint64_t until_us,
+    bint* was_paused, bint* has_capacity
 ) noexcept nogil:
-    """Create a pause row, or delete it if `value` is NULL. Writes nothing if it is already in that state."""
+    """Create or extend a pause, or delete it if `actor` is NULL. Writes nothing if it is already in that state."""
     cdef CallGuard guard
     cdef PauseKey key = PauseKey(scope, kind)
-    cdef Slice row_key = Slice(key.bytes, key.size)
+    cdef const PauseTimes* old
+    cdef PauseTimes times
     cdef WriteBatch batch
     cdef List[JobId] lock_ids
     cdef MutexLock lock
@@ -66,19 +67,20 @@ cdef inline Status _write_pause(
     if not status.ok():
         return status
     if is_replay(store):
-        was_paused[0] = value == NULL
+        was_paused[0] = actor == NULL
         return replay(SETTING_RECEIPT, 0, NULL)
-    store.advance_time(now_us)
     _lock_pauses(store, &lock, &lock_ids)
-    status = load_pauses(store)
-    was_paused[0] = store.windows.pauses.has(key)
-    has_capacity[0] = was_paused[0] or value == NULL or store.windows.pauses.has_capacity()
+    status = advance_pauses(store, now_us)
+    old = store.windows.pauses.find(key)
+    was_paused[0] = old != NULL
+    has_capacity[0] = old != NULL or actor == NULL or store.windows.pauses.has_capacity()
+    times.at_us = now_us if old == NULL else old.at_us
+    times.until_us = until_us
+    if status.ok() and (has_capacity[0] if old == NULL and actor != NULL else _changes(old, actor, until_us)):
+        delete_ended_pauses(store, &batch)
+        _stage_pause(store, key, actor, times, &batch)
     lock.unlock()
-    if status.ok() and has_capacity[0] and was_paused[0] == (value == NULL):
-        if value == NULL:
-            batch.Delete(store.database.family(META), row_key)
-        else:
-            batch.Put(store.database.family(META), row_key, slice_of(value[0]))
+    if batch.Count() > 0:
         put_receipt(store, &batch, SETTING_RECEIPT, NULL, NULL)
         status = store.commit(&batch)
     elif status.ok():
@@ -86,21 +88,38 @@ cdef inline Status _write_pause(
     lock.lock()
     store.locks.release(lock_ids.at(0)[0])
     if status.ok() and batch.Count() > 0:
-        _update_cache(store, scope, key, value == NULL)
+        if actor == NULL:
+            store.windows.pauses.erase(key)
+        else:
+            store.windows.pauses.set(key, times)
+        apply_pauses(store, scope)
+        if actor == NULL or until_us != NO_END:  # a paused job wakes nobody, so waiters must learn of the end now
+            store.waiters.wake_all()
     lock.unlock()
     return status
 
 
-cdef inline void _update_cache(Store* store, const char* scope, const PauseKey& key, bint is_resume) noexcept nogil:
-    """Apply a committed pause or resume to the caches. Requires the store mutex."""
-    if is_resume:
-        store.windows.pauses.erase(key)
+cdef inline bint _changes(const PauseTimes* old, const Bytes* actor, uint64_t until_us) noexcept nogil:
+    """Whether a call ends or extends an existing pause."""
+    return old != NULL and (actor == NULL or until_us > old.until_us)
+
+
+cdef inline void _stage_pause(
+    Store* store, const PauseKey& key, const Bytes* actor, const PauseTimes& times, WriteBatch* batch
+) noexcept nogil:
+    cdef string timed_row = key.timed_row()
+    cdef string value
+    if actor == NULL:
+        batch.Delete(store.database.family(META), Slice(key.bytes, key.size))
+    elif times.until_us != NO_END:
+        _append_time(times.until_us, &value)
+        _append_value(times.at_us, actor[0], &value)
+        batch.Put(store.database.family(META), slice_of(timed_row), slice_of(value))
+        return
     else:
-        store.windows.pauses.add(key.bytes, key.size)
-    store.windows.restart(scope)
-    store.scheduler.apply_pauses()
-    if is_resume:
-        store.waiters.wake_all()
+        _append_value(times.at_us, actor[0], &value)
+        batch.Put(store.database.family(META), Slice(key.bytes, key.size), slice_of(value))
+    batch.Delete(store.database.family(META), slice_of(timed_row))
 
 
 cdef inline void _lock_pauses(Store* store, MutexLock* lock, List[JobId]* lock_ids) noexcept nogil:
@@ -115,10 +134,14 @@ cdef inline void _lock_pauses(Store* store, MutexLock* lock, List[JobId]* lock_i
     store.locks.acquire_all(lock[0], lock_ids.items())
 
 
-cdef inline void _encode_value(int64_t at_us, Bytes actor, string* out) noexcept nogil:
+cdef inline void _append_time(uint64_t time_us, string* out) noexcept nogil:
     cdef char[TIME_BYTES] timestamp
-    put_be64(timestamp, <uint64_t>at_us)
-    assign_bytes(out, timestamp, TIME_BYTES)
+    put_be64(timestamp, time_us)
+    append_bytes(out, timestamp, TIME_BYTES)
+
+
+cdef inline void _append_value(int64_t at_us, Bytes actor, string* out) noexcept nogil:
+    _append_time(<uint64_t>at_us, out)
     append_bytes(out, actor.data, actor.size)
 
 
@@ -149,7 +172,7 @@ cdef inline Status repair_pause(Store* store, const Slice& row_key) noexcept nog
     if status.ok() and not is_pause_key(bytes_of(row_key)):
         batch.Delete(store.database.family(META), row_key)
     elif status.ok() and not is_pause_value(stored):
-        _encode_value(0, no_actor, &value)
+        _append_value(0, no_actor, &value)
         batch.Put(store.database.family(META), row_key, slice_of(value))
     if batch.Count() > 0:
         status = store.commit(&batch)

@@ -10,6 +10,7 @@
 namespace telha {
 
 inline constexpr std::string_view kLimitPrefix = "limit:";
+inline constexpr std::string_view kBudgetPrefix = "budget:";
 inline constexpr std::string_view kWeightPrefix = "weight:";
 
 inline bool decode_job(std::string_view key, std::string_view value, record::RecordView* job) noexcept {
@@ -32,27 +33,46 @@ inline Status for_each_meta_row(Store* store, std::string_view prefix, auto visi
 inline Status load_pauses(Store* store) noexcept {
   Pauses& pauses = store->windows.pauses;
   if (pauses.is_loaded()) return Status{};
-  const Status status = for_each_meta_row(store, PauseKey::kPrefix, [&](std::string_view target, std::string_view) {
-    const std::string key = std::string(PauseKey::kPrefix).append(target);
-    if (PauseKey::is_valid({key.data(), key.size()})) pauses.add(key.data(), key.size());
-  });
+  const auto load = [&](std::string_view target, const PauseTimes& times) {
+    const std::string row = std::string(PauseKey::kPrefix).append(target);
+    if (PauseKey::is_valid({row.data(), row.size()})) pauses.set(PauseKey::of(row), times);
+  };
+  Status status =
+      for_each_meta_row(store, PauseKey::kTimedPrefix, [&](std::string_view target, std::string_view value) {
+        if (value.size() < 2 * sizeof(int64_t)) return;
+        const int64_t until_us = take_number(&value), at_us = take_number(&value);
+        if (until_us >= 0 && at_us >= 0) load(target, {at_us, static_cast<uint64_t>(until_us)});
+      });
+  if (!status.ok()) return status;
+  status = for_each_meta_row(store, PauseKey::kPrefix, [&](std::string_view target, auto) { load(target, {}); });
   if (status.ok()) pauses.set_loaded();
   return status;
 }
 
-inline void load_start(Limits* limits, std::string_view row, std::string_view key) noexcept {
-  if (row.size() > Limit::kStartBytes) {
-    const size_t time_at = row.size() - Limit::kStartBytes;
-    const auto at_us = static_cast<int64_t>(big_endian(load<uint64_t>(&row[time_at])));
-    Limit* const limit = limits->find(row.substr(0, time_at - 1));
-    if (limit != nullptr && limit->has_rate() && limit->is_key(key) && at_us >= 0 && row[time_at - 1] == '\0') {
-      return limit->add_start(key, at_us, load<uint64_t>(&row[time_at + sizeof at_us]));
-    }
-  }
-  limits->obsolete_rows.push_back(std::string(Limit::kStartPrefix).append(row));
+// Updates the caches after a pause of a scope (null: all) has begun or ended.
+inline void apply_pauses(Store* store, const char* scope) noexcept {
+  store->windows.restart(scope);
+  store->scheduler.apply_pauses(scope);
 }
 
-// Loads pauses, limits, starts, reserved slots and weights, once per open. Skips invalid rows.
+// Loads the pauses, and removes those that have ended.
+[[gnu::noinline]] inline Status advance_pauses(Store* store, int64_t now_us) noexcept {
+  const Status status = load_pauses(store);
+  now_us = store->advance_time(now_us);
+  while (status.ok() && !store->windows.pauses.is_current(now_us)) {
+    apply_pauses(store, store->windows.pauses.end_first().scope());
+  }
+  return status;
+}
+
+// Requires the lock on pauses, so that none of these rows is written again meanwhile.
+inline void delete_ended_pauses(Store* store, rocksdb::WriteBatch* batch) noexcept {
+  for (const std::string& row : std::exchange(store->windows.pauses.obsolete_rows, {})) {
+    (void)batch->Delete(store->database.family(ColumnFamily::kMeta), row);
+  }
+}
+
+// Loads pauses, limits, the rows of their keys, reserved slots and weights, once per open. Skips invalid rows.
 [[gnu::noinline]] inline Status load_limits(Store* store) noexcept {
   Scheduler& scheduler = store->scheduler;
   if (scheduler.has_settings) return Status{};
@@ -66,7 +86,23 @@ inline void load_start(Limits* limits, std::string_view row, std::string_view ke
     rule.name = name;
     if (is_utf8({name.data(), name.size()}) && rule.decode(value)) limits.set(rule);
   });
-  read(Limit::kStartPrefix, [&](std::string_view row, std::string_view key) { load_start(&limits, row, key); });
+  read(kBudgetPrefix, [&](std::string_view name, std::string_view value) {
+    if (Limit* const limit = limits.find(name)) limit->decode_budget(value);
+  });
+  // These rows start with the name of a limit. Those that no limit accepts are deleted.
+  const auto read_keys = [&](std::string_view prefix, auto load) {
+    read(prefix, [&](std::string_view row, std::string_view value) {
+      const size_t name_bytes = row.find('\0');
+      Limit* const limit = name_bytes == row.npos ? nullptr : limits.find(row.substr(0, name_bytes));
+      if (limit != nullptr && load(*limit, row.substr(name_bytes + 1), value)) return;
+      limits.obsolete_rows.push_back(std::string(prefix).append(row));
+    });
+  };
+  read_keys(Limit::kOverridePrefix, [](Limit& limit, auto key, auto value) { return limit.load_override(key, value); });
+  for (const Meter meter : kMeters) {
+    read_keys(kMeterRows[meter].prefix,
+              [&](Limit& limit, auto rest, auto value) { return limit.load_entry(meter, rest, value); });
+  }
   read(kWeightPrefix, [&](std::string_view scope, std::string_view value) {
     if (scope.size() != kScopeBytes || value.size() != 2) return;
     const int weight = static_cast<uint8_t>(value[0]) << 8 | static_cast<uint8_t>(value[1]);
@@ -130,9 +166,10 @@ inline Status load_next_jobs(Store* store) noexcept {
   return status;
 }
 
-// Like load_scheduler(), and brings the scheduler up to the present.
+// Like load_scheduler(), and brings the pauses and the scheduler up to the present.
 inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
-  const Status status = load_scheduler(store);
+  Status status = load_scheduler(store);
+  if (status.ok()) status = advance_pauses(store, now_us);
   if (status.ok() && store->scheduler.is_active()) store->scheduler.advance(store->advance_time(now_us));
   return status;
 }
@@ -199,7 +236,7 @@ inline Status load_scheduler_at(Store* store, int64_t now_us) noexcept {
 }
 
 // Caches the row of a job and those after it, which is cheaper than a point read each. On error, the lease makes one.
-inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
+inline void read_ahead(Store* store, const LaneJob& job) noexcept {
   constexpr uint64_t kMaxTombstones = 64;
   size_t count = store->scheduler.rows_to_read();
   if (count == 0) return;
@@ -219,8 +256,8 @@ inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
 }
 
 // Finds the job to lease next, with its key and cached row. Returns false if there is none.
-[[gnu::noinline]] inline bool next_scheduled(Store* store, const char* scope, const KindFilter& kinds,
-                                             Scheduler::Job* job, ReadyJob* out) noexcept {
+[[gnu::noinline]] inline bool next_scheduled(Store* store, const char* scope, const KindFilter& kinds, LaneJob* job,
+                                             ReadyJob* out) noexcept {
   *job = store->scheduler.next(scope, kinds);
   if (job->lane == nullptr) return false;
   const Row& row = job->lane->due.find(job->order)->row;
@@ -230,19 +267,25 @@ inline void read_ahead(Store* store, const Scheduler::Job& job) noexcept {
   return true;
 }
 
-// Counts the lease of that job, stages its starts, and deletes some starts that no longer count.
+// Counts the lease of that job, whose new row is `leased`. Stages its starts and costs, and deletes some that have
+// left.
 [[gnu::noinline]] inline void start_scheduled(Store* store, const char* scope, const KindFilter& kinds,
-                                              const Scheduler::Job& job, int64_t now_us,
+                                              const LaneJob& job, const Row& leased, int64_t now_us,
                                               rocksdb::WriteBatch* batch) noexcept {
   Scheduler& scheduler = store->scheduler;
   rocksdb::ColumnFamilyHandle* const meta = store->database.family(ColumnFamily::kMeta);
   if (scope == nullptr && store->job_settings.get()->is_fair) {
     scheduler.turns.count_lease(kinds, ScopeKey(job.lane->flow->scope.data()));
   }
-  scheduler.start(job, now_us, store->random(),
-                  [&](std::string_view row, std::string_view key) { (void)batch->Put(meta, row, key); });
+  SlidingWindow::Id lease{};
+  record::UninitializedView view;
+  if (scheduler.budgets.any() && decode_job({leased.key(), kKeyBytes}, view_of(leased.value()), &view.view)) {
+    lease = cost_id(leased.job_id(), view.view.lease_generation);
+  }
+  scheduler.start(job, now_us, store->random(), lease,
+                  [&](std::string_view row, std::string_view value) { (void)batch->Put(meta, row, value); });
   auto& obsolete = scheduler.limits.obsolete_rows;
-  for (size_t i = 0; i < 2 * Limits::kMax && !obsolete.empty(); ++i) {
+  for (size_t i = 0; i < 4 * Limits::kMax && !obsolete.empty(); ++i) {
     (void)batch->Delete(meta, obsolete.back());
     obsolete.pop_back();
   }

@@ -9,7 +9,9 @@ from storage.storage cimport Status
 from store.store cimport Store
 
 cdef extern from "store/scheduling.hpp" namespace "telha" nogil:
-    Status load_pauses(Store* store) noexcept
+    Status advance_pauses(Store* store, int64_t now_us) noexcept
+    void apply_pauses(Store* store, const char* scope) noexcept
+    void delete_ended_pauses(Store* store, WriteBatch* batch) noexcept
     Status load_limits(Store* store) noexcept
     Status load_scheduler(Store* store) noexcept
     Status load_scheduler_at(Store* store, int64_t now_us) noexcept
@@ -24,6 +26,6 @@ cdef extern from "store/scheduling.hpp" namespace "telha" nogil:
         Store* store, const char* scope, const KindFilter& kinds, ScheduledJob* job, ReadyJob* out
     ) noexcept
     void start_scheduled(
-        Store* store, const char* scope, const KindFilter& kinds, const ScheduledJob& job, int64_t now_us,
-        WriteBatch* batch
+        Store* store, const char* scope, const KindFilter& kinds, const ScheduledJob& job, const Row& leased,
+        int64_t now_us, WriteBatch* batch
     ) noexcept

@@ -14,10 +14,11 @@ from telha_queue._internal.token_document import FILE_NAME as TOKENS_NAME
 from telha_queue.config import QueueConfig
 from telha_queue.copying.interface import BATCH_BYTES, BATCH_ROWS, Row, Rows, Section
 from telha_queue.copying.staging import StagingDirectory, path_errors
-from telha_queue.engines.rocks import RocksEngine
+from telha_queue.engines.rocks import RocksEngine, limit_rows
 from telha_queue.engines.rocks.engine import SETTING_PREFIX
-from telha_queue.engines.rocks.limit_rows import LIMIT_PREFIX, NONCE_BYTES, START_PREFIX, WEIGHT_PREFIX
+from telha_queue.engines.rocks.limit_rows import NONCE_BYTES
 from telha_queue.engines.rocks.paths import sync, validate_path
+from telha_queue.engines.rocks.pause_rows import PAUSE_PREFIX, TIMED_PREFIX
 from telha_queue.errors import CorruptionError
 from telha_queue.job import JobState
 from telha_queue.reports import FsckReport
@@ -43,16 +44,18 @@ _LOCATIONS = {
     Section.LINKS: (Family.LINKS, b"\1"),
     Section.DATA: (Family.DATA, b""),
     Section.SCOPES: (Family.DEFAULT, b"scope:"),
-    Section.PAUSES: (Family.DEFAULT, b"pause:"),
-    Section.LIMITS: (Family.DEFAULT, LIMIT_PREFIX),
-    Section.STARTS: (Family.DEFAULT, START_PREFIX),
-    Section.WEIGHTS: (Family.DEFAULT, WEIGHT_PREFIX),
+    Section.PAUSES: (Family.DEFAULT, PAUSE_PREFIX),
+    Section.TIMED_PAUSES: (Family.DEFAULT, TIMED_PREFIX),
+    Section.STARTS: (Family.DEFAULT, limit_rows.START_PREFIX),
+    Section.COSTS: (Family.DEFAULT, limit_rows.COST_PREFIX),
+    Section.OVERRIDES: (Family.DEFAULT, limit_rows.OVERRIDE_PREFIX),
+    Section.WEIGHTS: (Family.DEFAULT, limit_rows.WEIGHT_PREFIX),
     Section.SETTINGS: (Family.DEFAULT, SETTING_PREFIX),
     Section.CHANGES: (Family.CHANGES, b""),
     Section.FEED: (Family.DEFAULT, b"changes"),
     Section.FLOOR: (Family.DEFAULT, b"floor"),
 }
-"""The column family and key prefix of each section."""
+"""The column family and key prefix of each section that is stored as it is copied."""
 
 
 class _Reader:
@@ -65,6 +68,9 @@ class _Reader:
             with path_errors(str(self._tokens)):
                 if os.path.lexists(self._tokens):
                     yield b"", self._tokens.read_bytes()
+            return
+        if section is Section.LIMITS:
+            yield from ((spec.name.encode(), limit_rows.pack_limit(spec)) for spec in self._engine.limits())
             return
         rows = self._scan(*_LOCATIONS[section])
         for key, value in _number_starts(rows) if section is Section.STARTS else rows:
@@ -116,6 +122,9 @@ class DirectoryTarget(_Reader):
         if section is Section.TOKENS:
             self._write_tokens(rows[0][1])
             return
+        if section is Section.LIMITS:
+            self._engine.put_rows(tuple(_limit_rows(rows)), 0)
+            return
         family, prefix = _LOCATIONS[section]
         batch = [(family, prefix + key, value) for key, value in rows]
         if section in (Section.JOBS, Section.ARCHIVE):
@@ -149,6 +158,15 @@ def _number_starts(starts: Iterator[Row]) -> Iterator[Row]:
     for prefix, rows in groupby(starts, lambda row: row[0][:-NONCE_BYTES]):
         for number, value in enumerate(sorted(value for _, value in rows), 1):
             yield prefix + number.to_bytes(NONCE_BYTES), value
+
+
+def _limit_rows(limits: list[Row]) -> Iterator[tuple[Family, bytes, bytes]]:
+    for name, value in limits:
+        if (spec := limit_rows.unpack_limit(name, value)) is None:
+            raise CorruptionError(f"limit {name!r} of the source is malformed; run telha fsck --repair on it")
+        yield Family.DEFAULT, limit_rows.LIMIT_PREFIX + name, limit_rows.encode_limit(spec)
+        if budget := limit_rows.encode_budget(spec):
+            yield Family.DEFAULT, limit_rows.BUDGET_PREFIX + name, budget
 
 
 def _index_rows(jobs: list[Row]) -> Iterator[tuple[Family, bytes, bytes]]:

@@ -32,8 +32,11 @@ class Section(StrEnum):
     DATA = "application data"
     SCOPES = "scope names"
     PAUSES = "pauses"
-    LIMITS = "limits"
+    TIMED_PAUSES = "timed pauses"
+    LIMITS = "limits"  # with their budgets, as `pack_limit` encodes them
     STARTS = "rate limit starts"  # in place of a nonce, those of one limit and time are numbered from 1 in value order
+    COSTS = "recorded costs"
+    OVERRIDES = "limit overrides"
     WEIGHTS = "weights"
     SETTINGS = "stored settings"
     CHANGES = "changes"

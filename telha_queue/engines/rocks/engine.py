@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import threading
 from collections.abc import Mapping
+from contextlib import AbstractContextManager
 from heapq import nlargest
 from typing import Any
 
@@ -12,9 +13,9 @@ from telha_queue._internal import settings as setting_rules
 from telha_queue._internal._rocks import Store, raise_if_forked
 from telha_queue._internal.green import green_library, poll
 from telha_queue.config import QueueConfig
-from telha_queue.engines.interface import Capabilities, Kinds, LimitSpec, Weights
+from telha_queue.engines.interface import Capabilities, Kinds, LimitKey, LimitSpec, OverrideSpec, Weights
+from telha_queue.engines.rocks import limit_rows
 from telha_queue.engines.rocks.fsck import check_meta_rows
-from telha_queue.engines.rocks.limit_rows import encode_limit, read_limits, read_weights
 from telha_queue.engines.rocks.paths import prepare_directory, validate_path
 from telha_queue.engines.rocks.pause_rows import read_pauses
 from telha_queue.engines.rocks.scope_names import ScopeCache
@@ -40,6 +41,7 @@ class RocksEngine(Store):
         self._workers = WorkerRegistry()
         self._own_config = self._config = config
         self._settings_lock = threading.RLock()
+        self._limits_lock = threading.RLock()  # a limit has two rows, which are read one after the other
         try:
             self.settings(False)
         except BaseException:
@@ -91,20 +93,35 @@ class RocksEngine(Store):
         owners = (job for each in scopes for job in self.list_key_owner(each, idempotency_key))
         return nlargest(limit, (job for job in owners if job.job_id.bytes < before), key=lambda job: job.job_id)
 
-    def paused(self) -> list[Pause]:
-        return read_pauses(self, self.scope_of)
+    def paused(self, now_us: int) -> list[Pause]:
+        return read_pauses(self, self.scope_of, now_us)
 
     def set_limit(self, spec: LimitSpec, now_us: int) -> bool:
-        return self.write_limit(spec.name, encode_limit(spec), now_us)
+        with self._locked_limits():
+            return self.write_limit(spec.name, limit_rows.encode_limit(spec), limit_rows.encode_budget(spec), now_us)
 
     def remove_limit(self, name: str, now_us: int) -> bool:
-        return self.write_limit(name, None, now_us)
+        with self._locked_limits():
+            return self.write_limit(name, None, None, now_us)
 
     def limits(self) -> list[LimitSpec]:
-        return read_limits(self)
+        with self._locked_limits():
+            return limit_rows.read_limits(self)
+
+    def _locked_limits(self) -> AbstractContextManager[object]:
+        raise_if_forked()  # the lock may have been inherited locked
+        return self._limits_lock
+
+    def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
+        return self.write_override(spec.name, spec.scope, spec.key, limit_rows.encode_override(spec), now_us)
+
+    def overrides(self, name: str, limit: int, after: LimitKey | None) -> list[OverrideSpec]:
+        with self._locked_limits():
+            spec = next((spec for spec in self.limits() if spec.name == name), None)
+            return limit_rows.read_overrides(self, spec, limit, after) if spec else []
 
     def weights(self) -> Weights:
-        return read_weights(self)
+        return limit_rows.read_weights(self)
 
     def configure(self, values: Mapping[str, Any]) -> None:
         rows = {
