@@ -6,11 +6,16 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from telha_queue import JobState, Scope
+from telha_queue import JobState, Scope, connect
 from telha_queue.errors import ConfigError
+from telha_queue.server.access import Permission
 from telha_queue.testing import memory_queue
 from telha_queue.worker import Worker, limited_backlog, task
 from tests.polling import TIMEOUT_SECS
+from tests.server.conftest import directory as directory
+from tests.server.conftest import jobs as jobs
+from tests.server.conftest import serve as serve
+from tests.server.conftest import tokens as tokens
 
 ACME, GLOBEX = Scope.named("acme"), Scope.named("globex")
 work = task("work", cost=10)(lambda job: None)
@@ -70,6 +75,16 @@ def test_run_until_idle_finishes_a_limited_backlog(clock, wait_until, monkeypatc
         wait_until(lambda: any(found))
         clock.advance(60)
         assert (exit_code.result(TIMEOUT_SECS), queue.counts()[JobState.COMPLETED]) == (0, 2)
+
+
+def test_run_rejects_a_token_that_cannot_look_for_limited_jobs(serve, tokens, tmpfs_path):
+    address = f"unix:{tmpfs_path}/grpc"
+    serve(http=None, grpc=address)
+    with connect(address, token=tokens.create("worker", [ACME], [Permission.LEASE])) as queue:
+        worker = Worker(queue, tasks=[work], scope=ACME)
+        with pytest.raises(ConfigError, match="waiting for limits requires reading jobs"):
+            worker.run(until_idle=True, wait_for_limits=True)
+        worker.stop()
 
 
 @pytest.mark.matrix(keep=["memory", "rocks"])
