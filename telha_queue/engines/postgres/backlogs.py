@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from telha_queue.engines.interface import JobGroup, LimitSpec
+from telha_queue.engines.interface import JobGroup, LimitSpec, OverrideSpec
 from telha_queue.engines.postgres.arrays import BYTEA, pack_rows
 from telha_queue.engines.postgres.database import Database
 from telha_queue.engines.postgres.limit_rows import read_key, read_limit
@@ -26,10 +26,18 @@ class LockedBacklogs:
     def __init__(self, database: Database, groups: Sequence[JobGroup]) -> None:
         lanes = {(scope, job.kind.encode(), (job.group or "").encode()) for scope, jobs in groups for job in jobs}
         self._counts: dict[LimitSpec, Counter[LimitKey | None]] = {}
-        for key, pending, *values in database.write(_LOCK, (pack_rows(lanes, BYTEA, BYTEA, BYTEA),)):
-            limit = read_limit(values)
-            self._counts.setdefault(limit, Counter())[read_key(limit.by, key)] = pending
-        self.backlog = Backlog(list(self._counts), lambda limit, key: self._counts[limit][key])
+        limits: dict[str, LimitSpec] = {}
+        overrides: dict[tuple[str, LimitKey], OverrideSpec] = {}
+        for stored_key, pending, *values in database.write(_LOCK, (pack_rows(lanes, BYTEA, BYTEA, BYTEA),)):
+            own = read_limit(values)  # with the key's override applied
+            limit, key = limits.setdefault(own.name, own), read_key(own.by, stored_key)
+            self._counts.setdefault(limit, Counter())[key] = pending
+            overrides[own.name, key] = OverrideSpec(own.name, *key, waiting=own.waiting)
+        self.backlog = Backlog(
+            list(self._counts),
+            lambda limit, key: self._counts[limit][key],
+            lambda limit, key: overrides.get((limit.name, key)),
+        )
 
     def record_change(self, before: StoredJob | None, after: StoredJob) -> None:
         """Count a job that the transaction creates or updates."""

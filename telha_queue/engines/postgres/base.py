@@ -6,7 +6,7 @@ import logging
 import os
 import threading
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from functools import cache
 from secrets import randbits
@@ -48,6 +48,7 @@ class EngineBase(ABC):
         self._last_seen_us = 0
         self._last_created_us = self.last_seen_us()
         self._writes_since_tidy = 0
+        self._knows_migrated = False
         self._reset_process_state()
         database.after_fork(self._reset_process_state)
 
@@ -74,6 +75,17 @@ class EngineBase(ABC):
     def _config(self) -> QueueConfig:
         return self._settings.config
 
+    def _is_migrated(self) -> bool:
+        """Whether the schema has budgets and timed pauses. On version 2, everything else must still work."""
+        if not self._knows_migrated:
+            [(self._knows_migrated,)] = self.database.read("SELECT to_regclass('{schema}.pause_end') IS NOT NULL")
+        return self._knows_migrated
+
+    def _end_pauses(self, now_us: int) -> None:
+        """Delete the timed pauses that have ended, before a statement that reads `pause`."""
+        if self._is_migrated():
+            self.database.write("SELECT {schema}.end_pauses_v1($1)", (now_us,))
+
     def _next_created_at(self, now_us: int, count: int = 1) -> int:
         """Reserve consecutive creation times and return the first."""
         with self._created_lock:
@@ -96,6 +108,11 @@ class EngineBase(ABC):
         """
         arguments = self._arguments_of(write)
         statement = _write_statement(len(arguments))
+        if write.costs:
+            costs = list(write.costs), list(write.costs.values())
+            statement, arguments = _followed_by("store_costs_v1", statement, arguments, costs)
+        if write.reported_cost:
+            statement, arguments = _followed_by("report_cost_v1", statement, arguments, write.reported_cost)
         if write.reserved_slots:
             statement, arguments = reserving(statement, arguments, write.reserved_slots)
         [(result,)] = self.database.write(statement, arguments, prepare=True)
@@ -119,7 +136,7 @@ class EngineBase(ABC):
     def _after_commit(self, write: Write, result: int) -> None:
         """Update the caches and wake waiters."""
         self._last_seen_us = max(self._last_seen_us, write.now_us)
-        may_free_slot = result == APPLIED_UNDER_LIMITS and write.has_finished
+        may_free_slot = result == APPLIED_UNDER_LIMITS and (write.has_finished or write.reported_cost is not None)
         self.database.notify(ready=write.has_pending or may_free_slot, finished=write.has_finished)
         if self.database.is_borrowed:
             return
@@ -160,6 +177,12 @@ class EngineBase(ABC):
 def placeholders(first: int, count: int) -> str:
     """Return a list of numbered SQL parameters."""
     return ", ".join(f"${number}" for number in range(first, first + count))
+
+
+def _followed_by(function: str, statement: str, arguments: list[Any], extra: Sequence[Any]) -> tuple[str, list[Any]]:
+    """Extend a call of `write_v1` by an SQL function that takes its result, the write's version and `extra`."""
+    call = f"SELECT {{schema}}.{function}(({statement}), $2, {placeholders(len(arguments) + 1, len(extra))})"
+    return call, [*arguments, *extra]
 
 
 @cache

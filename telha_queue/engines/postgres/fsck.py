@@ -37,8 +37,12 @@ _DERIVED = (
 _JOBS = f"""
     SELECT (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND NOT is_result),
         (SELECT length(value) FROM {{schema}}.blob WHERE blob.id = job.id AND is_result),
-        {", ".join(_DERIVED)}, {ROW_COLUMNS}
+        {", ".join(_DERIVED)}, {ROW_COLUMNS}, {{beside}}
     FROM {{schema}}.job"""
+_BESIDE_JOBS = """
+    coalesce((SELECT cost FROM {schema}.job_cost WHERE id = job.id), 1),
+    EXISTS (SELECT FROM {schema}.parked_job WHERE id = job.id AND version = job.version AND NOT job.ready),
+    (SELECT not_before FROM {schema}.parked_job WHERE id = job.id)"""
 _KEY_HOLDER = """
     SELECT id, record FROM {schema}.job_key LEFT JOIN {schema}.job USING (scope, id)
     WHERE scope = $1 AND is_unique = $2 AND key = $3"""
@@ -64,6 +68,25 @@ _LOST_LANES = """
         ) places GROUP BY scope, kind, job_group
         HAVING min(ARRAY[place]) IS DISTINCT FROM min(ARRAY[place]) FILTER (WHERE NOT is_job)
     ) lost HAVING count(*) > 0"""
+_RESTORE_LIMITS = "SELECT true FROM {schema}.restore_limits_v1()"
+_BUDGET_CHECKS = {
+    "keys whose total differs from their costs": """
+        SELECT FROM (
+            SELECT name, key, -total AS cost, true AS is_total FROM {schema}.limit_total
+            UNION ALL SELECT name, key, CASE WHEN at > counted_after THEN cost ELSE 0 END, false
+            FROM {schema}.limit_spend LEFT JOIN {schema}.limit_total USING (name, key)
+        ) terms GROUP BY name, key
+        HAVING sum(cost) <> 0 OR NOT bool_or(is_total) OR name NOT IN (SELECT name FROM {schema}.limit_budget)""",
+    "budgets without their limit": """
+        SELECT name, scope, per, kind_bounds FROM {schema}.limit_budget
+        EXCEPT SELECT name, scope, per, kind_bounds FROM {schema}.job_limit""",
+    "jobs that are held back as oversized, but fit": """
+        SELECT FROM {schema}.parked_job JOIN {schema}.job USING (id, version)
+        WHERE NOT {schema}.is_oversized_v1(place)""",
+}
+"""Queries for the rows that `_RESTORE_LIMITS` corrects."""
+_STRAY_COSTS = "SELECT id FROM {schema}.job_cost WHERE NOT EXISTS (SELECT FROM {schema}.job WHERE id = job_cost.id)"
+_STRAY_KEY_SETTINGS = "SELECT name, per FROM {schema}.key_setting EXCEPT SELECT name, per FROM {schema}.job_limit"
 
 _PUT_KEY = """
     INSERT INTO {schema}.job_key (scope, is_unique, key, id) VALUES ($1, $2, $3, $4)
@@ -73,6 +96,11 @@ _PUT_LINK = "INSERT INTO {schema}.link VALUES ($1, $2) ON CONFLICT DO NOTHING"
 _DELETE_LINK = "DELETE FROM {schema}.link WHERE dependency = $1 AND dependent = $2"
 _PUT_RELEASE = "INSERT INTO {schema}.pending_release VALUES ($1, $2) ON CONFLICT DO NOTHING"
 _DELETE_BLOB = "DELETE FROM {schema}.blob WHERE id = $1 AND is_result = $2"
+_PUT_COST = "SELECT {schema}.store_costs_v1(1, $2, ARRAY[$1::bytea], ARRAY[$3::bigint])"
+_DELETE_COST = "DELETE FROM {schema}.job_cost WHERE id = $1"
+_DELETE_KEY_SETTINGS = """
+    DELETE FROM {schema}.key_setting WHERE name = $1 AND per = $2
+        AND NOT EXISTS (SELECT FROM {schema}.job_limit WHERE name = $1 AND per = $2)"""
 _CORRECT_COUNTS = f"""
     INSERT INTO {{schema}}.count_delta (scope, kind, state, delta, at)
     SELECT *, 0 FROM ({_COUNT_ERRORS}) errors WHERE scope = $1 AND kind = $2 AND state = $3"""
@@ -90,7 +118,8 @@ class Fsck(EngineBase):
     """The consistency check of `Engine`."""
 
     def fsck(self, repair: bool) -> FsckReport:
-        audit = self.database.transaction(lambda: _Audit(self.database, self._config).run(), snapshot=True)
+        has_budgets = self._is_migrated()
+        audit = self.database.transaction(lambda: _Audit(self.database, self._config).run(has_budgets), snapshot=True)
         repairs = audit.repairs if repair else []
         repaired = Counter(each.kind for each in repairs if self.database.transaction(partial(self._repair, each)))
         return FsckReport(audit.jobs, dict(audit.found), dict(repaired), tuple(audit.findings))
@@ -117,16 +146,22 @@ class _Audit:
         self.findings: list[Finding] = []
         self.repairs: list[_Repair] = []
 
-    def run(self) -> _Audit:
-        for payload_bytes, result_bytes, *values in self._scan(_JOBS):
+    def run(self, has_budgets: bool) -> _Audit:
+        jobs = _JOBS.replace("{beside}", _BESIDE_JOBS if has_budgets else "1, false, NULL::bigint")
+        for payload_bytes, result_bytes, *values, cost, is_parked, due_us in self._scan(jobs):
             self.jobs += 1
-            self._check_job(values[: len(_DERIVED)], values[len(_DERIVED) :], payload_bytes, result_bytes)
+            stored = dict(zip(_DERIVED, values, strict=False))
+            if is_parked:
+                stored |= {"ready": True, "not_before": due_us}
+            self._check_job(stored, values[len(_DERIVED) :], cost, payload_bytes, result_bytes)
         self._check_orphans()
         self._check_metadata()
+        if has_budgets:
+            self._check_budgets()
         return self
 
     def _check_job(
-        self, derived: list[Any], values: list[Any], payload_bytes: int | None, result_bytes: int | None
+        self, stored: dict[str, Any], values: list[Any], cost: int, payload_bytes: int | None, result_bytes: int | None
     ) -> None:
         try:
             row = read_row(values, None)
@@ -136,7 +171,9 @@ class _Audit:
             job_id, _, scope, *_ = values
             self._report(Finding(kind, scope, _uuid(job_id), job_id, str(error)))
             return
-        stored = dict(zip(_DERIVED, derived, strict=True))
+        if cost != row.job.cost:
+            detail = f"budgets count the job's cost as {cost}, not {row.job.cost}"
+            self._report_job(FindingKind.LIMIT_WRONG, row, detail, _PUT_COST, row.id, row.version, row.job.cost)
         if columns.not_before is not None:
             del stored["ready"]  # a claim sets it once the job is due
         if wrong := [name for name, value in stored.items() if value != getattr(columns, name)]:
@@ -227,7 +264,18 @@ class _Audit:
             self._report(finding, _CORRECT_COUNTS, scope, kind, state)
         for (lanes,) in self._scan(_LOST_LANES):
             finding = Finding(FindingKind.LIMIT_WRONG, None, None, b"", f"lanes that omit ready jobs: {lanes}")
-            self._report(finding, "SELECT true FROM {schema}.restore_limits_v1()")
+            self._report(finding, _RESTORE_LIMITS)
+
+    def _check_budgets(self) -> None:
+        for (job_id,) in self._scan(_STRAY_COSTS):
+            finding = Finding(FindingKind.LIMIT_WRONG, None, _uuid(job_id), job_id, "a cost without its job")
+            self._report(finding, _DELETE_COST, job_id)
+        for name, by in self._scan(_STRAY_KEY_SETTINGS):
+            finding = Finding(FindingKind.LIMIT_WRONG, None, None, name, "overrides or cooldowns without their limit")
+            self._report(finding, _DELETE_KEY_SETTINGS, name, by)
+        for what, query in _BUDGET_CHECKS.items():
+            for (count,) in self._scan(f"SELECT count(*) FROM ({query}) wrong HAVING count(*) > 0"):
+                self._report(Finding(FindingKind.LIMIT_WRONG, None, None, b"", f"{what}: {count}"), _RESTORE_LIMITS)
 
     def _scan(self, query: str) -> Iterator[tuple[Any, ...]]:
         self._database.read(f"DECLARE fsck NO SCROLL CURSOR FOR {query}")

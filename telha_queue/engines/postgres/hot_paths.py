@@ -33,8 +33,9 @@ from telha_queue.engines.interface import (
 from telha_queue.engines.postgres.backlogs import BacklogNearlyFull
 from telha_queue.engines.postgres.leasing import Claim, Leasing
 from telha_queue.engines.postgres.operations import Operations
+from telha_queue.engines.postgres.working_set import WorkingSet
 from telha_queue.engines.postgres.write import Write
-from telha_queue.engines.rules.updates import endings, fenced_many, with_result
+from telha_queue.engines.rules.updates import endings, fenced, fenced_many, update, with_result
 from telha_queue.errors import JobError, ServerUnreachable
 from telha_queue.job import JobRecord
 from telha_queue.model.transitions import Command, Operation
@@ -55,7 +56,10 @@ class HotPaths(Leasing, Operations):
         first_us = self._next_created_at(now_us, len(jobs))
         write = Write(min(first_us + len(jobs) - 1, MAX_TIME_US))
         stored = write.insert_new(scope, jobs, self._random_bits(len(jobs)), first_us, now_us, MAX_INLINE_BYTES, self)
+        write.costs = costs = {}
         for job, record in zip(jobs, stored, strict=True):
+            if job.cost != 1:
+                costs[record.job_id.bytes] = job.cost
             if len(job.payload) > MAX_INLINE_BYTES:
                 write.blobs[record.job_id.bytes, False] = job.payload
         try:
@@ -81,6 +85,18 @@ class HotPaths(Leasing, Operations):
 
     def stats(self, token: LeaseToken, detail: str, now_us: int) -> JobRecord:
         return self._fenced(token, Command(Operation.STATS, detail=detail), now_us)
+
+    def report_cost(self, token: LeaseToken, cost: int, now_us: int) -> JobRecord:
+        command, write = Command(Operation.STATS, detail=f"cost {cost}"), Write(now_us)
+        write.reported_cost = token.job_id, cost
+        if jobs := self._commit_cached(write, (token,), (command,), None):
+            return jobs[0]
+
+        def rule(rows: WorkingSet) -> JobRecord:
+            rows.report_cost(token.job_id, cost)
+            return update(rows, fenced(token, command), now_us)
+
+        return self._run(rule, now_us, [token.job_id])
 
     def complete(self, token: LeaseToken, accept_late: bool, result: bytes | None, now_us: int) -> JobRecord:
         command = _COMPLETE_LATE if accept_late else _COMPLETE

@@ -1,36 +1,33 @@
-"""Storing limits and weights, and reporting their usage. The SQL function `schedule_v1` enforces them."""
+"""Storing limits, overrides, cooldowns and weights. The SQL function `schedule_v1` enforces them."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import TypeVar
-
-from telha_queue.engines.interface import KeyUsages, LimitBlocks, LimitSpec, Weights
+from telha_queue.engines.interface import LimitKey, LimitSpec, OverrideSpec, Weights
 from telha_queue.engines.postgres.base import EngineBase, placeholders
-from telha_queue.engines.postgres.limit_rows import LIMIT_COLUMNS, limit_values, read_key, read_limit
-from telha_queue.engines.rules.limits import keeps_starts
+from telha_queue.engines.postgres.limit_rows import (
+    BUDGET_COLUMNS,
+    BUDGET_JOIN,
+    LIMIT_COLUMNS,
+    OVERRIDE_NUMBERS,
+    budget_values,
+    key_bytes,
+    limit_values,
+    read_key,
+    read_limit,
+)
+from telha_queue.engines.rules.limits import keeps_costs, keeps_starts
 from telha_queue.limits import MAX_LIMITS
-
-T = TypeVar("T")
 
 _INSERT = f"INSERT INTO {{schema}}.job_limit ({LIMIT_COLUMNS}) VALUES ({placeholders(1, 10)})"
 _DELETE = "DELETE FROM {schema}.job_limit WHERE name = $1 RETURNING true"
-_USAGE = """
-    SELECT per, key, sum(leased)::bigint, sum(started)::bigint FROM {schema}.job_limit l, LATERAL (
-        SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0 FROM {schema}.taken_slots_v1($3)
-        WHERE {schema}.limit_matches_v1(l, scope, kind, grouped)
-        UNION ALL SELECT key, 0, 1 FROM {schema}.limit_start WHERE name = $1 AND at > $3 - rate_us
-    ) used (key, leased, started)
-    WHERE name = $1 GROUP BY per, key ORDER BY 3 DESC, 4 DESC, key LIMIT $2"""
-_BLOCKS = """
-    SELECT name, u.running >= l.running, full_until, nullif(substr(holder, 10), id)
-    FROM {schema}.job j JOIN {schema}.job_limit l ON {schema}.limit_matches_v1(l, j.scope, kind, grouped),
-        {schema}.key_usage_v1(l, {schema}.limit_key_v1(per, j.scope, kind, job_group), $3) u
-    WHERE id = $2 AND (j.scope = $1 AND state = 0) IS TRUE ORDER BY name"""
+_INSERT_BUDGET = f"INSERT INTO {{schema}}.limit_budget ({BUDGET_COLUMNS}) VALUES ({placeholders(1, 6)})"
+_SET_KEY = f"SELECT {{schema}}.set_key_v1(({placeholders(1, 10)})::{{schema}}.key_setting, $11, $12)"
+_BY_SHAPE = {(True, True): "group", (True, False): "scope", (False, True): "kind", (False, False): "all"}
+"""What a limit counts by, for whether its keys have a scope and a text."""
+_OVERRIDES = f"""
+    SELECT per, key, {OVERRIDE_NUMBERS} FROM {{schema}}.key_setting
+    WHERE name = $1 AND key >= $2 AND num_nonnulls({OVERRIDE_NUMBERS}) > 0 ORDER BY key LIMIT $3"""
 _SET_WEIGHT = "INSERT INTO {schema}.weight VALUES ($1, $2) ON CONFLICT (scope) DO UPDATE SET weight = $2"
-_INDEXED_PLANS = """
-    SELECT set_config(name, 'off', true)
-    FROM unnest('{enable_seqscan,enable_bitmapscan,enable_sort,enable_incremental_sort,jit}'::text[]) name"""
 
 
 class Limits(EngineBase):
@@ -46,7 +43,13 @@ class Limits(EngineBase):
             if old != spec:
                 self.database.write(_DELETE, (spec.name.encode(),))
                 self.database.write(_INSERT, limit_values(spec))
+                if old is not None and old.cost_count is not None:
+                    self.database.write("DELETE FROM {schema}.limit_budget WHERE name = $1", (spec.name.encode(),))
+                if spec.cost_count is not None:
+                    self.database.write(_INSERT_BUDGET, budget_values(spec))
                 self._apply_change(spec.name, drops_starts=old is None or not keeps_starts(old, spec))
+                if old is not None and old.cost_count is not None and not keeps_costs(old, spec):
+                    self.database.write("SELECT true FROM {schema}.drop_spends_v1($1)", (spec.name.encode(),))
             self.database.notify(ready=True)
             return True
 
@@ -67,25 +70,30 @@ class Limits(EngineBase):
         return existed
 
     def limits(self) -> list[LimitSpec]:
-        rows = self.database.read(f"SELECT {LIMIT_COLUMNS} FROM {{schema}}.job_limit ORDER BY name")
-        return [read_limit(values) for values in rows]
+        if self._is_migrated():
+            query = f"SELECT {LIMIT_COLUMNS}, cost_count, cost_us FROM {{schema}}.job_limit {BUDGET_JOIN} ORDER BY name"
+        else:
+            query = f"SELECT {LIMIT_COLUMNS} FROM {{schema}}.job_limit ORDER BY name"
+        return [read_limit(values) for values in self.database.read(query)]
 
-    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
-        rows = self.database.read(_USAGE, (name.encode(), max_keys, now_us))
-        return [(*read_key(by, key), running, starts) for by, key, running, starts in rows]
+    def set_override(self, spec: OverrideSpec, now_us: int) -> bool:
+        results = self._set_key(spec, None, is_cooldown=False)
+        return results[-1] is not None if any(spec[3:]) else any(results)
 
-    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
-        blocks: LimitBlocks = []
-        rows = self._read_usage(lambda: self.database.read(_BLOCKS, (scope, job_id, now_us)))
-        for stored_name, is_full, until_us, holder in rows:
-            name = stored_name.decode(errors="replace")
-            if is_full:
-                blocks.append((name, "running", None, None))
-            if until_us is not None:
-                blocks.append((name, "rate", until_us, None))
-            if holder is not None:
-                blocks.append((name, "ordered", None, holder))
-        return blocks
+    def overrides(self, name: str, limit: int, after: LimitKey | None) -> list[OverrideSpec]:
+        if not self._is_migrated():
+            return []
+        rows = self.database.read(
+            _OVERRIDES, (name.encode(), b"" if after is None else key_bytes(after) + b"\0", limit)
+        )
+        return [OverrideSpec(name, *read_key(by, key), *numbers) for by, key, *numbers in rows]
+
+    def cool_down(
+        self, name: str, scope: bytes | None, key: str | None, until_us: int, only_extends: bool, now_us: int
+    ) -> bool:
+        end_us = until_us if until_us > now_us else None
+        results = self._set_key(OverrideSpec(name, scope, key), end_us, is_cooldown=True, only_extends=only_extends)
+        return results[-1] is not None
 
     def set_weight(self, scope: bytes, weight: int) -> None:
         if weight == 1:
@@ -97,6 +105,21 @@ class Limits(EngineBase):
     def weights(self) -> Weights:
         return self.database.read("SELECT scope, weight FROM {schema}.weight ORDER BY scope")
 
+    def _set_key(
+        self, spec: OverrideSpec, until_us: int | None, *, is_cooldown: bool, only_extends: bool = False
+    ) -> list[bool | None]:
+        """Call `set_key_v1`. Returns each attempt's result, because one whose reply was lost may have committed."""
+        by = _BY_SHAPE[spec.scope is not None, spec.key is not None]
+        row = spec.name.encode(), key_bytes((spec.scope, spec.key)), by, *spec[3:], until_us
+        results: list[bool | None] = []
+
+        def store() -> None:
+            results.append(self.database.write(_SET_KEY, (*row, is_cooldown, only_extends), prepare=True)[0][0])
+            self.database.notify(ready=True)
+
+        self.database.transaction(store)
+        return results
+
     def _lock_limits(self) -> None:
         self.database.write("SELECT true FROM {schema}.meta FOR UPDATE")
 
@@ -104,12 +127,3 @@ class Limits(EngineBase):
         self.database.write("SELECT true FROM {schema}.apply_limits_v1()")
         if drops_starts:  # no lease can add one now, because this transaction has the scheduler lock
             self.database.write("DELETE FROM {schema}.limit_start WHERE name = $1", (name.encode(),))
-
-    def _read_usage(self, read: Callable[[], T]) -> T:
-        """Run `read` in a snapshot with the planner settings of a lease, which shares the plans of `key_usage_v1`."""
-
-        def work() -> T:
-            self.database.read(_INDEXED_PLANS)
-            return read()
-
-        return self.database.transaction(work, snapshot=True)

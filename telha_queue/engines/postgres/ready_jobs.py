@@ -8,14 +8,16 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any
 
-from telha_queue.engines.interface import Kinds, LimitSpec
+from telha_queue.engines.interface import Kinds, LimitKey, LimitSpec
 from telha_queue.engines.postgres.filters import kind_bounds
-from telha_queue.engines.postgres.limit_rows import read_key
-from telha_queue.engines.postgres.limits import Limits
+from telha_queue.engines.postgres.lease_replay import Candidate, LimitState, replay_lease
+from telha_queue.engines.postgres.limit_rows import OVERRIDE_NUMBERS, key_bytes, read_key, read_override
+from telha_queue.engines.postgres.limit_usage import LimitUsage
 from telha_queue.engines.postgres.rows import ID_AT, PLACE_AT, ROW_COLUMNS
-from telha_queue.engines.rules.limits import LimitKey, limit_key
+from telha_queue.engines.rules.budgets import Level, level_of
+from telha_queue.engines.rules.limits import with_override
 
 _PLACE_BYTES = ID_AT - PLACE_AT + 16
 
@@ -33,17 +35,15 @@ _UNLIMITED_PAGE = """
     WHERE NOT is_limited AND (scope, place) > ($5, $6) AND job_group = coalesce($4, job_group)
     ORDER BY scope, place LIMIT $7"""
 _LANE_HEADS = """
-    SELECT scope, kind, most, ARRAY(
-        (SELECT place FROM {schema}.marked_jobs_v1(scope, kind, false, $3) WHERE NOT grouped LIMIT most)
+    SELECT scope, kind, ARRAY(
+        SELECT * FROM {schema}.lane_prefix_v1(scope, kind, '', '', $3) WHERE NOT grouped
         UNION ALL
         SELECT place || job_group FROM {schema}.marked_jobs_v1(scope, kind, true, $3) WHERE grouped AND are_short
         UNION ALL
         SELECT place || job_group FROM (
             SELECT job_group, (min(ARRAY[place]))[1] AS first FROM unnest(groups, places) known (job_group, place)
             WHERE grouped AND NOT are_short AND job_group <> '' GROUP BY job_group
-        ) lanes, LATERAL (
-            SELECT place FROM {schema}.lane_jobs_v1(scope, kind, job_group, first, $3) WHERE is_due LIMIT most
-        ) head
+        ) lanes, {schema}.lane_prefix_v1(scope, kind, job_group, first, $3) place
     ) FROM (
         SELECT scope, kind, array_agg(job_group) AS groups, array_agg(place) AS places,
             sum(pending) <= 5 * count(place) AS are_short
@@ -56,11 +56,10 @@ _LANE_HEADS = """
         WHERE scope = coalesce($1, scope) AND width_bucket(kind, $2::bytea[]) % 2 = 1
         GROUP BY scope, kind HAVING count(place) > 0 AND sum(pending) > 0 OFFSET 0
     ) kinds, LATERAL (
-        SELECT grouped, min(least(running, rate_count)) AS most
-        FROM {schema}.job_limit l, (VALUES (false), (true)) g (grouped)
-        WHERE {schema}.limit_matches_v1(l, kinds.scope, kind, grouped) GROUP BY grouped
-    ) limited WHERE most IS NOT NULL AND NOT {schema}.is_paused_v1(scope, kind)"""
-"""Selects at least the first `most` jobs of each lane, in order within the lane, each as its place and group.
+        SELECT DISTINCT grouped FROM {schema}.lease_limits_v1() l, (VALUES (false), (true)) g (grouped)
+        WHERE {schema}.limit_matches_v1(l, kinds.scope, kind, grouped)
+    ) limited WHERE NOT {schema}.is_paused_v1(scope, kind)"""
+"""Selects at least the jobs of `lane_prefix_v1` for each lane, each as its place and group.
 
 Seeking to a lane costs as much as reading about five jobs, so a kind whose lanes are shorter is read whole. The
 redundant condition on `lane_update` selects its index, which skips the dead rows of a bulk action.
@@ -73,44 +72,28 @@ _OTHER_CANDIDATES = """
         AND {schema}.is_due_v1(not_before, expires_at, moved_at, $3)
     END"""
 """$4 has the ids of the jobs that hold back ordered keys, which may be anywhere in their lanes."""
-_USED_KEYS = """
-    SELECT key, room, holder FROM {schema}.job_limit l, LATERAL (
-        SELECT key, least(running - sum(leased), rate_count - sum(started)) AS room, (min(place))[1] AS holder FROM (
-            SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 1, 0, NULL::bytea[]
-            FROM {schema}.taken_slots_v1($2)
-            WHERE running IS NOT NULL AND {schema}.limit_matches_v1(l, scope, kind, grouped)
-            UNION ALL SELECT key, 0, 1, NULL FROM {schema}.limit_start WHERE name = $1 AND at > $2 - rate_us
-            UNION ALL SELECT {schema}.limit_key_v1(per, scope, kind, job_group), 0, 0, ARRAY[place] FROM {schema}.job
-            WHERE requeued AND ordered AND {schema}.limit_matches_v1(l, scope, kind, grouped)
-        ) uses (key, leased, started, place) GROUP BY key
-    ) used WHERE name = $1"""
+_SLOTS = """
+    SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), count(*)
+    FROM {schema}.job_limit l, {schema}.taken_slots_v1($2) j
+    WHERE name = $1 AND {schema}.limit_matches_v1(l, j.scope, kind, grouped) GROUP BY 1"""
+_STARTS = """
+    SELECT key, count(*) FROM {schema}.limit_start s WHERE name = $1 AND at > $2::bigint - coalesce(
+        (SELECT rate_us FROM {schema}.key_setting WHERE $4 AND name = $1 AND key = s.key), $3
+    ) GROUP BY key"""
+_HOLDERS = """
+    SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), (array_agg(place ORDER BY place))[:2]
+    FROM {schema}.job_limit l, {schema}.job j
+    WHERE name = $1 AND requeued AND {schema}.limit_matches_v1(l, j.scope, kind, grouped) GROUP BY 1"""
+_SETTINGS = f"""
+    SELECT key, (cooldown_until > $3) IS TRUE, {OVERRIDE_NUMBERS} FROM {{schema}}.key_setting
+    WHERE name = $1 AND key = ANY ($2::bytea[])"""
+_SPENT = """
+    SELECT key, {schema}.spent_v1($1, key, after) FROM unnest($2::bytea[], $3::bigint[]) windows (key, after)"""
+_COSTS = "SELECT id, cost FROM {schema}.job_cost WHERE id = ANY ($1::bytea[])"
 _ROWS = f"SELECT scope, state, place, {ROW_COLUMNS} FROM {{schema}}.job WHERE id = ANY ($1::bytea[]) ORDER BY 1, 3"
 
 
-class _Job(NamedTuple):
-    place: bytes
-    scope: bytes
-    kind: str
-    group: str | None
-
-
-class _Capacity:
-    """How many more jobs each key of a limit may start."""
-
-    def __init__(self, limit: LimitSpec, used_keys: list[tuple[Any, ...]]) -> None:
-        self.limit = limit
-        self.holders = {read_key(limit.by, key): place for key, _, place in used_keys if place is not None}
-        self._room: dict[LimitKey, int] = {read_key(limit.by, key): room for key, room, _ in used_keys}
-        self._most = min(filter(None, (limit.running, limit.rate_count)))
-
-    def allows(self, key: LimitKey, place: bytes) -> bool:
-        return self._room.get(key, self._most) > 0 and self.holders.get(key) in (None, place)
-
-    def take(self, key: LimitKey) -> None:
-        self._room[key] = self._room.get(key, self._most) - 1
-
-
-class ReadyJobs(Limits):
+class ReadyJobs(LimitUsage):
     """Implements `Engine.ready_counts` and the ready filter of `Engine.list`."""
 
     def ready_counts(self, scope: bytes | None, kinds: Kinds, now_us: int) -> dict[str, int]:
@@ -120,7 +103,7 @@ class ReadyJobs(Limits):
                 counts[kind.decode(errors="replace")] += count
             return {kind: count for kind, count in sorted(counts.items()) if count}
 
-        return self._read_usage(read)
+        return self._read_usage(read, now_us)
 
     def _ready_page(
         self, scope: bytes | None, kinds: Kinds, group: str | None, now_us: int, after: tuple[bytes, bytes], size: int
@@ -135,34 +118,63 @@ class ReadyJobs(Limits):
                     positions.append((job.scope, job.place))
             return self.database.read(_ROWS, ([_id_at(place) for _, place in sorted(positions)[:size]],))
 
-        return self._read_usage(read)
+        return self._read_usage(read, now_us)
 
-    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[_Job]:
+    def _allowed_jobs(self, scope: bytes | None, kinds: Kinds, now_us: int) -> Iterator[Candidate]:
         """Yield the ready jobs that a limit applies to."""
-        capacities = [
-            _Capacity(limit, self.database.read(_USED_KEYS, (limit.name.encode(), now_us)))
-            for limit in self.limits()
-            if limit.running or limit.rate_count
-        ]
-        if not capacities:
+        limits = [LimitState(limit) for limit in self.limits() if limit.restricts_leases]
+        if not limits:
             return
+        for each in limits:
+            if each.spec.ordered:
+                each.requeued = self._by_key(each.spec, _HOLDERS)
+        holders = [_id_at(places[0]) for each in limits for places in each.requeued.values()]
+        if levels := {level_of(each.spec) for each in limits if each.spec.cost_count}:
+            # A budget also keeps room for jobs that the filter does not match.
+            jobs = self._candidates(None if Level.QUEUE in levels else scope, None, holders, now_us)
+            costs: dict[bytes, int] = dict(self.database.read(_COSTS, ([_id_at(job.place) for job in jobs],)))
+            jobs = [job._replace(cost=costs.get(_id_at(job.place), 1)) for job in jobs]
+        else:
+            jobs = self._candidates(scope, kinds, holders, now_us)
+        for each in limits:
+            self._load_usage(each, jobs, now_us)
+        yield from replay_lease(limits, jobs, scope, kinds)
+
+    def _candidates(self, scope: bytes | None, kinds: Kinds, holders: list[bytes], now_us: int) -> list[Candidate]:
+        """Return the due jobs that a lease could reach, in lease order and without their costs."""
         parameters = scope, kind_bounds(kinds), now_us
-        candidates = {}
-        for job_scope, kind, most, heads in self.database.read(_LANE_HEADS, parameters):
-            taken: dict[bytes, int] = {}
-            for head in heads:
-                place, group = head[:_PLACE_BYTES], head[_PLACE_BYTES:]
-                if (count := taken.get(group, 0)) < most:
-                    taken[group], candidates[place] = count + 1, (place, job_scope, kind, group)
-        holders = [_id_at(place) for each in capacities for place in each.holders.values() if place not in candidates]
-        candidates.update((row[0], row) for row in self.database.read(_OTHER_CANDIDATES, (*parameters, holders)))
-        for place, job_scope, kind, group in sorted(candidates.values()):
-            job = _Job(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
-            keys = [(each, key) for each in capacities if (key := limit_key(each.limit, *job[1:])) is not None]
-            if all(capacity.allows(key, place) for capacity, key in keys):
-                for capacity, key in keys:
-                    capacity.take(key)
-                yield job
+        rows = {
+            (head[:_PLACE_BYTES], job_scope, kind, head[_PLACE_BYTES:])
+            for job_scope, kind, heads in self.database.read(_LANE_HEADS, parameters)
+            for head in heads
+        }
+        rows.update(self.database.read(_OTHER_CANDIDATES, (*parameters, holders)))
+        return [
+            Candidate(place, job_scope, kind.decode(errors="replace"), group.decode(errors="replace") or None)
+            for place, job_scope, kind, group in sorted(rows)
+        ]
+
+    def _load_usage(self, limit: LimitState, jobs: list[Candidate], now_us: int) -> None:
+        """Read the settings and the usage of the keys of some jobs."""
+        spec = limit.spec
+        keys = [*{key for job in jobs if (key := limit.key_of(job))}]
+        stored_keys = [key_bytes(key) for key in keys]
+        for stored, is_cooling, *numbers in self.database.read(_SETTINGS, (spec.name.encode(), stored_keys, now_us)):
+            key = read_key(spec.by, stored)
+            limit.overridden[key] = with_override(spec, read_override(spec.name, spec.by, stored, numbers))
+            if is_cooling:
+                limit.cooling.add(key)
+        if spec.running:
+            limit.running.update(self._by_key(spec, _SLOTS, now_us))
+        if spec.rate_count:
+            limit.starts.update(self._by_key(spec, _STARTS, now_us, spec.rate_us, bool(limit.overridden)))
+        if spec.cost_count:
+            starts_us = [now_us - (limit.spec_of(key).cost_us or 0) for key in keys]
+            limit.spent = self._by_key(spec, _SPENT, stored_keys, starts_us)
+
+    def _by_key(self, limit: LimitSpec, query: str, *parameters: object) -> dict[LimitKey, Any]:
+        rows = self.database.read(query, (limit.name.encode(), *parameters))
+        return {read_key(limit.by, key): value for key, value in rows}
 
 
 def _id_at(place: bytes) -> bytes:

@@ -20,9 +20,7 @@ _COUNTS = """
 _COUNTS_BY_KIND = """
     SELECT kind, state, sum(delta)::bigint FROM {schema}.count_delta WHERE scope = coalesce($1, scope) AND state >= 0
     GROUP BY kind, state HAVING sum(delta) <> 0 ORDER BY kind"""
-_NEXT_DUE = """
-    SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3), min(ends_at))
-    FROM {schema}.reserved_slot WHERE ends_at > $3"""
+_NEXT_DUE = "SELECT least({schema}.next_due_v1($1, $2, $3), {schema}.next_window_v1($1, $2, $3))"
 _XMIN_AGE = """
     SELECT coalesce(max(age(xid)), 0)::bigint FROM (
         SELECT unnest(ARRAY[backend_xmin, backend_xid]) FROM pg_stat_activity

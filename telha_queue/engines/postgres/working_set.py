@@ -144,14 +144,21 @@ class WorkingSet:
         """Record that all dependents of a job have been updated."""
         self._write.releases[job_id] = None
 
+    def report_cost(self, job_id: bytes, cost: int) -> None:
+        """Replace the cost of the latest lease of a job that this attempt updates."""
+        self._write.reported_cost = job_id, cost
+
     def build_write(self) -> Write:
         """Return the buffered changes as a write that succeeds only if no used row has changed. Call it once."""
         write = self._write
         write.changes = self._changes
         write.reserved_slots = self._reserved_slots
         write.checks_backlog = self.backlog is None
+        write.costs = costs = {}
         for job_id, job in self._jobs.items():
             row = self._loaded_rows.get(job_id)
+            if job is not None and job.cost != (1 if row is None else row.job.cost):
+                costs[job_id] = job.cost
             if row is None:
                 if job is not None:
                     write.insert(self.record(job))

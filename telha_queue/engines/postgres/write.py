@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from telha_queue._internal._postgres import COMPLETIONS as COMPLETIONS
@@ -29,6 +29,10 @@ class Write(JobWrites):
     """
 
     reserved_slots: Sequence[ReservedSlot] = ()
+    costs: Mapping[bytes, int] = {}
+    """By job id, for the new jobs whose cost is not 1 and the others whose cost changes."""
+    reported_cost: tuple[bytes, int] | None = None
+    """The id of an updated job, and the cost of its lease."""
 
     def __init__(self, now_us: int) -> None:
         super().__init__(new_version())

@@ -159,6 +159,12 @@ BEGIN
         FROM {schema}.job WHERE state = 1 AND claim = p_version;
         RETURN;
     END IF;
+    IF v_has_pauses THEN
+        IF {schema}.end_pauses_v1(p_now) THEN  -- the bound has left out their jobs
+            v_bound := NULL;
+            p_due_after := 0;
+        END IF;
+    END IF;
     IF v_limited_kinds IS NOT NULL AND NOT v_is_scheduled THEN
         v_is_scheduled := EXISTS (
             SELECT FROM unnest(p_kinds || p_prefixes) kind WHERE width_bucket(kind, v_limited_kinds) % 2 = 1

@@ -1,6 +1,6 @@
 -- Writes record the arrival of ready and delayed jobs, and delete the application data that a purged job owns.
 
--- Deletes jobs with their blobs and the application data that they own. Requires the settings of write_v1.
+-- Deletes jobs with their blobs, their costs and the application data that they own. Requires the settings of write_v1.
 CREATE FUNCTION {schema}.purge_v1(p_ids bytea[]) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     v_steps CONSTANT bytea := decode('0b', 'hex') || 'telha.steps';  -- see rules/owned_rows.py
@@ -22,6 +22,11 @@ BEGIN
         END LOOP;
     END LOOP;
     DELETE FROM {schema}.blob WHERE id = ANY (p_ids);
+    DELETE FROM {schema}.job_cost WHERE id = ANY (p_ids);
+    IF FOUND THEN  -- unpark_v1 locks these rows before their jobs, and deletes those that it has locked
+        DELETE FROM {schema}.parked_job
+        WHERE id = ANY (ARRAY(SELECT id FROM {schema}.parked_job WHERE id = ANY (p_ids) FOR UPDATE SKIP LOCKED));
+    END IF;
 END $$;
 
 -- Applies everything and returns 1, or 2 under limits, as does a call that is sent again. Otherwise it applies

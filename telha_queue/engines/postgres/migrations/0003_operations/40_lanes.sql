@@ -63,7 +63,7 @@ BEGIN
     v_heads := ARRAY(
         SELECT ctid FROM {schema}.scope_head WHERE closed_until <= p_now
         UNION ALL
-        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates)) u, LATERAL (
+        SELECT h.ctid FROM (SELECT DISTINCT scope FROM unnest(v_updates || v_opened)) u, LATERAL (
             SELECT ctid, closed_until FROM {schema}.scope_head WHERE scope = u.scope OFFSET 0
         ) h WHERE h.closed_until IS NOT NULL
     );

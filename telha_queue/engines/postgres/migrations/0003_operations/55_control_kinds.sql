@@ -28,7 +28,7 @@ RETURNS TABLE (l {schema}.job_limit, key bytea, added bigint) LANGUAGE sql STABL
     WHERE l.waiting IS NOT NULL
 $$;
 
--- Locks the keys of new jobs. Returns each key's number of pending jobs, and whether the new ones fit.
+-- Locks the keys of new jobs. Returns each key's own limit, its number of pending jobs, and whether the new ones fit.
 CREATE OR REPLACE FUNCTION {schema}.lock_backlogs_v1(p_jobs {schema}.lane_v1[])
 RETURNS TABLE (spec {schema}.job_limit, key bytea, pending bigint, fits boolean) LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
@@ -40,7 +40,7 @@ BEGIN
     SELECT DISTINCT hashtext(encode((b.l).name || b.key, 'hex')) & 65535 FROM {schema}.backlog_keys_v1(p_jobs) b
     ORDER BY 1 ON CONFLICT (bucket) DO UPDATE SET bucket = excluded.bucket WHERE false;  -- only locks the row
     FOR k IN SELECT * FROM {schema}.backlog_keys_v1(p_jobs) LOOP
-        spec := k.l;
+        spec := {schema}.limit_of_key_v1(k.l, k.key);
         key := k.key;
         IF spec.per = 'group' THEN
             SELECT count(*) INTO pending FROM (

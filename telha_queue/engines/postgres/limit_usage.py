@@ -1,0 +1,112 @@
+"""What the keys of a limit have used, and which rules block a job."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from telha_queue.engines.interface import KeyUsages, LimitBlocks
+from telha_queue.engines.postgres.limit_rows import read_key, read_override
+from telha_queue.engines.postgres.limits import Limits
+
+T = TypeVar("T")
+
+_USAGE = """
+    WITH spec AS (
+        SELECT l, l.*, b.cost_count, b.cost_us FROM {schema}.job_limit l LEFT JOIN {schema}.limit_budget b USING (name)
+        WHERE name = $1
+    ), own AS MATERIALIZED (
+        SELECT * FROM {schema}.key_setting WHERE name = $1
+    ), uses (key, leased, started, spent, pending, oversized) AS (
+        SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), 1, 0, 0, 0, 0
+        FROM spec, {schema}.taken_slots_v1($3) j WHERE {schema}.limit_matches_v1(l, j.scope, kind, grouped)
+        UNION ALL
+        SELECT key, 0, 1, 0, 0, 0 FROM spec, {schema}.limit_start s LEFT JOIN own USING (key)
+        WHERE s.name = $1 AND at > $3 - coalesce(own.rate_us, spec.rate_us)
+        UNION ALL
+        SELECT key, 0, 0, {schema}.spent_v1($1, key, $3 - coalesce(own.cost_us, spec.cost_us)), 0, 0
+        FROM spec, {schema}.limit_total t LEFT JOIN own USING (key) WHERE t.name = $1
+        UNION ALL
+        SELECT {schema}.limit_key_v1(per, j.scope, kind, job_group), 0, 0, 0, jobs, 0 FROM spec, LATERAL (
+            SELECT scope, kind, '', delta FROM {schema}.count_delta
+            WHERE waiting IS NOT NULL AND per <> 'group' AND state = 0
+            UNION ALL SELECT scope, kind, job_group, 1 FROM {schema}.job
+            WHERE waiting IS NOT NULL AND per = 'group' AND grouped AND state = 0 OFFSET 0
+        ) j (scope, kind, job_group, jobs) WHERE {schema}.backlog_matches_v1(l, j.scope, kind, job_group <> '')
+        UNION ALL
+        SELECT costly.key, 0, 0, 0, 0, 1 FROM (
+            SELECT {schema}.limit_key_v1(per, j.scope, j.kind, j.job_group) AS key, cost, cost_count
+            FROM spec, LATERAL (
+                SELECT * FROM {schema}.job_cost WHERE spec.cost_count IS NOT NULL
+                    AND cost > least(spec.cost_count, (SELECT min(cost_count) FROM own)) OFFSET 0
+            ) c, LATERAL (SELECT * FROM {schema}.job WHERE id = c.id OFFSET 0) j
+            WHERE {schema}.limit_matches_v1(l, j.scope, j.kind, grouped)
+                AND {schema}.is_due_v1(j.not_before, expires_at, moved_at, $3) AND (
+                    ready OR j.not_before IS NOT NULL
+                    OR j.version = (SELECT version FROM {schema}.parked_job WHERE id = c.id)
+                )
+        ) costly LEFT JOIN own USING (key) WHERE cost > coalesce(own.cost_count, costly.cost_count)
+        UNION ALL
+        SELECT key, 0, 0, 0, 0, 0 FROM own WHERE cooldown_until > $3
+    )
+    SELECT spec.per, key, leased, started, spent, pending, oversized, cooling_until,
+        own.running, own.rate_count, own.rate_us, own.cost_count, own.cost_us, own.waiting
+    FROM spec, (
+        SELECT key, sum(leased)::bigint, sum(started)::bigint, sum(spent)::bigint, sum(pending)::bigint,
+            sum(oversized)::bigint
+        FROM uses GROUP BY key
+    ) sums (key, leased, started, spent, pending, oversized) LEFT JOIN own USING (key), LATERAL (
+        SELECT CASE WHEN cooldown_until > $3 AND coalesce(spec.running, spec.rate_count, spec.cost_count) IS NOT NULL
+            THEN cooldown_until END
+    ) cooldown (cooling_until), LATERAL (
+        SELECT cooling_until IS NOT NULL OR oversized > 0 OR (pending >= coalesce(own.waiting, spec.waiting)) IS TRUE
+    ) state (is_stalled)
+    WHERE is_stalled OR leased > 0 OR started > 0 OR spent > 0
+    ORDER BY is_stalled DESC, leased DESC, started DESC, spent DESC, key LIMIT $2"""
+_BLOCKS = """
+    SELECT limit_name, reason, until, substr(other, 10)
+    FROM {schema}.job j, {schema}.job_blocks_v1(place, false, $3, NULL) WITH ORDINALITY b
+    WHERE id = $2 AND (j.scope = $1 AND state = 0) IS TRUE ORDER BY ordinality"""
+_INDEXED_PLANS = """
+    SELECT set_config(name, 'off', true)
+    FROM unnest('{enable_seqscan,enable_bitmapscan,enable_sort,enable_incremental_sort,jit}'::text[]) name"""
+
+
+class LimitUsage(Limits):
+    """Implements `Engine.limit_usage` and `Engine.blocking_limits`."""
+
+    def limit_usage(self, name: str, max_keys: int, now_us: int) -> KeyUsages:
+        def read() -> KeyUsages:
+            self.database.read("SELECT set_config('jit', 'off', true)")
+            rows = self.database.read(_USAGE, (name.encode(), max_keys, now_us))
+            return [
+                (
+                    *read_key(by, key),
+                    running,
+                    starts,
+                    cost,
+                    waiting,
+                    oversized,
+                    until,
+                    read_override(name, by, key, own),
+                )
+                for by, key, running, starts, cost, waiting, oversized, until, *own in rows
+            ]
+
+        return self.database.transaction(read, snapshot=True)
+
+    def blocking_limits(self, scope: bytes, job_id: bytes, now_us: int) -> LimitBlocks:
+        if not self._is_migrated() and not self.limits():
+            return []
+        rows = self._read_usage(lambda: self.database.read(_BLOCKS, (scope, job_id, now_us)), now_us)
+        return [(name.decode(errors="replace"), reason, until_us, other) for name, reason, until_us, other in rows]
+
+    def _read_usage(self, read: Callable[[], T], now_us: int) -> T:
+        """Run `read` in a snapshot with the planner settings of a lease, which shares the plans of `key_usage_v1`."""
+
+        def work() -> T:
+            self.database.read(_INDEXED_PLANS)
+            return read()
+
+        self._end_pauses(now_us)
+        return self.database.transaction(work, snapshot=True)

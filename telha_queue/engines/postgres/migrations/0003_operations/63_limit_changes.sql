@@ -1,0 +1,212 @@
+-- Changes of limits, overrides and cooldowns, and the removal of what has left its window. Each change locks `meta`,
+-- then key_setting, then jobs, and then the scheduler.
+
+-- Opens the closed lanes and scope heads of a group, of a scope, or of all, and takes the scheduler lock. If p_unparks,
+-- it also makes the parked jobs of that key ready if they now fit. For the timeout, see restart_feed_v1.
+CREATE FUNCTION {schema}.reconsider_v1(p_scope bytea, p_kind bytea, p_group bytea, p_unparks boolean) RETURNS void
+LANGUAGE plpgsql SET lock_timeout = '3s' SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET enable_bitmapscan = off SET jit = off AS $$
+BEGIN
+    IF p_unparks THEN  -- any wait for a job's row should not hold up leases
+        PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    PERFORM {schema}.lock_scheduler_v1();
+    IF p_unparks THEN
+        PERFORM {schema}.unpark_v1(p_scope, p_kind, p_group);
+    END IF;
+    IF p_scope IS NULL THEN
+        INSERT INTO {schema}.lane_update
+        SELECT scope, kind, job_group FROM {schema}.lane WHERE closed_until IS NOT NULL;
+        UPDATE {schema}.scope_head SET closed_until = NULL WHERE closed_until IS NOT NULL;
+    ELSE
+        INSERT INTO {schema}.lane_update SELECT scope, kind, job_group FROM {schema}.lane
+        WHERE scope = p_scope AND job_group BETWEEN coalesce(p_group, '') AND coalesce(p_group, decode('ff', 'hex'))
+            AND (closed_until IS NOT NULL) IS TRUE;
+        UPDATE {schema}.scope_head SET closed_until = NULL WHERE scope = p_scope AND (closed_until IS NOT NULL) IS TRUE;
+    END IF;
+END $$;
+
+-- Replaces the override of a key with that in `o`, or its cooldown if p_is_cooldown. Returns NULL if the limit does not
+-- count by o.per, and otherwise whether the key had an override.
+CREATE FUNCTION {schema}.set_key_v1(o {schema}.key_setting, p_is_cooldown boolean, p_only_extends boolean)
+RETURNS boolean LANGUAGE plpgsql SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    v_limit_scope bytea;
+    v_old {schema}.key_setting;
+    v_new {schema}.key_setting := o;
+BEGIN
+    PERFORM FROM {schema}.meta FOR SHARE;
+    SELECT scope INTO v_limit_scope FROM {schema}.job_limit WHERE name = o.name AND per = o.per;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    INSERT INTO {schema}.key_setting VALUES (o.name, o.key, o.per)
+    ON CONFLICT (name, key) DO UPDATE SET per = excluded.per RETURNING * INTO v_old;
+    IF p_is_cooldown THEN
+        v_new := v_old;
+        v_new.cooldown_until := greatest(o.cooldown_until, CASE WHEN p_only_extends THEN v_old.cooldown_until END);
+    ELSE
+        v_new.cooldown_until := v_old.cooldown_until;
+    END IF;
+    IF num_nonnulls(v_new.running, v_new.rate_count, v_new.cost_count, v_new.waiting, v_new.cooldown_until) = 0 THEN
+        DELETE FROM {schema}.key_setting WHERE name = o.name AND key = o.key;
+    ELSE
+        UPDATE {schema}.key_setting SET
+            running = v_new.running, rate_count = v_new.rate_count, rate_us = v_new.rate_us,
+            cost_count = v_new.cost_count, cost_us = v_new.cost_us, waiting = v_new.waiting,
+            cooldown_until = v_new.cooldown_until
+        WHERE name = o.name AND key = o.key;
+    END IF;
+    -- A key by kind closes no row unless its limit has a scope, but its budget decides which jobs are oversized.
+    IF v_new IS DISTINCT FROM v_old
+        AND ({schema}.level_of_v1(o.per, v_limit_scope) > 0 OR v_new.cost_count IS DISTINCT FROM v_old.cost_count)
+    THEN
+        PERFORM {schema}.reconsider_v1(
+            CASE WHEN o.per IN ('group', 'scope') THEN substr(o.key, 1, 32) ELSE v_limit_scope END,
+            CASE o.per WHEN 'kind' THEN o.key END, CASE o.per WHEN 'group' THEN substr(o.key, 33) END,
+            v_new.cost_count IS DISTINCT FROM v_old.cost_count
+        );
+    END IF;
+    RETURN num_nonnulls(v_old.running, v_old.rate_count, v_old.cost_count, v_old.waiting) > 0;
+END $$;
+
+-- Requires the scheduler lock.
+CREATE FUNCTION {schema}.drop_spends_v1(p_name bytea) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+    DELETE FROM {schema}.limit_spend WHERE name = p_name;
+    DELETE FROM {schema}.limit_total WHERE name = p_name;
+END $$;
+
+-- Brings `meta`, the lanes and the tables beside job_limit up to date with it. If that changes what job writes must do,
+-- it first waits for the running ones. For the timeout, see restart_feed_v1.
+CREATE OR REPLACE FUNCTION {schema}.apply_limits_v1() RETURNS void LANGUAGE plpgsql
+SET lock_timeout = '3s' SET jit = off AS $$
+DECLARE
+    v_before {schema}.meta;
+    v_bounds_backlog boolean := EXISTS (SELECT FROM {schema}.job_limit WHERE waiting IS NOT NULL);
+    v_kinds bytea[];
+    v_first record;
+    v_name bytea := '';
+BEGIN
+    SELECT * INTO v_before FROM {schema}.meta FOR UPDATE;
+    DELETE FROM {schema}.limit_budget b WHERE NOT EXISTS (
+        SELECT FROM {schema}.job_limit
+        WHERE (name, scope, per, kind_bounds) IS NOT DISTINCT FROM (b.name, b.scope, b.per, b.kind_bounds)
+    );
+    LOOP  -- one probe for each limit, which may have millions of overrides
+        SELECT name, per INTO v_first FROM {schema}.key_setting WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        v_name := v_first.name;
+        CONTINUE WHEN EXISTS (SELECT FROM {schema}.job_limit WHERE name = v_name AND per = v_first.per);
+        DELETE FROM {schema}.key_setting WHERE name = v_name;
+    END LOOP;
+    WITH limits AS (SELECT kind_bounds FROM {schema}.lease_limits_v1())
+    SELECT array_agg(bound ORDER BY bound) INTO v_kinds FROM (
+        SELECT bound, is_inside <> lag(is_inside, 1, false) OVER (ORDER BY bound) AS is_edge FROM (
+            SELECT DISTINCT bound, EXISTS (SELECT FROM limits WHERE width_bucket(bound, kind_bounds) % 2 = 1)
+            FROM limits, unnest(kind_bounds) bound
+        ) bounds (bound, is_inside)
+    ) edges WHERE is_edge;
+    IF EXISTS (
+        SELECT FROM unnest(v_kinds || v_before.limited_kinds) bound
+        WHERE width_bucket(bound, v_kinds) % 2 > coalesce(width_bucket(bound, v_before.limited_kinds) % 2, 0)
+    ) THEN
+        LOCK TABLE {schema}.job IN SHARE MODE;
+        INSERT INTO {schema}.lane_update
+        SELECT scope, kind, job_group, (min(ARRAY[place]))[1] FROM {schema}.job
+        WHERE ready AND width_bucket(kind, v_kinds) % 2 > coalesce(width_bucket(kind, v_before.limited_kinds) % 2, 0)
+        GROUP BY scope, kind, job_group;
+    END IF;
+    PERFORM {schema}.reconsider_v1(NULL, NULL, NULL, true);
+    v_name := '';
+    LOOP
+        SELECT name INTO v_name FROM {schema}.limit_total WHERE name > v_name ORDER BY name LIMIT 1;
+        EXIT WHEN NOT FOUND;
+        CONTINUE WHEN EXISTS (SELECT FROM {schema}.limit_budget WHERE name = v_name);
+        PERFORM {schema}.drop_spends_v1(v_name);
+    END LOOP;
+    UPDATE {schema}.meta SET limited_kinds = v_kinds, bounds_backlog = v_bounds_backlog;
+    DELETE FROM {schema}.lane_update WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM {schema}.lane WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+    DELETE FROM {schema}.scope_head WHERE coalesce(width_bucket(kind, v_kinds), 0) % 2 = 0;
+END $$;
+
+-- Rebuilds everything that is derived from the jobs, the limits, the times of starts and the costs of leases.
+CREATE OR REPLACE FUNCTION {schema}.restore_limits_v1() RETURNS void LANGUAGE plpgsql SET lock_timeout = '3s' AS $$
+BEGIN
+    UPDATE {schema}.meta SET limited_kinds = NULL;
+    LOCK TABLE {schema}.job IN SHARE MODE;
+    PERFORM {schema}.lock_scheduler_v1();
+    DELETE FROM {schema}.lane;
+    DELETE FROM {schema}.scope_head;
+    DELETE FROM {schema}.limit_total;
+    INSERT INTO {schema}.limit_total
+    SELECT name, key, min(at) - 1, sum(cost) FROM {schema}.limit_spend GROUP BY name, key;
+    PERFORM {schema}.apply_limits_v1();
+    WITH starts AS (DELETE FROM {schema}.limit_start RETURNING *)
+    INSERT INTO {schema}.limit_start
+    SELECT name, key, at, row_number() OVER (PARTITION BY name, key ORDER BY at) FROM starts;
+END $$;
+
+-- Applies lane updates. Deletes old starts, costs, cooldowns and pauses, and turns that have been unused for a week.
+CREATE OR REPLACE FUNCTION {schema}.tidy_scheduler_v1(p_now bigint) RETURNS void LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
+SET enable_incremental_sort = off SET jit = off AS $$
+DECLARE
+    v_unused_before bigint := p_now - 604800000000;
+    v_past bigint := greatest(p_now - 10000000, 0);  -- the 10 seconds are for callers whose time is behind this one's
+    v_rows tid[];
+    v_keys {schema}.limit_total[];
+    k {schema}.limit_total;
+BEGIN
+    PERFORM {schema}.end_pauses_v1(p_now);
+    DELETE FROM {schema}.pause_end WHERE ctid = ANY (ARRAY(
+        SELECT ctid FROM {schema}.pause_end WHERE until < v_past FOR UPDATE SKIP LOCKED
+    ));
+    v_rows := ARRAY(SELECT ctid FROM {schema}.key_setting WHERE cooldown_until < v_past FOR UPDATE SKIP LOCKED);
+    DELETE FROM {schema}.key_setting
+    WHERE ctid = ANY (v_rows) AND num_nonnulls(running, rate_count, cost_count, waiting) = 0;
+    UPDATE {schema}.key_setting SET cooldown_until = NULL WHERE ctid = ANY (v_rows);
+    IF NOT EXISTS (SELECT FROM {schema}.lane_update) AND NOT EXISTS (SELECT FROM {schema}.limit_start)
+        AND NOT EXISTS (SELECT FROM {schema}.limit_total)
+        AND NOT EXISTS (SELECT FROM {schema}.turn WHERE at < v_unused_before)
+    THEN
+        RETURN;
+    END IF;
+    -- These two read past the rows that an override's longer window keeps, so they run before the lock is taken.
+    v_rows := ARRAY(
+        SELECT old.ctid FROM {schema}.job_limit l, LATERAL (
+            SELECT ctid FROM {schema}.limit_start s WHERE name = l.name AND at <= v_past - l.rate_us
+                AND (at > v_past - (SELECT rate_us FROM {schema}.key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old
+    );
+    v_keys := ARRAY(
+        SELECT (b.name, key, max(at), 0)::{schema}.limit_total FROM {schema}.limit_budget b, LATERAL (
+            SELECT key, at FROM {schema}.limit_spend s WHERE name = b.name AND at <= v_past - b.cost_us
+                AND (at > v_past - (SELECT cost_us FROM {schema}.key_setting WHERE name = s.name AND key = s.key))
+                    IS NOT TRUE
+            ORDER BY at
+        ) old GROUP BY b.name, key
+    );
+    PERFORM {schema}.lock_scheduler_v1();
+    DELETE FROM {schema}.turn WHERE at < v_unused_before;
+    DELETE FROM {schema}.lane_update
+    WHERE coalesce(width_bucket(kind, (SELECT limited_kinds FROM {schema}.meta)), 0) % 2 = 0;
+    PERFORM {schema}.update_lanes_v1(0);
+    DELETE FROM {schema}.limit_start WHERE ctid = ANY (v_rows) AND (at <= v_past) IS TRUE;
+    FOREACH k IN ARRAY v_keys LOOP
+        UPDATE {schema}.limit_total
+        SET total = {schema}.spent_v1(k.name, k.key, k.counted_after), counted_after = k.counted_after
+        WHERE name = k.name AND key = k.key AND counted_after < k.counted_after;
+        DELETE FROM {schema}.limit_spend WHERE ctid = ANY (ARRAY(
+            SELECT ctid FROM {schema}.limit_spend WHERE name = k.name AND key = k.key AND at <= k.counted_after
+            ORDER BY at, number
+        ));
+        DELETE FROM {schema}.limit_total WHERE name = k.name AND key = k.key AND (
+            SELECT at FROM {schema}.limit_spend WHERE name = k.name AND key = k.key
+            ORDER BY at DESC, number DESC LIMIT 1
+        ) IS NULL;
+    END LOOP;
+END $$;
